@@ -40,9 +40,10 @@ final class SqliteConnection implements AutoCloseable {
 
   /**
    * SQLite moves the write-ahead log into the file when it has this many pages. A page that was
-   * written many times is then moved only once.
+   * written many times is then moved only once. One write of large tables changes more than 2,000
+   * pages, so this holds several of them. It must stay below {@link #JOURNAL_BYTES_MAX}.
    */
-  private static final int CHECKPOINT_PAGES = 4_000;
+  private static final int CHECKPOINT_PAGES = 12_000;
 
   /** More than SQLite writes at once. */
   private static final int PROBE_BYTES = 64 << 10;

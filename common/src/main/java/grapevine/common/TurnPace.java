@@ -30,7 +30,12 @@ public final class TurnPace {
     isBusy = inputs >= BUSY_INPUTS;
   }
 
-  /** Whether the last turn had several inputs. */
+  /** The turn counts as busy however few inputs it has, because many more are about to come. */
+  public void expectMany() {
+    isBusy = true;
+  }
+
+  /** Whether the last turn had several inputs, or expected many. */
   public boolean isBusy() {
     return isBusy;
   }

@@ -44,6 +44,10 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   // After a pause of the process or the machine, only this many missed ticks are made up for.
   private static final int TICKS_AT_ONCE_MAX = 20;
 
+  // With fewer, waiting for others costs more than sharing frames and syncs saves. Queries do not
+  // count: they need no sync, and waiting only makes them slower.
+  private static final int CROWDED_UPDATES = 32;
+
   private final String name;
   private final String url;
   private final ReplicaCluster cluster;
@@ -61,6 +65,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   private final FollowedMembers members;
   private final Completions completions;
   private final Map<String, List<LinkMessage>> outbox = new TreeMap<>();
+  private int openUpdates;
   private long lastCall;
   private long ticks;
 
@@ -200,6 +205,9 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
     Runnable begin =
         () -> {
           calls.put(++lastCall, open);
+          if (kind == metrics.updates()) {
+            openUpdates++;
+          }
           step(input.apply(lastCall));
         };
     if (!turns.offer(begin)) {
@@ -304,6 +312,9 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   }
 
   private void end(OpenCall call, Completion completion) {
+    if (call.kind == metrics.updates()) {
+      openUpdates--;
+    }
     metrics.completed(call.kind, completion, System.nanoTime() - call.sinceNanos);
     completions.add(call.completion, completion);
   }
@@ -333,6 +344,11 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
       completions.handOver();
       metrics.turned(inputs.size(), calls.size());
       return nextTickNanos + quietTicks() * TICK_NANOS;
+    }
+
+    @Override
+    public boolean isCrowded() {
+      return openUpdates >= CROWDED_UPDATES;
     }
 
     @Override

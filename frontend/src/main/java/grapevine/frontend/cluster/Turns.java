@@ -29,6 +29,12 @@ final class Turns implements AutoCloseable {
     long turn(List<Runnable> inputs);
 
     /**
+     * Whether so much is under way that inputs should wait for each other. The size of turns does
+     * not show this: threads that handle their own inputs leave none to pile up.
+     */
+    boolean isCrowded();
+
+    /**
      * There are no more turns. Inputs that still wait are not handled.
      *
      * @param defect what a turn has thrown, if that is the reason
@@ -145,6 +151,9 @@ final class Turns implements AutoCloseable {
   private void take() {
     inputs.drainTo(batch, BATCH_MAX);
     pace.begin(batch.size());
+    if (!batch.isEmpty() && loop.isCrowded()) {
+      pace.expectMany();
+    }
     try {
       dueNanos = loop.turn(batch);
     } catch (RuntimeException | Error e) {

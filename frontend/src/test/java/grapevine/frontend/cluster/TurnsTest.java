@@ -20,6 +20,7 @@ class TurnsTest {
   private final AtomicInteger emptyTurns = new AtomicInteger();
   private final AtomicReference<Optional<Throwable>> end = new AtomicReference<>();
   private volatile long waitNanos = NEVER_NANOS;
+  private volatile boolean isCrowded;
   private final Turns turns =
       new Turns(
           "turns-test",
@@ -31,6 +32,11 @@ class TurnsTest {
               }
               inputs.forEach(Runnable::run);
               return System.nanoTime() + waitNanos;
+            }
+
+            @Override
+            public boolean isCrowded() {
+              return isCrowded;
             }
 
             @Override
@@ -49,6 +55,18 @@ class TurnsTest {
     AtomicReference<Thread> handler = new AtomicReference<>();
     assertThat(turns.offer(() -> handler.set(Thread.currentThread()))).isTrue();
     assertThat(handler).hasValue(Thread.currentThread());
+  }
+
+  @Test
+  void inputs_of_a_crowded_loop_wait_for_its_own_thread() {
+    isCrowded = true;
+    AtomicReference<String> handler = new AtomicReference<>();
+    for (int i = 0; i < 3; i++) {
+      assertThat(turns.offer(() -> handler.set(Thread.currentThread().getName()))).isTrue();
+    }
+    assertThat(turns.waiting()).isEqualTo(2);
+    turns.start();
+    await().until(() -> handler.get().equals("turns-test"));
   }
 
   @Test

@@ -158,7 +158,8 @@ in this terminal. Leaving the client stops the cluster. With 0 clients the clust
   --offline      use only the built-in postcodes and restaurants, and real ones fetched earlier (default)
   --no-demo      for real business: no invented restaurants, menus and vouchers; kept until --demo
   --chaos        let operators break replica managers on the page /cluster; kept until --no-chaos; not for production
-  --playground   let everybody do that, without a client in this terminal; killed replica managers start again
+  --playground   let everybody do that, without a client in this terminal; killed replica managers start again,
+                 except with --detach
   --tls-certificate FILE, --tls-key FILE
                  use https, with this certificate and its private key in PEM; kept until --tls-certificate none
   --trusted-proxy ADDRESS[/BITS],...

@@ -10,6 +10,7 @@ const RADIUS = 80;
 const FRONT_ENDS_AT = 300;
 const TRAVEL_MILLIS = 900;
 const DOTS_MAX = 60;
+const DIGIT_WIDTH = 9;
 
 export class Graph {
   #edges = svg('g', {});
@@ -140,8 +141,8 @@ export class Graph {
       svg('circle', {r: 30}),
       svg('text', {'text-anchor': 'middle', dy: -2, class: 'name'}, replica.name),
       svg('text', {'text-anchor': 'middle', dy: 12, class: 'small'}, state.toLowerCase()),
-      svg('text', {'text-anchor': 'middle', dy: 45, class: 'stamp'}, stampOf(replica, frame)),
-      held > 0 ? svg('text', {'text-anchor': 'middle', dy: 59, class: 'small held'}, `${held} held back`) : null,
+      replica.stateDigest === null ? null : stampOf(replica, frame),
+      held > 0 ? svg('text', {'text-anchor': 'middle', dy: 69, class: 'small held'}, `${held} held back`) : null,
       frame.details[replica.name]?.chaos?.gossipPaused ? svg('text', {'text-anchor': 'middle', dy: -36, class: 'small held'}, 'gossip paused') : null);
   }
 
@@ -187,10 +188,20 @@ export class Graph {
   }
 }
 
-/** The records that a replica manager has of each one, such as "4 7 2". */
+/** The records that a replica manager has of each one, such as "4 7 2", over their names. Counts that are behind stand out. */
 function stampOf(replica, frame) {
-  return replica.stateDigest === null ? '' : frame.cluster.replicaManagers.map(it => replica.replicaTimestamp[it.name] ?? 0).join(' ');
+  const names = frame.cluster.replicaManagers.map(it => it.name);
+  const width = Math.max(...names.map(name => Math.max(3, name.length * 0.7, String(mostOf(frame, name)).length + 0.5))) * DIGIT_WIDTH;
+  return names.map((name, index) => {
+    const count = replica.replicaTimestamp[name] ?? 0;
+    const x = (index - (names.length - 1) / 2) * width;
+    return [svg('text', {'text-anchor': 'middle', x, dy: 45, class: count < mostOf(frame, name) ? 'stamp lower' : 'stamp'}, String(count)),
+      svg('text', {'text-anchor': 'middle', x, dy: 57, class: 'stamp origin'}, name)];
+  });
 }
+
+/** The highest count that any replica manager has of this one's records. */
+export const mostOf = (frame, name) => Math.max(...frame.cluster.replicaManagers.map(it => it.replicaTimestamp[name] ?? 0));
 
 export function linkOf(frame, one, other) {
   if (!isHeard(one) || !isHeard(other)) {

@@ -8,9 +8,13 @@ const ANSWER_MILLIS = 8000;
 const EVERY_MILLIS = 2500;
 const KEPT = 50;
 const MINE = 'tester';
+const TRACE = 'X-Grapevine-Trace';
 
 export class TestOrders {
-  /** The newest orders of this page: {name, id, tag, millis, durability}. The tag stands for the id where everybody can read it. */
+  /**
+   * The newest orders of this page: {name, id, tag, millis, durability, takers}. The tag stands for the id where everybody can read it.
+   * The takers are the replica managers that confirmed it to the front end.
+   */
   placed = [];
   #count = 0;
   #timer = 0;
@@ -19,23 +23,31 @@ export class TestOrders {
   async place(isMine = false) {
     const name = `order ${++this.#count}`;
     const since = performance.now();
-    const answer = await this.#call('POST', '/v1/cluster/test-orders', {'Idempotency-Key': newKey(), 'Content-Type': 'application/json'}, isMine);
-    const order = {name, id: answer.id, tag: tagOf(answer.id), millis: Math.round(performance.now() - since), durability: answer.durability};
+    const {body, trace} = await this.#call('POST', '/v1/cluster/test-orders', {'Idempotency-Key': newKey(), 'Content-Type': 'application/json'}, isMine);
+    const order = {name, id: body.id, tag: tagOf(body.id), millis: Math.round(performance.now() - since), durability: body.durability,
+      takers: trace.answered.sort()};
     this.placed = [...this.placed, order].slice(-KEPT);
     return order;
   }
 
-  /** Reads one of the reader's own orders, and returns how long it took. */
+  /** Reads one of the reader's own orders, and returns which replica managers were `asked`, and which `answered`. */
   async readBack(order) {
-    const since = performance.now();
-    await this.#call('GET', `/v1/orders/${order.id}`, {}, true);
-    return Math.max(1, Math.round(performance.now() - since));
+    return (await this.#call('GET', `/v1/orders/${order.id}`, {}, true)).trace;
   }
 
-  /** The replica managers that took the order from the front end. */
-  async takers(order) {
-    const places = await this.#call('GET', `/v1/cluster/orders/${order.id}`, {}, false);
-    return [...new Set(places.replicaManagers.flatMap(it => it.records.map(record => record.origin)))].sort();
+  /** The replica managers that made a record of the order. A taker makes none if gossip has brought it the order first (R6). */
+  async origins(order) {
+    const places = await this.#places(order);
+    return [...new Set(places.flatMap(it => it.records.map(record => record.origin)))].sort();
+  }
+
+  /** The replica managers that answer, and have the order on their disks. */
+  async holders(order) {
+    return (await this.#places(order)).filter(it => it.received).map(it => it.name);
+  }
+
+  async #places(order) {
+    return (await this.#call('GET', `/v1/cluster/orders/${order.id}`, {}, false)).body.replicaManagers;
   }
 
   /** Starts or stops an order every few seconds. */
@@ -55,7 +67,7 @@ export class TestOrders {
   /** Repeats a call without an answer. A write has a key, so it happens once. */
   async #call(method, path, headers, isMine) {
     const me = isMine ? read(MINE, {}) : {};
-    const sent = {...headers, ...(me.guest && {'Grapevine-Guest': me.guest}), ...(me.token && {'Causal-Token': me.token})};
+    const sent = {...headers, [TRACE]: 'true', ...(me.guest && {'Grapevine-Guest': me.guest}), ...(me.token && {'Causal-Token': me.token})};
     for (let left = TRIES; ; left--) {
       try {
         const answer = await fetch(path, {method, headers: sent, credentials: 'omit', cache: 'no-store',
@@ -65,7 +77,7 @@ export class TestOrders {
           if (isMine) {
             write(MINE, {guest: answer.headers.get('Grapevine-Guest') ?? me.guest, token: answer.headers.get('Causal-Token') ?? me.token});
           }
-          return body;
+          return {body, trace: JSON.parse(answer.headers.get(TRACE))};
         }
         if (isMine && body.code?.startsWith('TOKEN_')) {
           write(MINE, {}); // The cluster has begun anew.

@@ -2,7 +2,7 @@
 
 import {el, isMotionReduced, say} from './cluster-dom.js';
 import {isHeard} from './cluster-frames.js';
-import {linkOf} from './cluster-graph.js';
+import {linkOf, mostOf} from './cluster-graph.js';
 import {read, write} from './store.js';
 
 const SPLIT_ORDERS = 3;
@@ -53,7 +53,7 @@ export class Story {
     const next = el('button', {type: 'button', id: 'story-next', onclick: () => this.#go(this.#at + 1)}, this.#at < 0 ? 'Start' : 'Next');
     const back = el('button', {type: 'button', onclick: () => this.#go(this.#at - 1)}, 'Back');
     const isLast = this.#at === STEPS.length - 1;
-    const rule = step.rule ? el('p', {class: 'soft'}, el('a', {href: `/gallery/${step.rule}.html`}, isLast ? 'All rules of the protocol' : `Rule ${step.rule}`), ', with moving pictures') : null;
+    const rule = step.rule ? el('p', {class: 'soft'}, el('a', {href: `/gallery/${step.rule.toLowerCase()}.html`}, isLast ? 'All rules of the protocol' : `Rule ${step.rule}`), ', with moving pictures') : null;
     this.#box.replaceChildren(title, text, ...[act].filter(Boolean), result, hint, ...[rule].filter(Boolean),
       el('div', {class: 'line'}, ...this.#at >= 0 ? [back] : [], ...isLast ? [] : [next]));
     this.#parts = {text, result, hint, next};
@@ -78,6 +78,18 @@ export class Story {
     this.#update();
   }
 
+  /** What an action has returned: a text, or a function that makes one from each frame until it is final. */
+  #resultAt(frame) {
+    if (typeof this.#result === 'string') {
+      return this.#result;
+    }
+    const {text, isFinal} = this.#result(frame);
+    if (isFinal) {
+      this.#result = text;
+    }
+    return text;
+  }
+
   #update() {
     const step = STEPS[this.#at] ?? START;
     const frame = this.#frame;
@@ -90,7 +102,7 @@ export class Story {
     const isNow = step.isDone ? step.isDone(frame) : !step.label || this.#result !== '';
     // What was reached once counts: a killed process, for example, soon starts again.
     this.#isDone ||= isNow;
-    const found = this.#result || (isNow && step.result ? step.result(frame) : result.textContent);
+    const found = this.#resultAt(frame) || (isNow && step.result ? step.result(frame) : result.textContent);
     say(result, found);
     result.hidden = !found;
     const isBarred = Boolean(step.breaks) && !this.#isBreakable;
@@ -126,21 +138,26 @@ const STEPS = [{
   label: 'Place a test order',
   act: async (orders, frame) => {
     const order = await orders.place();
-    const takers = await orders.takers(order);
-    const others = namesOf(frame).filter(it => !takers.includes(it));
-    return `The front end sent ${order.name} to ${and(takers)}. When both had written it to their disks, the customer heard that it is confirmed. That took ${order.millis} milliseconds. Even if a disk breaks now, the order is still on the other one.`
+    if (order.durability < 2) {
+      return `Only ${and(order.takers)} answered in time, so ${order.name} was confirmed with one disk, and the answer says so. Usually there are two: try again.`;
+    }
+    const others = namesOf(frame).filter(it => !order.takers.includes(it));
+    return `The front end sent ${order.name} to ${and(order.takers)}. When both had written it to their disks, the customer heard that it is confirmed. That took ${order.millis} milliseconds. Even if a disk breaks now, the order is still on the other one.`
       + (others.length > 0 ? ` A moment later ${and(others)} had it too, because they tell each other about new orders. This is called gossip.` : '');
   },
   rule: 'R11',
 }, {
   title: 'Who knows what?',
-  text: frame => `Each replica manager counts the orders that the front end gives to it. Below each circle stand ${frame.cluster.replicaManagers.length} numbers: how far ${and(namesOf(frame))} have counted, as far as this circle has heard. They are called its timestamp, but have nothing to do with the time of day. Other changes count too, so they need not begin at 0. Place another order, and see which numbers grow.`,
+  text: frame => `A replica manager makes a record of each order that the front end gives to it, and counts its records. Below each circle stand ${frame.cluster.replicaManagers.length} numbers: how far ${and(namesOf(frame))} have counted, as far as this circle has heard. They are called its timestamp, but have nothing to do with the time of day. Place another order, and see which numbers grow.`,
   label: 'Place another order',
   act: async (orders, frame) => {
     const order = await orders.place();
-    const takers = await orders.takers(order);
-    const places = takers.map(it => ORDINALS[namesOf(frame).indexOf(it)] ?? 'next');
-    return `${and(takers)} took ${order.name}, and each counted it. So the ${and(places)} number grew by one: first below their own circles, and after some gossip everywhere. If a number is lower below one circle than below another, it shows exactly what is missing there.`;
+    const origins = await orders.origins(order);
+    const told = order.takers.filter(it => !origins.includes(it));
+    const counted = told.length === 0 ? 'and each counted its own record of it'
+      : `but gossip reached ${and(told)} before the front end did, so only ${and(origins)} made a record`;
+    const grown = origins.map(it => `${it} (it was ${mostOf(frame, it)})`);
+    return `${and(order.takers)} took ${order.name}, ${counted}. So the count of ${and(grown)} grew by one, and gossip told everybody. If a number is lower below one circle than below another, it is underlined: it shows exactly which records are missing there.`;
   },
   rule: 'R1',
 }, {
@@ -148,6 +165,7 @@ const STEPS = [{
   text: frame => `Now separate ${loneOf(frame).name} from the other circles: click on each line between it and ${and(othersOf(frame).map(it => it.name))}. Nothing gets through a red line. The front end still reaches all of them.`,
   breaks: true,
   isDone: isCutOff,
+  rule: 'R12',
   result: frame => `${loneOf(frame).name} hears no more gossip. It cannot know whether the others are dead or only out of reach. See what happens when customers order now.`,
 }, {
   title: 'Take orders nevertheless',
@@ -160,7 +178,7 @@ const STEPS = [{
   isDone: frame => othersOf(frame).some(it => differ(loneOf(frame), it)),
   result: frame => {
     const lone = loneOf(frame).name;
-    return `All orders were confirmed, because the front end always found two disks. But ${lone} has not heard what the others counted, and they have not heard what ${lone} counted. So each side has a number that is lower than on the other side: neither of them knows everything.`;
+    return `All orders were confirmed, because the front end always found two disks. But ${lone} has not heard what the others counted, and they have not heard what ${lone} counted. So each side has a number that is lower than on the other side: neither of them has all records. An order usually has two records, and one is enough to know it.`;
   },
   rule: 'R6a',
 }, {
@@ -169,8 +187,8 @@ const STEPS = [{
   label: 'Order, then look at it',
   act: async orders => {
     const order = await orders.place(true);
-    const millis = await orders.readBack(order);
-    return `Your ${order.name} was there, after ${millis} milliseconds. This was not luck. With each answer your browser gets a timestamp too: what you have seen so far. It sends this along with the next question. A replica manager that lacks something which you have seen notices this, and does not answer before it has heard of it. You need not wait for it: the front end asks two of them, and takes the first answer.`;
+    const {asked, answered} = await orders.readBack(order);
+    return `${and(order.takers)} took your ${order.name}. Then the front end asked ${and(asked.sort())} for it, and it was there: ${and(answered)} answered first. This was not luck. With each answer your browser gets a timestamp too, of just the records that you have made or seen, and sends it along with the next question. A replica manager that lacks your order notices this, and waits instead of answering wrongly. Other people's records may still be missing there.`;
   },
   rule: 'R7',
 }, {
@@ -185,18 +203,30 @@ const STEPS = [{
   text: () => 'Click on a circle, and then twice on Kill. The program ends at once, like in a power cut. Then place another order.',
   label: 'Place an order',
   breaks: true,
-  act: async (orders, frame) => {
-    const dead = frame.cluster.replicaManagers.filter(it => !isHeard(it)).map(it => it.name);
+  act: async orders => {
     const order = await orders.place();
-    const takers = await orders.takers(order);
-    return dead.length === 0 ? `${and(takers)} took ${order.name}. Now kill one of them, and order again.`
-      : `${and(dead)} is dead, but ${and(takers)} took ${order.name} after ${order.millis} milliseconds. The orders that ${and(dead)} took before are safe too: each was on a second disk before its customer heard that it is confirmed.`;
+    const taken = `${and(order.takers)} took ${order.name}`;
+    // The page may hear of a death only after the order.
+    return frame => {
+      const dead = frame.cluster.replicaManagers.filter(it => !isHeard(it) && !order.takers.includes(it.name)).map(it => it.name);
+      return dead.length === 0 ? {text: `${taken}. Order again while one of them is dead.`}
+        : {isFinal: true, text: `${and(dead)} is dead, but ${taken} after ${order.millis} milliseconds. The orders that ${and(dead)} took before are safe too: each was on a second disk before its customer heard that it is confirmed.`};
+    };
   },
+  rule: 'R19',
   isDone: frame => frame.cluster.replicaManagers.some(it => !isHeard(it)),
 }, {
   title: 'What you have seen',
-  text: frame => `No order was lost, because each is on two disks before it is confirmed. And nobody stays behind, because the timestamps, those numbers below the circles, say who has missed what.${frame.playground ? ' The program that you killed starts again after ten seconds: watch how its numbers catch up.' : ''} The page now shows more: what each process has seen, and every message.`,
+  text: frame => `No order was lost, because each is on two disks before it is confirmed. And nobody stays behind, because the timestamps, those numbers below the circles, say who has missed what.${frame.playground ? ' Unless the cluster runs in the background, the program that you killed starts again after ten seconds: watch how its numbers catch up.' : ''} The page now shows more: what each process has seen, and every message.`,
+  label: 'Look for all my orders',
+  act: async (orders, frame) => {
+    const holders = [];
+    for (const order of orders.placed) {
+      holders.push(await orders.holders(order));
+    }
+    const counts = namesOf(frame).map(name => ({name, count: holders.filter(it => it.includes(name)).length})).filter(it => it.count > 0);
+    const missing = holders.filter(it => it.length === 0).length;
+    return `${holders.length} placed, ${missing} missing.${counts.map(it => ` ${it.name} has ${it.count} on its disk.`).join('')}`;
+  },
   rule: 'index',
 }];
-
-const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh'];

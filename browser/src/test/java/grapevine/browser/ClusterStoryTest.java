@@ -50,8 +50,9 @@ class ClusterStoryTest {
       browser.awaitText("#story", "rm1 hears no more gossip", SOON);
       next(browser, "Take orders nevertheless");
       orderOnBothSides(browser);
+      browser.await("#graph .stamp.lower");
       next(browser, "Where is my order?");
-      act(browser, "was there, after");
+      act(browser, "and it was there: rm");
       next(browser, "Mend the lines");
       browser.click("[data-target='rm1 rm2']");
       browser.click("[data-target='rm1 rm3']");
@@ -59,12 +60,41 @@ class ClusterStoryTest {
       next(browser, "Kill one");
       kill(browser);
       act(browser, "rm2 is dead, but rm1 and rm3 took order");
+      browser.await("#graph .silent");
       next(browser, "What you have seen");
+      act(browser, "placed, 0 missing. rm1 has");
       assertThat(browser.complaints()).isEmpty();
     } finally {
       if (isKilled) {
         cluster.restart("rm2");
       }
+    }
+  }
+
+  /** No test can decide this race, so the page is shown only the first record of each order. */
+  @Test
+  void an_order_has_two_takers_also_if_gossip_was_faster_than_the_front_end() {
+    try (Browser browser = open("/cluster")) {
+      browser.run(
+          """
+          const real = window.fetch;
+          window.fetch = async (path, options) => {
+            const answer = await real(path, options);
+            if (!String(path).startsWith('/v1/cluster/orders/')) {
+              return answer;
+            }
+            const body = await answer.json();
+            const [first] = body.replicaManagers.flatMap(it => it.records);
+            body.replicaManagers.forEach(it => it.records = [first]);
+            return Response.json(body);
+          };
+          """);
+      browser.awaitText("#story", "You need to know nothing about it", SOON);
+      browser.click("#story-next");
+      act(browser, "the customer heard that it is confirmed");
+      assertThat(browser.find("#story").getText()).containsPattern("order 1 to rm. and rm.");
+      browser.click("#story-next");
+      act(browser, "but gossip reached rm");
     }
   }
 
@@ -74,6 +104,8 @@ class ClusterStoryTest {
     browser.click("#story-next");
     browser.awaitText("#story-title", title);
     assertThat(browser.barriers()).as(title).isEmpty();
+    String follow = "return fetch(document.querySelector('#story a').href).then(it => it.status);";
+    assertThat(browser.run(follow)).as("the link to the rule of '%s'", title).isEqualTo(200L);
   }
 
   private static void act(Browser browser, String result) {
@@ -89,7 +121,7 @@ class ClusterStoryTest {
         .until(
             () -> {
               browser.click("#story-act");
-              return browser.find("#story").getText().contains("neither of them knows everything");
+              return browser.find("#story").getText().contains("neither of them has all records");
             });
   }
 
@@ -102,7 +134,6 @@ class ClusterStoryTest {
     await().atMost(SOON).until(() -> cluster.halted().contains("rm2"));
     cluster.close("rm2");
     isKilled = true;
-    browser.await("#graph .silent");
   }
 
   @Test

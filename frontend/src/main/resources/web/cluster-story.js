@@ -148,16 +148,16 @@ const STEPS = [{
   rule: 'R11',
 }, {
   title: 'Who knows what?',
-  text: frame => `A replica manager makes a record of each order that the front end gives to it, and counts its records. Below each circle stand ${frame.cluster.replicaManagers.length} numbers: how far ${and(namesOf(frame))} have counted, as far as this circle has heard. They are called its timestamp, but have nothing to do with the time of day. Place another order, and see which numbers grow.`,
+  text: frame => `When the front end brings a replica manager a new order, it makes a record of it, and counts the records that it has made. Gossip copies them to the other disks. Below each circle stand ${frame.cluster.replicaManagers.length} numbers: how far ${and(namesOf(frame))} have counted, as far as this circle has heard. They are called its timestamp, but have nothing to do with the time of day. Place another order, and see which numbers grow.`,
   label: 'Place another order',
   act: async (orders, frame) => {
     const order = await orders.place();
     const origins = await orders.origins(order);
     const told = order.takers.filter(it => !origins.includes(it));
     const counted = told.length === 0 ? 'and each counted its own record of it'
-      : `but gossip reached ${and(told)} before the front end did, so only ${and(origins)} made a record`;
+      : `but gossip reached ${and(told)} before the front end did, so only ${and(origins)} made a record. It is on both disks all the same`;
     const grown = origins.map(it => `${it} (it was ${mostOf(frame, it)})`);
-    return `${and(order.takers)} took ${order.name}, ${counted}. So the count of ${and(grown)} grew by one, and gossip told everybody. If a number is lower below one circle than below another, it is underlined: it shows exactly which records are missing there.`;
+    return `${and(order.takers)} took ${order.name}, ${counted}. So the count of ${and(grown)} grew by one, and gossip told everybody. If a number is lower below one circle than below another, it is red and underlined: it shows exactly which records are missing there.`;
   },
   rule: 'R1',
 }, {
@@ -217,16 +217,18 @@ const STEPS = [{
   isDone: frame => frame.cluster.replicaManagers.some(it => !isHeard(it)),
 }, {
   title: 'What you have seen',
-  text: frame => `No order was lost, because each is on two disks before it is confirmed. And nobody stays behind, because the timestamps, those numbers below the circles, say who has missed what.${frame.playground ? ' Unless the cluster runs in the background, the program that you killed starts again after ten seconds: watch how its numbers catch up.' : ''} The page now shows more: what each process has seen, and every message.`,
+  text: frame => `No order was lost, because each is on two disks before it is confirmed. And no replica manager stays behind, because the timestamps, those numbers below the circles, say who has missed what.${frame.playground ? ' When the program that you killed starts again, its numbers catch up.' : ''} The page now shows more: what each process has seen, your own timestamp (called your token), and every message.`,
   label: 'Look for all my orders',
   act: async (orders, frame) => {
     const holders = [];
     for (const order of orders.placed) {
       holders.push(await orders.holders(order));
     }
-    const counts = namesOf(frame).map(name => ({name, count: holders.filter(it => it.includes(name)).length})).filter(it => it.count > 0);
+    const counts = frame.cluster.replicaManagers.map(replica => isHeard(replica)
+      ? `${replica.name} has ${holders.filter(it => it.includes(replica.name)).length} on its disk.`
+      : `${replica.name} did not answer: look again when it is back.`);
     const missing = holders.filter(it => it.length === 0).length;
-    return `${holders.length} placed, ${missing} missing.${counts.map(it => ` ${it.name} has ${it.count} on its disk.`).join('')}`;
+    return `${holders.length} placed, ${missing} missing. ${counts.join(' ')}`;
   },
   rule: 'index',
 }];

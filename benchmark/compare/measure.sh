@@ -76,11 +76,13 @@ ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.4f", b ? a / b : 0 }'; }
 
 # --- the load ----------------------------------------------------------------------------------------------------
 
-# Each run has a number that is part of its idempotency keys. A repeated key would be a retry, which costs less than an order.
+# Each run has a number that is part of its idempotency keys. A repeated key would be a retry, which places no order.
 run_load() { # system operation connections seconds
   local threads=$(($3 < load_threads_most ? $3 : load_threads_most))
+  # Counted here, because a command in the background changes only its own copy of a variable.
+  loads=$((loads + 1))
   wrk -t "$threads" -c "$3" -d "$4" --timeout 10s -s "$here/orders.lua" "$(url_of "$1")" -- \
-    "$2" "$work/customers-$1" "$here/order.json" "$((++loads))" >"$work/wrk" 2>&1 </dev/null &
+    "$2" "$work/customers-$1" "$here/order.json" "$loads" >"$work/wrk" 2>&1 </dev/null &
   load=$!
   # Runs in the background, because bash handles a signal only after a foreground command has ended.
   wait "$load" || fail "wrk against $1 failed: $(tail -n 2 "$work/wrk")"

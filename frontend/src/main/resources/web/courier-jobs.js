@@ -22,10 +22,15 @@ export async function jobsView({leaving, again}) {
   const free = list('Available', 'free', 'None at the moment. New ones appear here.');
   const mine = cards(order => ownCard(order), () => own.items);
   const offers = cards(order => offer(order, said), () => free.items);
+  // Counts looks and events of the own list. An answer that one of them has overtaken would bring back finished deliveries.
+  let newest = 0;
   const look = async () => {
+    const number = ++newest;
     const page = await get(`/v1/deliveries?mine=true&limit=${SHOWN}`, {signal: leaving});
-    mine.show(page.items);
-    [own, free].forEach(each => each.count());
+    if (number === newest) {
+      mine.show(page.items);
+      [own, free].forEach(each => each.count());
+    }
   };
   // Shows the courier's own change at once, without waiting for the stream.
   const changed = () => look().catch(() => {});
@@ -33,6 +38,9 @@ export async function jobsView({leaving, again}) {
   free.items.addEventListener('changed', changed);
   const watch = (path, shown, state) => follow(path, {
     event: (name, page) => {
+      if (shown === mine) {
+        newest++;
+      }
       shown.show(page.items);
       [own, free].forEach(each => each.count());
     },

@@ -126,6 +126,41 @@ class CourierPageTest {
   }
 
   @Test
+  void a_list_that_arrives_late_does_not_bring_back_a_finished_delivery() {
+    Workers.account(home, "Lara", "COURIER");
+    try (Browser browser = Browser.open(Browser.PHONE)) {
+      Workers.logIn(browser, home + "/courier", "Lara");
+      String order = Workers.order(home, customer);
+      for (String command : new String[] {"accept", "prepare", "ready"}) {
+        Workers.move(home, order, command, owner);
+      }
+      browser.click("#free " + Workers.press(order, "claim"));
+      browser.find("#mine " + Workers.press(order, "pick-up"));
+      browser.run(
+          """
+          const real = window.fetch;
+          window.held = [];
+          window.fetch = async (url, options) => {
+            const answer = await real(url, options);
+            if (String(url).includes('/v1/deliveries?mine')) {
+              const text = await answer.text();
+              answer.text = async () => text;
+              answer.json = async () => JSON.parse(text);
+              await new Promise(release => window.held.push(release));
+            }
+            return answer;
+          };
+          """);
+      browser.click(Workers.press(order, "pick-up"));
+      await().atMost(SEEN_MAX).until(() -> (Boolean) browser.run("return held.length > 0;"));
+      browser.click(Workers.press(order, "deliver"));
+      browser.awaitGone(Workers.card(order));
+      browser.run("held[0](); return new Promise(handled => setTimeout(handled));");
+      assertThat(browser.isShown(Workers.card(order))).isFalse();
+    }
+  }
+
+  @Test
   void both_addresses_open_a_map_and_names_do_not_move_house_numbers() {
     Workers.account(home, "Mira", "COURIER");
     try (Browser browser = Browser.open(Browser.PHONE)) {

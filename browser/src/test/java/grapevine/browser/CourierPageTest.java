@@ -106,12 +106,7 @@ class CourierPageTest {
     Workers.account(home, "Olaf", "COURIER");
     try (Browser browser = Browser.open(Browser.PHONE)) {
       Workers.logIn(browser, home + "/courier", "Olaf");
-      String order = Workers.order(home, customer);
-      for (String command : new String[] {"accept", "prepare", "ready"}) {
-        Workers.move(home, order, command, owner);
-      }
-      browser.click("#free " + Workers.press(order, "claim"));
-      browser.find("#mine " + Workers.press(order, "pick-up"));
+      String order = claimReadyOrder(browser);
       browser.offline(true);
       browser.click(Workers.press(order, "pick-up"));
       browser.awaitText(Workers.card(order), "Picked up: not sent yet");
@@ -130,12 +125,7 @@ class CourierPageTest {
     Workers.account(home, "Lara", "COURIER");
     try (Browser browser = Browser.open(Browser.PHONE)) {
       Workers.logIn(browser, home + "/courier", "Lara");
-      String order = Workers.order(home, customer);
-      for (String command : new String[] {"accept", "prepare", "ready"}) {
-        Workers.move(home, order, command, owner);
-      }
-      browser.click("#free " + Workers.press(order, "claim"));
-      browser.find("#mine " + Workers.press(order, "pick-up"));
+      String order = claimReadyOrder(browser);
       browser.run(
           """
           const real = window.fetch;
@@ -143,9 +133,8 @@ class CourierPageTest {
           window.fetch = async (url, options) => {
             const answer = await real(url, options);
             if (String(url).includes('/v1/deliveries?mine')) {
-              const text = await answer.text();
-              answer.text = async () => text;
-              answer.json = async () => JSON.parse(text);
+              const page = await answer.json();
+              answer.json = async () => page;
               await new Promise(release => window.held.push(release));
             }
             return answer;
@@ -206,5 +195,15 @@ class CourierPageTest {
       browser.find("form.login");
       browser.awaitText("#banner", "Your session has ended");
     }
+  }
+
+  private static String claimReadyOrder(Browser browser) {
+    String order = Workers.order(home, customer);
+    for (String command : new String[] {"accept", "prepare", "ready"}) {
+      Workers.move(home, order, command, owner);
+    }
+    browser.click("#free " + Workers.press(order, "claim"));
+    browser.find("#mine " + Workers.press(order, "pick-up"));
+    return order;
   }
 }

@@ -30,6 +30,12 @@ final class LogTable {
   /** Most records in one row of a rewritten log, so that no row is too large. */
   private static final int PART_RECORDS = 1_000;
 
+  /**
+   * After this many updates, new stubs stop referring to earlier rows. Under steady load, each row
+   * has a stub that needs the row before. Without a break in that chain, no row could be deleted.
+   */
+  private static final int CHAIN_UPDATES_MAX = 1_024;
+
   private final SqliteConnection connection;
   private final ArrayDeque<Kept> kept = new ArrayDeque<>();
   // The first record of each update and its row, for the stubs in later rows. Only looked up by
@@ -154,6 +160,9 @@ final class LogTable {
       forget(kept.remove());
     }
     first = unsyncedFirst;
+    if (factsOf.size() >= CHAIN_UPDATES_MAX) {
+      factsOf.clear();
+    }
   }
 
   /** Call this when the open transaction was rolled back. */

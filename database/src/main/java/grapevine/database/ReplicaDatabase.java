@@ -35,13 +35,8 @@ import java.util.function.LongSupplier;
  * crash their records are executed again from the log.
  */
 public final class ReplicaDatabase implements Journal, AutoCloseable {
-  private static final int RECENT_MAX = 2048;
-
-  /** After so many commits the tables are written, so that a restart has little to read. */
-  private static final int COMMITS_BEHIND_MAX = 4096;
-
   private final DatabaseFile file;
-  private final int recentMax;
+  private final TableSchedule schedule;
   private final Schema schema;
   private final SqliteConnection connection;
   private final MemberTable memberTable;
@@ -70,7 +65,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   private ReplicaDatabase(DatabaseFile file, int recentMax, Schema schema) {
     this.file = file;
     this.schema = schema;
-    this.recentMax = recentMax;
+    this.schedule = new TableSchedule(file.owner(), recentMax);
     this.connection = file.writer();
     this.memberTable = new MemberTable(connection);
     this.written = StateRow.read(connection);
@@ -102,7 +97,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
    * @throws DamagedRecordException a row that is needed at the start is damaged
    */
   public static ReplicaDatabase open(Path directory, String name, LongSupplier newIncarnation) {
-    return open(directory, name, newIncarnation, RECENT_MAX);
+    return open(directory, name, newIncarnation, TableSchedule.RECENT_MAX);
   }
 
   /**
@@ -229,10 +224,9 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
     } else {
       log.append(timestamps, appended, value.executedSinceCommit());
     }
+    long commits = log.last() - written.logWritten();
     boolean isTablesDue =
-        rewriting != null
-            || value.recent().size() >= recentMax
-            || log.last() - written.logWritten() >= COMMITS_BEHIND_MAX;
+        rewriting != null || schedule.isDue(written.sequence(), value.sequence(), commits, members);
     return isTablesDue ? Optional.of(writeTables()) : Optional.empty();
   }
 

@@ -1,0 +1,42 @@
+package grapevine.database;
+
+import grapevine.protocol.Member;
+import grapevine.protocol.MemberId;
+import java.util.List;
+
+/**
+ * Decides when the tables are written. That stops the event loop for a moment, so the members take
+ * turns, and front ends can call the others meanwhile. They need no message for it: all execute the
+ * same operations, so their rows have nearly the same sequence numbers.
+ *
+ * @param recentMax the tables are written after this many executed operations at the latest
+ */
+record TableSchedule(MemberId me, int recentMax) {
+  static final int RECENT_MAX = 2048;
+
+  /** After so many commits the tables are written, so that a restart has little to read. */
+  private static final int COMMITS_BEHIND_MAX = 4096;
+
+  /**
+   * @param written the sequence number of the last row in the tables
+   * @param executed the sequence number of the newest row
+   * @param commits how many there were since the tables were written
+   */
+  boolean isDue(long written, long executed, long commits, List<Member> members) {
+    long ahead = headStart(members);
+    return commits >= COMMITS_BEHIND_MAX
+        || (executed + ahead) / recentMax > (written + ahead) / recentMax;
+  }
+
+  private long headStart(List<Member> members) {
+    int others = 0;
+    long before = 0;
+    for (Member member : members) {
+      if (member.isIn() && !member.id().equals(me)) {
+        others++;
+        before += member.id().compareTo(me) < 0 ? 1 : 0;
+      }
+    }
+    return before * recentMax / (others + 1);
+  }
+}

@@ -9,6 +9,7 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
 import grapevine.replica.forced.ForcedLogFactory;
 import grapevine.replica.link.AddressBook;
+import grapevine.replica.link.LinkConnector;
 import grapevine.replica.opendata.LiveProviders;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.Problem;
@@ -78,12 +79,8 @@ public final class Replica implements AutoCloseable {
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
     connector =
-        new ServerConnector(
-            server,
-            1,
-            1,
-            new DetectorConnectionFactory(encryption()),
-            new HttpConnectionFactory(http));
+        new LinkConnector(
+            server, new DetectorConnectionFactory(encryption()), new HttpConnectionFactory(http));
     connector.setHost(configuration.listen().host());
     connector.setPort(configuration.listen().port());
     server.addConnector(connector);

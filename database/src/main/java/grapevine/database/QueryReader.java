@@ -58,6 +58,14 @@ public final class QueryReader implements CommittedStates {
     return read(state -> answering.answer(query, state));
   }
 
+  /**
+   * As {@link QueryAnswering#recall}, from the newest state. Any thread may call this, because it
+   * does not use the connection.
+   */
+  public Optional<QueryResult> recall(Payload query) {
+    return answering.recall(query, new CommittedState(table, newestView.get()));
+  }
+
   /** As {@link QueryAnswering#readAhead}, from the newest state. */
   public boolean readAhead() {
     return answering.isAnyUnread() && newest(answering::readAhead);

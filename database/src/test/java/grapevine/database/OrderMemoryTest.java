@@ -67,6 +67,21 @@ class OrderMemoryTest {
   }
 
   @Test
+  void only_an_answer_that_still_holds_is_recalled() {
+    Payload query = Payload.of(Json.bytes(new Query.GetOrder(Samples.orderId("a"), CUSTOMER)));
+    rows.place("a", Service.DELIVERY, 1_000);
+    rows.commit();
+    assertThat(rows.reader().recall(query)).as("never read").isEmpty();
+
+    var read = rows.reader().answer(query);
+    assertThat(rows.reader().recall(query)).contains(read);
+
+    rows.command("a", OrderCommandKind.ACCEPT, 2_000, 50_000L);
+    rows.commit();
+    assertThat(rows.reader().recall(query)).as("changed").isEmpty();
+  }
+
+  @Test
   void the_memory_forgets_the_answers_that_were_not_asked_for_longest() {
     rows.place("a", Service.DELIVERY, 1_000);
     rows.commit();

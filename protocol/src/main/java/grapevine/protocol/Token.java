@@ -78,7 +78,7 @@ public record Token(VectorTimestamp vector, List<PendingWrite> pending, long lam
   }
 
   /** The number of the last record of this origin that the token names; 0 if it names none. */
-  long last(MemberId origin) {
+  public long last(MemberId origin) {
     long last = vector.get(origin);
     for (PendingWrite write : pending) {
       for (Dot dot : write.dots()) {

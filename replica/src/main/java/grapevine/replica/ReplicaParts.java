@@ -38,6 +38,7 @@ import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.link.PeerTargets;
 import grapevine.replica.loop.CallTrail;
+import grapevine.replica.loop.CoveredQueries;
 import grapevine.replica.loop.EventLoop;
 import grapevine.replica.loop.QueryReaders;
 import grapevine.replica.member.FenceWatch;
@@ -192,6 +193,7 @@ final class ReplicaParts {
     traffic =
         new LinkTraffic(
             queue,
+            new CoveredQueries(database::committedValue, view, trail, readers),
             view,
             frontEnds,
             releases,

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.common.link.LinkMessage;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Subjects;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.PendingWrite;
+import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReply.QueryReply;
 import grapevine.protocol.ReplicaReply.UpdateReply;
@@ -21,6 +23,10 @@ import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -74,6 +80,36 @@ class ReplicaTest {
       cluster.restart("rm3");
 
       await().atMost(TestFrontEnd.PATIENCE).untilAsserted(() -> assertEqualStates(cluster, 300));
+    }
+  }
+
+  /** Another program's lock on the database stands for a slow sync. */
+  @Test
+  void a_covered_query_does_not_wait_for_the_commit_of_an_update() throws SQLException {
+    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
+      TestFrontEnd rm1 = cluster.link("rm1");
+      Token token = tokenOf(rm1.place(ORDER, Token.EMPTY));
+      CallId next = new CallId(21, 22);
+      ReplicaCall update = TestFrontEnd.placing(900, next, token);
+      // A rise of the level reads before it writes, and SQLite would not wait for the lock then.
+      await()
+          .atMost(TestFrontEnd.PATIENCE)
+          .until(() -> rm1.releases() != null && rm1.releases().agreed() == FeatureLevel.KNOWN);
+      assertThat(TestFrontEnd.isFound(rm1.read(next, token))).isFalse();
+      String file = "jdbc:sqlite:" + cluster.directory("rm1").resolve("replica.db");
+
+      try (Connection other = DriverManager.getConnection(file);
+          Statement lock = other.createStatement()) {
+        lock.execute("BEGIN IMMEDIATE");
+        rm1.send(update);
+
+        assertThat(TestFrontEnd.isFound(rm1.read(ORDER, token))).as("from its rows").isTrue();
+        assertThat(TestFrontEnd.isFound(rm1.read(ORDER, token))).as("from memory").isTrue();
+        assertThat(TestFrontEnd.isFound(rm1.read(next, token))).as("R8").isFalse();
+        assertThat(rm1.replies()).doesNotContainKey(update.call());
+      }
+
+      rm1.awaitDone(List.of(update));
     }
   }
 

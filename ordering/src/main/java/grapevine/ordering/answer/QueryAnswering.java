@@ -21,16 +21,31 @@ import java.util.Optional;
 public record QueryAnswering(
     MemberId me, CatalogueQueries catalogue, RestaurantMemory restaurants, ProviderMode providers) {
   public QueryResult answer(Payload query, CommittedState state) throws CommittedState.Outdated {
-    Timestamps timestamps = state.timestamps();
-    // R6a: the shown data is on two disks if another member has all updates of mine in it.
+    Optional<QueryResult> known = recall(query, state);
+    if (known.isPresent()) {
+      return known.get();
+    }
+    Safety safety = safety(state.timestamps());
+    return result(read(query, state, safety), state.timestamps(), safety);
+  }
+
+  /** The same result as {@link #answer} if it is remembered, and empty otherwise. Reads no row. */
+  public Optional<QueryResult> recall(Payload query, CommittedState state) {
+    Safety safety = safety(state.timestamps());
+    return restaurants
+        .orders()
+        .find(query, state, safety)
+        .map(known -> result(known, state.timestamps(), safety));
+  }
+
+  // R6a: the shown data is on two disks if another member has all updates of mine in it.
+  private Safety safety(Timestamps timestamps) {
     boolean isOnTwoDisks = timestamps.value().get(me) <= timestamps.confirmed();
-    Safety safety = new Safety(timestamps.settled(), isOnTwoDisks ? 2 : 1);
-    Optional<Payload> known = restaurants.orders().find(query, state, safety);
-    return new QueryResult(
-        known.isPresent() ? known.get() : read(query, state, safety),
-        timestamps.value(),
-        timestamps.lamport(),
-        safety.durability());
+    return new Safety(timestamps.settled(), isOnTwoDisks ? 2 : 1);
+  }
+
+  private static QueryResult result(Payload answer, Timestamps timestamps, Safety safety) {
+    return new QueryResult(answer, timestamps.value(), timestamps.lamport(), safety.durability());
   }
 
   private Payload read(Payload query, CommittedState state, Safety safety)

@@ -18,6 +18,7 @@ import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLink;
 import grapevine.replica.link.PeerLinks;
+import grapevine.replica.loop.CoveredQueries;
 import grapevine.replica.member.ReleaseWatch;
 import grapevine.replica.member.Resubmission;
 import grapevine.replica.status.ReplicaMetrics;
@@ -28,10 +29,11 @@ import java.util.Optional;
 /**
  * Receives the messages that arrive on the links, and queues them for the event loop. It refuses
  * calls while OFFLINE and when the queue is full, and updates also while the disk is short of
- * space. Gossip continues meanwhile. Runs on Jetty's threads.
+ * space. Gossip continues meanwhile. Runs on the thread that reads all links, so it must not block.
  */
 public final class LinkTraffic implements IncomingLink.Listener {
   private final InputQueue queue;
+  private final CoveredQueries covered;
   private final CoreView view;
   private final FrontEndDirectory frontEnds;
   private final ReleaseWatch releases;
@@ -46,6 +48,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
 
   public LinkTraffic(
       InputQueue queue,
+      CoveredQueries covered,
       CoreView view,
       FrontEndDirectory frontEnds,
       ReleaseWatch releases,
@@ -57,6 +60,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
       DiskSpace space,
       Chaos chaos) {
     this.queue = queue;
+    this.covered = covered;
     this.view = view;
     this.frontEnds = frontEnds;
     this.releases = releases;
@@ -107,7 +111,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
         status.board().current() == ReplicaStatus.OFFLINE || resubmission.isPending() || isOut;
     boolean isShortOfSpace = space.isShort();
     List<Arrival> arrivals = new ArrayList<>(messages.size());
-    List<LinkMessage> refusals = new ArrayList<>(0);
+    List<LinkMessage> replies = new ArrayList<>(0);
     Optional<ProcessIdentity> sender = connection.identity();
     for (LinkMessage message : messages) {
       if (sender.isPresent() && !LinkRights.maySend(sender.get(), message)) {
@@ -117,11 +121,14 @@ public final class LinkTraffic implements IncomingLink.Listener {
       if (message instanceof LinkMessage.Call call) {
         connection.countCall();
         if (isOffline) {
-          refusals.add(refused(call.call(), Outcome.OFFLINE));
+          replies.add(refused(call.call(), Outcome.OFFLINE));
         } else if (isShortOfSpace && !(call.call() instanceof ReplicaCall.QueryCall)) {
-          refusals.add(refused(call.call(), Outcome.DISK_FULL));
+          replies.add(refused(call.call(), Outcome.DISK_FULL));
         } else {
-          arrivals.add(Arrival.call(call.call(), connection));
+          Arrival arrival = Arrival.call(call.call(), connection);
+          if (!covered.take(arrival, replies)) {
+            arrivals.add(arrival);
+          }
         }
       } else if (message instanceof LinkMessage.Consensus ordering) {
         if (isKnown(ordering.sender())) {
@@ -146,11 +153,11 @@ public final class LinkTraffic implements IncomingLink.Listener {
       // Gossip that finds the queue full is lost; its sender repeats it.
       if (arrival.input() instanceof Input.Call call) {
         metrics.countBusy();
-        refusals.add(refused(call.call(), Outcome.BUSY));
+        replies.add(refused(call.call(), Outcome.BUSY));
       }
     }
-    if (!refusals.isEmpty()) {
-      connection.send(refusals);
+    if (!replies.isEmpty()) {
+      connection.send(replies);
     }
   }
 

@@ -53,7 +53,7 @@ public final class CallTrail {
   private final ArrayBlockingQueue<Question> questions = new ArrayBlockingQueue<>(QUESTIONS_MAX);
 
   private volatile long watchedUntilMillis;
-  private boolean isWatched;
+  private volatile boolean isWatched;
 
   private record Question(CallId callId, CompletableFuture<CallPage> answer) {}
 
@@ -78,6 +78,11 @@ public final class CallTrail {
   public StepTrail.Page steps(String name) {
     watch();
     return steps.page(name);
+  }
+
+  /** Can be called on any thread. */
+  boolean isWatched() {
+    return isWatched;
   }
 
   void taken(Arrival arrival) {

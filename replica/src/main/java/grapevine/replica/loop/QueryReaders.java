@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -42,6 +43,7 @@ public final class QueryReaders implements AutoCloseable {
 
   private final ArrayBlockingQueue<Waiting> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
   private final ReplicaMetrics metrics;
+  private final List<QueryReader> readers = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final StatusGauge gauge = new StatusGauge();
   private volatile Consumer<DamagedRecordException> onDamage = damage -> {};
@@ -51,6 +53,7 @@ public final class QueryReaders implements AutoCloseable {
     this.metrics = metrics;
     for (int i = 1; i <= READERS; i++) {
       QueryReader reader = opener.get();
+      readers.add(reader);
       Thread thread = new Thread(() -> run(reader), name + "-reader-" + i);
       thread.setDaemon(true);
       threads.add(thread);
@@ -71,6 +74,14 @@ public final class QueryReaders implements AutoCloseable {
     long nowNanos = System.nanoTime();
     return oldestWaitNanos(nowNanos) <= InputQueue.CALL_WAIT_NANOS_MAX
         && waiting.offer(new Waiting(origin, query, nowNanos));
+  }
+
+  /** Adds the reply if the answer is remembered, so that no reader has to wake. */
+  boolean recall(CallTable.Origin origin, Payload query, List<LinkMessage> replies) {
+    // All readers share one memory.
+    Optional<QueryResult> known = isStopping ? Optional.empty() : readers.get(0).recall(query);
+    known.ifPresent(result -> replies.add(counted(origin, done(origin.call(), result))));
+    return known.isPresent();
   }
 
   public int length() {
@@ -146,11 +157,9 @@ public final class QueryReaders implements AutoCloseable {
     Map<Caller, List<LinkMessage>> replies = new LinkedHashMap<>();
     for (Waiting query : batch) {
       QueryReply reply = answer(reader, query);
-      metrics.replied(reply);
-      metrics.took(query.origin);
       replies
           .computeIfAbsent(query.origin.caller(), caller -> new ArrayList<>())
-          .add(new LinkMessage.Reply(reply));
+          .add(counted(query.origin, reply));
     }
     release(reader);
     replies.forEach(
@@ -176,14 +185,7 @@ public final class QueryReaders implements AutoCloseable {
       return QueryReply.refused(call, Outcome.BUSY, 0);
     }
     try {
-      QueryResult result = reader.answerNext(query.query);
-      return new QueryReply(
-          call,
-          Outcome.DONE,
-          result.answer(),
-          result.valueTimestamp(),
-          result.lamport(),
-          result.durability());
+      return done(call, reader.answerNext(query.query));
     } catch (DamagedRecordException e) {
       // Another replica manager can answer, and the row is repaired here.
       LOG.warn("a query could not be answered: {}", e.getMessage());
@@ -195,5 +197,21 @@ public final class QueryReaders implements AutoCloseable {
       LOG.warn("a query could not be answered", e);
       return QueryReply.refused(call, Outcome.FAILED, 0);
     }
+  }
+
+  private static QueryReply done(long call, QueryResult result) {
+    return new QueryReply(
+        call,
+        Outcome.DONE,
+        result.answer(),
+        result.valueTimestamp(),
+        result.lamport(),
+        result.durability());
+  }
+
+  private LinkMessage counted(CallTable.Origin origin, QueryReply reply) {
+    metrics.replied(reply);
+    metrics.took(origin);
+    return new LinkMessage.Reply(reply);
   }
 }

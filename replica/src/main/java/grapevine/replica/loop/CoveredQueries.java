@@ -1,0 +1,58 @@
+package grapevine.replica.loop;
+
+import grapevine.common.link.LinkMessage;
+import grapevine.protocol.ReplicaCall;
+import grapevine.protocol.ReplicaReport;
+import grapevine.protocol.Token;
+import grapevine.protocol.VectorTimestamp;
+import grapevine.replica.input.Arrival;
+import grapevine.replica.input.CallTable;
+import grapevine.replica.input.CoreView;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Takes queries past the event loop if the committed state covers their token (R7). The core would
+ * only pass them on to the readers, but after the sync of whatever updates came with them. It still
+ * gets every query that it might hold back or refuse. Thread-safe; never blocks.
+ */
+public final class CoveredQueries {
+  private final Supplier<VectorTimestamp> committedValue;
+  private final CoreView view;
+  private final CallTrail trail;
+  private final QueryReaders readers;
+
+  public CoveredQueries(
+      Supplier<VectorTimestamp> committedValue,
+      CoreView view,
+      CallTrail trail,
+      QueryReaders readers) {
+    this.committedValue = committedValue;
+    this.view = view;
+    this.trail = trail;
+    this.readers = readers;
+  }
+
+  /**
+   * Returns false if the call is for the event loop.
+   *
+   * @param replies gets the reply if it is known already; otherwise a reader sends it
+   */
+  public boolean take(Arrival arrival, List<LinkMessage> replies) {
+    // The live view draws only the calls that pass through the loop.
+    if (!(arrival.call() instanceof ReplicaCall.QueryCall query)
+        || trail.isWatched()
+        || !isCovered(query.prev(), committedValue.get(), view.report())) {
+      return false;
+    }
+    CallTable.Origin origin = CallTable.Origin.of(arrival);
+    return readers.recall(origin, query.query(), replies) || readers.offer(origin, query.query());
+  }
+
+  static boolean isCovered(Token prev, VectorTimestamp committed, ReplicaReport report) {
+    return CoreView.isActive(report) // R17
+        && prev.isCoveredBy(committed)
+        // R4: only the core knows whether this disk has lost a record that the token names.
+        && prev.last(report.member()) <= committed.get(report.member());
+  }
+}

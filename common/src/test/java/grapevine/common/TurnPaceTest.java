@@ -8,16 +8,30 @@ class TurnPaceTest {
   private final TurnPace pace = new TurnPace();
 
   @Test
-  void a_busy_loop_begins_its_next_turn_a_millisecond_after_the_last() {
+  void a_busy_loop_begins_its_next_turn_half_a_millisecond_after_the_last() {
+    assertTurnsLast(500_000, () -> pace.begin(4));
+  }
+
+  @Test
+  void a_loop_that_expects_many_inputs_waits_a_millisecond() {
+    assertTurnsLast(
+        1_000_000,
+        () -> {
+          pace.begin(1);
+          pace.expectMany();
+        });
+  }
+
+  private void assertTurnsLast(long nanos, Runnable turn) {
     long beganNanos = System.nanoTime();
     int turns = 20;
     for (int i = 0; i < turns; i++) {
       pace.await();
-      pace.begin(4);
+      turn.run();
     }
     pace.await();
     // Parking may end early, once in a while.
-    assertThat(System.nanoTime() - beganNanos).isGreaterThan(turns / 2 * 1_000_000L);
+    assertThat(System.nanoTime() - beganNanos).isGreaterThan((turns - 4) * nanos);
   }
 
   @Test

@@ -97,7 +97,7 @@ public final class UnansweredOrders implements AutoCloseable {
    * {@link #newest}.
    */
   public List<PlacedOrder> between(long after, long upTo) {
-    return states.newest(state -> state.placed(after, upTo));
+    return upTo <= after ? List.of() : states.newest(state -> state.placed(after, upTo));
   }
 
   /** Roughly the last sequence number before the orders that were placed since this time. */

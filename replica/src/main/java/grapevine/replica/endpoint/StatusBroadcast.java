@@ -41,6 +41,7 @@ public final class StatusBroadcast implements AutoCloseable {
   private final IncomingLinks connections;
   private final StatusBoard board;
   private final ScheduledExecutorService scheduler;
+  private long tickedMillis;
 
   public StatusBroadcast(
       ReplicaConfiguration configuration,
@@ -79,9 +80,19 @@ public final class StatusBroadcast implements AutoCloseable {
   }
 
   public void start() {
-    every(MEASURE_MILLIS, () -> board.measured(measure(System.nanoTime())));
-    every(PUSH_MILLIS, this::push);
-    every(SIMULATE_MILLIS, board::simulate);
+    every(MEASURE_MILLIS, this::tick);
+  }
+
+  // One task does all, because waking the thread costs more than the work.
+  private void tick() {
+    tickedMillis += MEASURE_MILLIS;
+    board.measured(measure(System.nanoTime()));
+    if (tickedMillis % SIMULATE_MILLIS == 0) {
+      board.simulate();
+    }
+    if (tickedMillis % PUSH_MILLIS == 0) {
+      push();
+    }
   }
 
   public LinkMessage message() {

@@ -47,6 +47,8 @@ public final class ExpiryScan {
   private final boolean isForOthers;
   private final ArrayDeque<PlacedOrder> early = new ArrayDeque<>();
   private long position = -1;
+  // The time of the order at which the scan has stopped, because it was not due yet.
+  private long awaitedMillis = Long.MIN_VALUE;
 
   /**
    * @param isForOthers whether it also makes updates that others should have made a while ago
@@ -68,20 +70,22 @@ public final class ExpiryScan {
     long age = UnansweredOrders.ANSWER_MILLIS_MAX + (isForOthers ? GRACE_MILLIS : 0);
     if (position < 0) {
       // Orders for later can have been placed long ago. After a restart, the slower of the two
-      // scans
-      // finds them.
+      // scans finds them.
       long ahead = isForOthers ? Timing.AHEAD_MILLIS_MAX : 0;
       position = orders.before(nowMillis - LOOK_BACK_MILLIS - ahead);
     }
     List<PlacedOrder> due = new ArrayList<>();
     takeEarly(due, nowMillis - age);
-    long upTo = Math.min(orders.newest(), position + ROWS_AT_ONCE);
+    // If the clock was set back past the awaited order, that order must be set aside.
+    boolean isWaiting = awaitedMillis > nowMillis - age && awaitedMillis <= nowMillis;
+    long upTo = isWaiting ? position : Math.min(orders.newest(), position + ROWS_AT_ONCE);
     boolean isAll = upTo < position + ROWS_AT_ONCE;
     for (PlacedOrder placed : orders.between(position, upTo)) {
       if (placed.dueAtMillis() > nowMillis && early.size() < EARLY_MAX) {
         early.add(placed);
       } else if (placed.dueAtMillis() > nowMillis - age) {
         upTo = placed.sequence() - 1;
+        awaitedMillis = placed.dueAtMillis();
         isAll = true;
         break;
       } else if (placed.dueAtMillis() > nowMillis - LOOK_BACK_MILLIS) {

@@ -26,6 +26,10 @@ import org.slf4j.LoggerFactory;
 public final class Scrubber implements AutoCloseable {
   private static final long PERIOD_MILLIS = 250;
   private static final int PERIODS_A_SECOND = 4;
+
+  /** The pause after the last row. Without it, a small database would be read twice a second. */
+  private static final long REST_MILLIS = 3_000;
+
   private static final int MET_MAX = 64;
   private static final int KNOWN_MAX = 4_096;
 
@@ -83,13 +87,16 @@ public final class Scrubber implements AutoCloseable {
 
   private void run() {
     try (scrub) {
+      long pauseMillis = PERIOD_MILLIS;
       while (!isStopping) {
-        DamagedRecordException damage = met.poll(PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        DamagedRecordException damage = met.poll(pauseMillis, TimeUnit.MILLISECONDS);
         try {
           if (damage != null) {
             mend(scrub.look(damage));
           } else if (rowsAtOnce > 0) {
-            take(scrub.next(rowsAtOnce));
+            RowScrub.Findings findings = scrub.next(rowsAtOnce);
+            take(findings);
+            pauseMillis = findings.isRoundOver() ? REST_MILLIS : PERIOD_MILLIS;
           }
         } catch (RuntimeException e) {
           LOG.error("rows could not be read again: check the disk", e);

@@ -97,6 +97,17 @@ class ExpiryScanTest {
     assertThat(expiredBy(new ExpiryScan(orders, true), MEMBERS.get(0), NOW + 2 * AGE)).isEmpty();
   }
 
+  @Test
+  void an_awaited_order_holds_up_no_other_when_the_clock_is_set_back() {
+    place("awaited", NOW);
+    ExpiryScan scan = new ExpiryScan(orders, true);
+    assertThat(expiredBy(scan, MEMBERS.get(0), NOW + 1)).isEmpty();
+
+    String next = place("next", NOW - 6 * AGE);
+
+    assertThat(expiredBy(scan, MEMBERS.get(0), NOW - 4 * AGE)).containsExactly(next);
+  }
+
   /** A front end's clock may be ahead. */
   @Test
   void an_order_from_the_future_holds_up_no_other() {

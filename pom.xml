@@ -164,6 +164,8 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing</arg>
             <arg>-Werror</arg>
+            <!-- Otherwise the JVM generates classes for each "a" + b that it meets, which slows down every start. -->
+            <arg>-XDstringConcat=inline</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <!-- NonApiType would have Map where a TreeMap promises the order that the protocol lives on. -->

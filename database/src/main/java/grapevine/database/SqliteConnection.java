@@ -166,7 +166,9 @@ final class SqliteConnection implements AutoCloseable {
       throw new DiskFullException("the disk is said to be full", null);
     }
     try {
-      connection.commit();
+      // The driver's own commit does the same, but parses both statements each time.
+      bound("COMMIT", NO_VALUES).executeUpdate();
+      bound("BEGIN", NO_VALUES).executeUpdate();
       isUsed = false;
     } catch (SQLException e) {
       throw failed("COMMIT", e);

@@ -1,6 +1,8 @@
 package grapevine.frontend.http;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpField;
@@ -72,10 +74,13 @@ public final class ApiRequest {
 
   /** One entry for each line of this header, in order. */
   public List<String> headerLines(String name) {
-    return headers.getFields(name).stream()
-        .map(HttpField::getValue)
-        .map(value -> value == null ? "" : value)
-        .toList();
+    List<String> lines = new ArrayList<>(1);
+    for (HttpField field : headers) {
+      if (field.is(name)) {
+        lines.add(Objects.requireNonNullElse(field.getValue(), ""));
+      }
+    }
+    return lines;
   }
 
   public Optional<String> header(String name) {

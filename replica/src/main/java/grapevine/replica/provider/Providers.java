@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import okhttp3.ConnectionSpec;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 
@@ -13,13 +14,7 @@ import okhttp3.OkHttpClient;
  * they fail at once, and nothing is sent.
  */
 public final class Providers implements AutoCloseable {
-  private final OkHttpClient http =
-      new OkHttpClient.Builder()
-          .followRedirects(false)
-          .followSslRedirects(false)
-          // OkHttp would repeat requests without regard to the limits.
-          .retryOnConnectionFailure(false)
-          .build();
+  private final OkHttpClient http;
   private final EnumMap<ProviderId, ProviderLine> lines = new EnumMap<>(ProviderId.class);
   private final PostcodesIo postcodes;
   private final Overpass map;
@@ -30,6 +25,7 @@ public final class Providers implements AutoCloseable {
   }
 
   Providers(ProviderSettings settings, Clock clock, Pause pause, UnaryOperator<Limits> adjustment) {
+    http = client(settings.mode());
     for (ProviderId provider : ProviderId.values()) {
       Limits limits = adjustment.apply(Limits.of(provider));
       lines.put(
@@ -46,6 +42,20 @@ public final class Providers implements AutoCloseable {
             lines.get(ProviderId.POSTCODES_IO), HttpUrl.get(settings.postcodes()), clock);
     map = new Overpass(lines.get(ProviderId.OVERPASS), HttpUrl.get(settings.overpass()), clock);
     hygiene = new HygieneRatings(lines.get(ProviderId.FSA), HttpUrl.get(settings.fsa()), clock);
+  }
+
+  private static OkHttpClient client(ProviderMode mode) {
+    OkHttpClient.Builder client =
+        new OkHttpClient.Builder()
+            .followRedirects(false)
+            .followSslRedirects(false)
+            // OkHttp would repeat requests without regard to the limits.
+            .retryOnConnectionFailure(false);
+    if (mode == ProviderMode.OFFLINE) {
+      // Nothing is sent. With TLS, the start would wait until the system's certificates are read.
+      client.connectionSpecs(List.of(ConnectionSpec.CLEARTEXT));
+    }
+    return client.build();
   }
 
   public PostcodeProvider postcodes() {

@@ -26,9 +26,10 @@ local function prepare_place(all, body, run)
   local heads, tails, count = {}, {}, #all
   for i, customer in ipairs(all) do
     customer.headers["Content-Type"] = "application/json"
-    customer.headers["Idempotency-Key"] = run .. "-" .. number .. "-KEY"
+    customer.headers["Idempotency-Key"] = run .. "-" .. number .. "-{n}"
     local text = wrk.format("POST", "/v1/orders", customer.headers, body)
-    local from, to = text:find("KEY", 1, true)
+    -- No token has braces. Letters could occur in one by chance.
+    local from, to = text:find("{n}", 1, true)
     heads[i], tails[i] = text:sub(1, from - 1), text:sub(to + 1)
   end
   local n = 0

@@ -11,6 +11,8 @@ peers=() rounds=3 seconds=10 warm_up=20 base=27000 json='' keep=false earlier=''
 connections=(1 16 64 256) operations=(place read)
 systems=() work='' runs=''
 
+# shellcheck source=scripts/jvm-flags.sh
+. "$root/scripts/jvm-flags.sh"
 # shellcheck source=benchmark/compare/install.sh
 . "$here/install.sh"
 # shellcheck source=benchmark/compare/systems.sh

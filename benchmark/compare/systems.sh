@@ -7,7 +7,8 @@ readonly start_seconds=30
 declare -A children # for each system, the ids of its processes that are children of this one
 
 # The HTTP service runs in the same kind of JVM as a front end, with more memory than it needs.
-readonly java=("${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:+UseSerialGC -Xshare:auto
+# shellcheck disable=SC2207 # one flag or none
+readonly java=("${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:+UseSerialGC -Xshare:auto $(huge_pages_flag)
   -cp "$root/benchmark/target/grapevine-benchmark.jar")
 
 url_of() { # system

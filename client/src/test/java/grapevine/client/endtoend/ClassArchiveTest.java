@@ -41,7 +41,7 @@ class ClassArchiveTest {
   void copyTheScriptBesideAJar() throws IOException {
     Path project = Path.of("..").toAbsolutePath().normalize();
     Files.createDirectories(root.resolve("scripts"));
-    for (String script : List.of("java.sh", "build.sh")) {
+    for (String script : List.of("java.sh", "jvm-flags.sh", "build.sh")) {
       Files.copy(project.resolve("scripts/" + script), root.resolve("scripts/" + script));
     }
     Files.copy(project.resolve("grapevine"), root.resolve("grapevine"));

@@ -1,0 +1,40 @@
+# shellcheck shell=bash
+# Part of grapevine: the JVM's flags for each part.
+
+# shellcheck disable=SC2034 # the caller reads flags
+find_flags() { # part; sets flags
+  case $1 in
+    simulator) flags="-Xmx1g -XX:+UseSerialGC -Xshare:auto" ;;
+    # The checker stays small: the cluster under test needs the machine more.
+    faults) flags="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
+    # The JVM's second compiler would take processor time from the cluster that is measured.
+    benchmark) flags="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
+    # Few objects live long, so a larger young generation would only use more memory (docs/operations.md, Memory).
+    replica) flags="-Xms128m -Xmx512m -Xmn64m $(server_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
+    # With as little inlining as a replica manager, a front end would stay a tenth slower.
+    frontend) flags="-Xmx256m $(server_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
+    # A client runs for seconds: the JVM's first compiler is enough and starts sooner.
+    client) flags="-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
+  esac
+}
+
+server_flags() {
+  # Versions of Java that lack a flag ignore it.
+  echo -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xshare:auto
+  # Out of memory, a process answers some calls and loses others. It exits instead, so that the others are asked.
+  echo -XX:+ExitOnOutOfMemoryError
+  # Java's second compiler begins later, so that it leaves out code that runs only at the start, or in heartbeats.
+  echo -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=5000
+  echo -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000
+  # It spends most of its time on loops, and on huge methods into which it inlines all that they call. With less of both, new
+  # processes reach their speed sooner.
+  echo -XX:MaxInlineLevel=9 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-PartialPeelLoop -XX:-LoopUnswitching
+  # Gives the memory that the compilers have freed back to the system. Some updates of Java 17 call this experimental.
+  [[ $OSTYPE != linux-gnu* ]] || echo -XX:+UnlockExperimentalVMOptions -XX:TrimNativeHeapInterval=5000
+  huge_pages_flag
+}
+
+# Huge pages save address translations, which cost most in virtual machines. Where there are none, the JVM would warn.
+huge_pages_flag() {
+  ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || echo -XX:+UseTransparentHugePages
+}

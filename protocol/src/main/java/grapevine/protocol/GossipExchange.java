@@ -14,6 +14,9 @@ final class GossipExchange {
   /** A peer that has heard everything, and has nothing new itself, gets a message this seldom. */
   private static final int QUIET_INTERVALS = 10;
 
+  /** A message that is more than an eighth full is a bulk. Smaller ones are cheap to repeat. */
+  private static final int BULK_PART = 8;
+
   private final ReplicaSettings settings;
   private final MemberId me;
   private final UpdateLog log;
@@ -257,7 +260,7 @@ final class GossipExchange {
       boolean hasNews = hasNewsFor(peer);
       boolean mustGoOn = peer.isBehind() && peer.isNews(held, log.last(me));
       if (peer.isPullWanted() || mustGoOn || (isDue && peer.lacksOld(held))) {
-        List<LogRecord> records = recordsAbove(held);
+        List<LogRecord> records = recordsFor(peer, held);
         Gossip.Kind kind = peer.isPullWanted() ? Gossip.Kind.PULL : Gossip.Kind.PUSH;
         boolean isCutShort = records.size() < log.countAbove(held);
         sends.add(gossip(peer, kind, peer.sentAll(tick, held, log.last(me), isCutShort), records));
@@ -267,7 +270,9 @@ final class GossipExchange {
         // Sends only the own records, because the other origins send theirs. If one of them fails,
         // the branch above sends its records after an interval.
         List<LogRecord> own =
-            log.above(held, me, settings.gossipRecordsMax(), settings.gossipBytesMax());
+            peer.isBulkUnderWay()
+                ? List.of()
+                : log.above(held, me, settings.gossipRecordsMax(), settings.gossipBytesMax());
         long sequence = peer.sentOwn(tick, held, log.last(me));
         sends.add(
             gossip(peer, Gossip.Kind.PUSH, sequence, own.stream().map(this::shortened).toList()));
@@ -315,12 +320,24 @@ final class GossipExchange {
 
   private Effect answer(Peer peer, Gossip asked) {
     List<LogRecord> records =
-        asked.kind() == Gossip.Kind.PULL ? recordsAbove(asked.replicaTimestamp()) : List.of();
+        asked.kind() == Gossip.Kind.PULL ? recordsFor(peer, asked.replicaTimestamp()) : List.of();
     return gossip(peer, Gossip.Kind.ANSWER, asked.sequence(), records);
   }
 
-  private List<LogRecord> recordsAbove(VectorTimestamp held) {
-    return log.above(held, settings.gossipRecordsMax(), settings.gossipBytesMax());
+  /**
+   * Chooses the records of a message that leaves now. The own ones come first, so that a peer that
+   * is far behind gets different records from each member.
+   */
+  private List<LogRecord> recordsFor(Peer peer, VectorTimestamp held) {
+    if (peer.isBulkUnderWay()) {
+      return List.of();
+    }
+    List<LogRecord> records =
+        log.allAbove(held, me, settings.gossipRecordsMax(), settings.gossipBytesMax());
+    if (records.size() > settings.gossipRecordsMax() / BULK_PART) {
+      peer.sendsBulk();
+    }
+    return records;
   }
 
   private Effect gossip(

@@ -22,6 +22,8 @@ final class Peer {
   private VectorTimestamp heldWhenSent = VectorTimestamp.ZERO;
   private long ownWhenSent;
   private long sequence;
+  // The first message whose answer shows what became of the last bulk; 0 if that is known.
+  private long bulkSequence;
   private long sentTick = NEVER;
   private long newsTick = NEVER;
   private long lookedTick = NEVER;
@@ -68,6 +70,7 @@ final class Peer {
   void link(boolean isUp) {
     link = isUp ? LinkState.UP : LinkState.DOWN;
     isInFlight = false;
+    bulkSequence = 0;
     isPullWanted = isUp;
   }
 
@@ -167,6 +170,19 @@ final class Peer {
     return isGivenUp || own > ownWhenSent || !held.equals(heldWhenSent);
   }
 
+  /** Notes that many records go with the next message, or before it in the answer to a pull. */
+  void sendsBulk() {
+    bulkSequence = sequence + 1;
+  }
+
+  /**
+   * Whether many records were sent, and no answer since shows whether they arrived. Messages have
+   * no records meanwhile. A peer that is only slow would get slower with each repetition.
+   */
+  boolean isBulkUnderWay() {
+    return bulkSequence != 0;
+  }
+
   /** Notes that a message with records of every origin goes now, and returns its number. */
   long sentAll(long tick, VectorTimestamp held, long own, boolean isCutShort) {
     isPullWanted = false;
@@ -188,6 +204,9 @@ final class Peer {
    */
   void answered(long answeredSequence) {
     hasAnswered = true;
+    if (answeredSequence >= bulkSequence) {
+      bulkSequence = 0;
+    }
     if (answeredSequence == sequence) {
       isInFlight = false;
     }

@@ -94,10 +94,13 @@ final class UpdateLog {
   /**
    * All records above {@code known}, origin by origin, as far as the limits allow. At least one if
    * there is any.
+   *
+   * @param first the origin to begin with
    */
-  List<LogRecord> above(VectorTimestamp known, int recordsMax, int bytesMax) {
+  List<LogRecord> allAbove(VectorTimestamp known, MemberId first, int recordsMax, int bytesMax) {
     Batch batch = new Batch(recordsMax, bytesMax);
-    runs.forEach((origin, run) -> run.copyAbove(known.get(origin), batch));
+    runs.tailMap(first).forEach((origin, run) -> run.copyAbove(known.get(origin), batch));
+    runs.headMap(first).forEach((origin, run) -> run.copyAbove(known.get(origin), batch));
     return batch.records;
   }
 
@@ -113,10 +116,10 @@ final class UpdateLog {
 
   /** All records, origin by origin. */
   List<LogRecord> records() {
-    return above(floor, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    return runs.values().stream().flatMap(run -> run.records.stream()).toList();
   }
 
-  /** How many records {@link #above} would return without bounds. */
+  /** How many records {@link #allAbove} would return without bounds. */
   long countAbove(VectorTimestamp known) {
     long count = 0;
     for (Map.Entry<MemberId, Run> entry : runs.entrySet()) {

@@ -1,9 +1,9 @@
 package grapevine.protocol;
 
+import static grapevine.protocol.Examples.answerTo;
 import static grapevine.protocol.Examples.dot;
-import static grapevine.protocol.Examples.member;
-import static grapevine.protocol.Examples.only;
 import static grapevine.protocol.Examples.record;
+import static grapevine.protocol.Examples.sentTo;
 import static grapevine.protocol.Examples.timestamp;
 import static grapevine.protocol.Examples.update;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,7 +28,7 @@ class CatchingUpTest {
 
   @Test
   void a_slow_peer_does_not_get_a_bulk_again() {
-    List<Gossip> pushed = sent(rm2.ticks(2 * TIMEOUTS_TICKS));
+    List<Gossip> pushed = sentTo("rm3", rm2.ticks(2 * TIMEOUTS_TICKS));
 
     assertThat(pushed).hasSizeGreaterThan(3);
     assertThat(dots(pushed)).hasSize(MANY);
@@ -38,12 +38,12 @@ class CatchingUpTest {
   @Test
   void a_bulk_is_sent_again_when_an_answer_shows_that_it_was_lost() {
     assertThat(dots(pull())).hasSize(MANY);
-    List<Gossip> later = sent(rm2.ticks(TIMEOUTS_TICKS));
+    List<Gossip> later = sentTo("rm3", rm2.ticks(TIMEOUTS_TICKS));
     assertThat(dots(later)).isEmpty();
 
     answer(later.get(0), VectorTimestamp.ZERO);
 
-    assertThat(dots(sent(rm2.ticks(TIMEOUTS_TICKS)))).hasSize(MANY);
+    assertThat(dots(sentTo("rm3", rm2.ticks(TIMEOUTS_TICKS)))).hasSize(MANY);
   }
 
   @Test
@@ -52,28 +52,28 @@ class CatchingUpTest {
 
     rm2.step(new Input.Link("rm3", false));
 
-    assertThat(dots(sent(rm2.step(new Input.Link("rm3", true))))).hasSize(MANY);
+    assertThat(dots(sentTo("rm3", rm2.step(new Input.Link("rm3", true))))).hasSize(MANY);
   }
 
   @Test
   void the_answer_to_an_earlier_message_says_nothing_about_a_bulk() {
-    Gossip earlier = sent(rm2.update(update(99, Token.EMPTY))).get(0);
+    Gossip earlier = sentTo("rm3", rm2.update(update(99, Token.EMPTY))).get(0);
     assertThat(dots(pull())).hasSize(MANY + 1);
 
     answer(earlier, timestamp("rm2", 1));
 
-    assertThat(dots(sent(rm2.ticks(TIMEOUTS_TICKS)))).isEmpty();
+    assertThat(dots(sentTo("rm3", rm2.ticks(TIMEOUTS_TICKS)))).isEmpty();
   }
 
   @Test
   void new_records_follow_when_the_bulk_has_arrived() {
     assertThat(dots(pull())).hasSize(MANY);
-    Gossip empty = sent(rm2.update(update(99, Token.EMPTY))).get(0);
+    Gossip empty = sentTo("rm3", rm2.update(update(99, Token.EMPTY))).get(0);
     assertThat(empty.records()).isEmpty();
 
     answer(empty, timestamp("rm1", MANY));
 
-    assertThat(dots(sent(rm2.ticks(1)))).containsExactly(dot("rm2", 1));
+    assertThat(dots(sentTo("rm3", rm2.ticks(1)))).containsExactly(dot("rm2", 1));
   }
 
   @Test
@@ -84,30 +84,11 @@ class CatchingUpTest {
   }
 
   private List<Gossip> pull() {
-    return sent(rm2.receive("rm3", Gossip.Kind.PULL, VectorTimestamp.ZERO));
+    return sentTo("rm3", rm2.receive("rm3", Gossip.Kind.PULL, VectorTimestamp.ZERO));
   }
 
   private void answer(Gossip asked, VectorTimestamp held) {
-    VectorTimestamp zero = VectorTimestamp.ZERO;
-    rm2.step(
-        new Input.Received(
-            new Gossip(
-                Gossip.Kind.ANSWER,
-                member("rm3"),
-                rm2.me,
-                asked.sequence(),
-                held,
-                zero,
-                zero,
-                0,
-                List.of())));
-  }
-
-  private static List<Gossip> sent(List<Effect> effects) {
-    return only(Effect.Send.class, effects).stream()
-        .filter(send -> send.peer().equals("rm3"))
-        .map(Effect.Send::gossip)
-        .toList();
+    rm2.step(new Input.Received(answerTo(asked, held)));
   }
 
   private static List<Dot> dots(List<Gossip> messages) {

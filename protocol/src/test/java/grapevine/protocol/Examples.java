@@ -74,4 +74,25 @@ final class Examples {
         0,
         List.of());
   }
+
+  static List<Gossip> sentTo(String peer, List<Effect> effects) {
+    return only(Effect.Send.class, effects).stream()
+        .filter(send -> send.peer().equals(peer))
+        .map(Effect.Send::gossip)
+        .toList();
+  }
+
+  /** The receiver of a message answers that it holds this. */
+  static Gossip answerTo(Gossip asked, VectorTimestamp held) {
+    return new Gossip(
+        Gossip.Kind.ANSWER,
+        asked.receiver(),
+        asked.sender(),
+        asked.sequence(),
+        held,
+        VectorTimestamp.ZERO,
+        VectorTimestamp.ZERO,
+        0,
+        List.of());
+  }
 }

@@ -1,9 +1,11 @@
 package grapevine.protocol;
 
+import static grapevine.protocol.Examples.answerTo;
 import static grapevine.protocol.Examples.dot;
 import static grapevine.protocol.Examples.member;
 import static grapevine.protocol.Examples.only;
 import static grapevine.protocol.Examples.record;
+import static grapevine.protocol.Examples.sentTo;
 import static grapevine.protocol.Examples.timestamp;
 import static grapevine.protocol.Examples.token;
 import static grapevine.protocol.Examples.update;
@@ -16,13 +18,6 @@ import org.junit.jupiter.api.Test;
 /** Exact steps of gossip and of the order in which records are executed. */
 class GossipTest {
   private final ReplicaBench rm1 = ReplicaBench.started("rm1", "rm2", "rm3");
-
-  private static List<Gossip> sentTo(String peer, List<Effect> effects) {
-    return only(Effect.Send.class, effects).stream()
-        .filter(send -> send.peer().equals(peer))
-        .map(Effect.Send::gossip)
-        .toList();
-  }
 
   /** R12: one message in flight to each peer; what gathers meanwhile goes with the next. */
   @Test
@@ -50,19 +45,6 @@ class GossipTest {
         .containsExactly(dot("rm1", 2));
   }
 
-  private Gossip answerTo(Gossip asked, VectorTimestamp held) {
-    return new Gossip(
-        Gossip.Kind.ANSWER,
-        member("rm2"),
-        rm1.me,
-        asked.sequence(),
-        held,
-        VectorTimestamp.ZERO,
-        VectorTimestamp.ZERO,
-        0,
-        List.of());
-  }
-
   /** R12: an own record travels as a stub if another member has stamped the same update. */
   @Test
   void the_second_record_of_a_call_travels_as_a_stub() {
@@ -77,7 +59,7 @@ class GossipTest {
     bench.update(update(2, Token.EMPTY));
     bench.push("rm2", record("rm2", 1, callId, Token.EMPTY));
     bench.ticks(1);
-    Gossip answer = answerFromRm3(first, timestamp("rm1", 1));
+    Gossip answer = answerTo(first, timestamp("rm1", 1));
     return sentTo("rm3", bench.step(new Input.Received(answer))).get(0).records();
   }
 
@@ -328,7 +310,7 @@ class GossipTest {
       effects.addAll(rm1.ticks(1));
       for (Gossip gossip : sentTo("rm3", effects)) {
         sent.addAll(gossip.records());
-        rm1.step(new Input.Received(answerFromRm3(gossip, timestamp("rm1", n))));
+        rm1.step(new Input.Received(answerTo(gossip, timestamp("rm1", n))));
       }
     }
     assertThat(sent).extracting(GossipRecord::dot).contains(dot("rm2", 1));
@@ -351,18 +333,5 @@ class GossipTest {
       }
     }
     assertThat(sent).isEmpty();
-  }
-
-  private Gossip answerFromRm3(Gossip asked, VectorTimestamp held) {
-    return new Gossip(
-        Gossip.Kind.ANSWER,
-        member("rm3"),
-        rm1.me,
-        asked.sequence(),
-        held,
-        VectorTimestamp.ZERO,
-        VectorTimestamp.ZERO,
-        0,
-        List.of());
   }
 }

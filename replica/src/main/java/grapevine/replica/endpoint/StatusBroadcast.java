@@ -80,18 +80,26 @@ public final class StatusBroadcast implements AutoCloseable {
   }
 
   public void start() {
-    every(MEASURE_MILLIS, this::tick);
+    // Ends only with the scheduler.
+    var unused =
+        scheduler.scheduleWithFixedDelay(
+            this::tick, MEASURE_MILLIS, MEASURE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   // One task does all, because waking the thread costs more than the work.
   private void tick() {
     tickedMillis += MEASURE_MILLIS;
-    board.measured(measure(System.nanoTime()));
-    if (tickedMillis % SIMULATE_MILLIS == 0) {
-      board.simulate();
-    }
-    if (tickedMillis % PUSH_MILLIS == 0) {
-      push();
+    try {
+      board.measured(measure(System.nanoTime()));
+      if (tickedMillis % SIMULATE_MILLIS == 0) {
+        board.simulate();
+      }
+      if (tickedMillis % PUSH_MILLIS == 0) {
+        push();
+      }
+    } catch (RuntimeException e) {
+      // An exception would silently end the schedule.
+      LOG.error("the status could not be told", e);
     }
   }
 
@@ -121,19 +129,5 @@ public final class StatusBroadcast implements AutoCloseable {
 
   private void push() {
     connections.sendToFrontEnds(message());
-  }
-
-  private void every(long millis, Runnable task) {
-    Runnable guarded =
-        () -> {
-          try {
-            task.run();
-          } catch (RuntimeException e) {
-            // An exception would silently end the schedule.
-            LOG.error("the status could not be told", e);
-          }
-        };
-    // Ends only with the scheduler.
-    var unused = scheduler.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
   }
 }

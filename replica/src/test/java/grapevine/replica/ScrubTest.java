@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import grapevine.common.release.FeatureLevel;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
+import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.Token;
 import grapevine.replica.repair.OperationSource;
 import java.nio.file.Path;
@@ -14,7 +15,9 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,10 +39,12 @@ class ScrubTest {
       cluster.stop("rm2");
       cluster.restart("rm2", 0);
       TestFrontEnd rm2 = cluster.link("rm2");
-      for (int i = 1; i <= ORDERS; i++) {
-        rm2.send(TestFrontEnd.placing(10_000 + i, new CallId(1, i), Token.EMPTY));
-      }
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> rm2.replies().size() == ORDERS);
+      List<ReplicaCall> orders =
+          IntStream.rangeClosed(1, ORDERS)
+              .mapToObj(i -> TestFrontEnd.placing(10_000 + i, new CallId(1, i), Token.EMPTY))
+              .toList();
+      orders.forEach(rm2::send);
+      rm2.awaitDone(orders);
       await()
           .atMost(TestFrontEnd.PATIENCE)
           .until(() -> metric(cluster, "rm1", "grapevine_table_rows_total") > 0);
@@ -49,12 +54,14 @@ class ScrubTest {
 
       awaitStillness(cluster);
 
-      damage("UPDATE operation SET row = substr(row, 1, length(row) - 1) || x'07' WHERE id = 1");
-      damage("UPDATE log SET crc = crc + 1 WHERE id = (SELECT max(id) FROM log)");
+      damage(
+          "UPDATE operation SET row = substr(row, 1, length(row) - 1) || x'07' WHERE id = 1",
+          "UPDATE log SET crc = crc + 1 WHERE id = (SELECT max(id) FROM log)");
 
       // Reading everything again takes ten seconds on an idle machine.
       await()
           .atMost(TestFrontEnd.PATIENCE.multipliedBy(3))
+          .failFast(() -> assertThat(cluster.replica("rm2").failure()).isNotDone())
           .untilAsserted(
               () -> {
                 assertThat(repaired(cluster, "operation")).isEqualTo(1);
@@ -111,12 +118,17 @@ class ScrubTest {
         .sum();
   }
 
-  private void damage(String sql) throws SQLException {
+  /** In one transaction: a second one could hold the lock while the first damage is mended. */
+  private void damage(String... changes) throws SQLException {
     try (Connection connection =
             DriverManager.getConnection(
                 "jdbc:sqlite:" + directory.resolve("rm2").resolve("replica.db"));
         Statement statement = connection.createStatement()) {
-      statement.execute(sql);
+      connection.setAutoCommit(false);
+      for (String change : changes) {
+        assertThat(statement.executeUpdate(change)).as(change).isEqualTo(1);
+      }
+      connection.commit();
     }
   }
 }

@@ -136,7 +136,9 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
           <!-- The version that a running process tells. -->
-          <configuration><archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive></configuration></plugin>
+          <configuration><archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
+            <!-- SQLite and Argon2 are native libraries. Without this, Java 24 and later warn of them at every start. -->
+            <manifestEntries><Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access></manifestEntries></archive></configuration></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
         <!-- A runnable module lists this plugin and so gets target/lib beside its jar, as its manifest expects. -->

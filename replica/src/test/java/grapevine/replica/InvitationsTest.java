@@ -46,7 +46,8 @@ class InvitationsTest {
 
         assertThat(
                 cluster
-                    .post("rm1", "/admin/retire", "{\"name\":\"fe3\",\"frontEnd\":true}")
+                    .postWithMajority(
+                        "rm1", "/admin/retire", "{\"name\":\"fe3\",\"frontEnd\":true}")
                     .statusCode())
             .isEqualTo(200);
         await().atMost(TestFrontEnd.PATIENCE).until(() -> !link.isOpen());
@@ -67,7 +68,8 @@ class InvitationsTest {
           .hasMessageContaining("ask one that has the cluster key");
 
       cluster.stop("rm2");
-      assertThat(cluster.post("rm1", "/admin/retire", "{\"name\":\"rm2\"}").statusCode())
+      assertThat(
+              cluster.postWithMajority("rm1", "/admin/retire", "{\"name\":\"rm2\"}").statusCode())
           .isEqualTo(200);
       assertThatThrownBy(
               () ->

@@ -107,12 +107,13 @@ class MembersTest {
               () ->
                   Json.read(cluster.get("rm1", "/status").body(), StatusPage.class).peers().stream()
                       .anyMatch(peer -> peer.name().equals("rm3") && !peer.linkUp()));
-      HttpResponse<String> refused = cluster.post("rm1", "/admin/join", asked);
+      HttpResponse<String> refused = cluster.postWithMajority("rm1", "/admin/join", asked);
       assertThat(refused.statusCode()).isEqualTo(503);
       assertThat(refused.body()).contains("MEMBER_SILENT", "rm3", "cluster retire");
       assertThat(cluster.state("rm1", "rm4")).isEmpty();
 
-      assertThat(cluster.post("rm1", "/admin/retire", "{\"name\":\"rm3\"}").statusCode())
+      assertThat(
+              cluster.postWithMajority("rm1", "/admin/retire", "{\"name\":\"rm3\"}").statusCode())
           .isEqualTo(200);
       cluster.join("rm4", "rm1");
       cluster.awaitState("rm4", "rm4", State.ACTIVE);
@@ -138,7 +139,8 @@ class MembersTest {
           .hasMessageContaining("cluster retire rm3");
       cluster.stop("rm3");
 
-      HttpResponse<String> retired = cluster.post("rm1", "/admin/retire", "{\"name\":\"rm3\"}");
+      HttpResponse<String> retired =
+          cluster.postWithMajority("rm1", "/admin/retire", "{\"name\":\"rm3\"}");
       assertThat(retired.statusCode()).isEqualTo(200);
       assertThat(Json.read(retired.body(), MembersPage.Entry.class).state())
           .isEqualTo(State.RETIRED);
@@ -178,7 +180,7 @@ class MembersTest {
       cluster.awaitMajority("rm2");
       RecoveryTest.place(cluster, "rm2", 1);
       CompletableFuture<ReplicaFailure> end = cluster.replica("rm2").failure();
-      assertThat(cluster.post("rm2", "/admin/leave", "").statusCode()).isEqualTo(200);
+      assertThat(cluster.postWithMajority("rm2", "/admin/leave", "").statusCode()).isEqualTo(200);
       await().atMost(TestFrontEnd.PATIENCE).until(end::isDone);
       assertThat(end.join().exitCode()).isEqualTo(ExitCode.STOPPED);
       cluster.stop("rm2");
@@ -210,7 +212,8 @@ class MembersTest {
       cluster.restart("rm1");
       cluster.restart("rm2");
       cluster.awaitMajority("rm1");
-      assertThat(cluster.post("rm1", "/admin/retire", "{\"name\":\"rm3\"}").statusCode())
+      assertThat(
+              cluster.postWithMajority("rm1", "/admin/retire", "{\"name\":\"rm3\"}").statusCode())
           .isEqualTo(200);
 
       cluster.restart("rm3");
@@ -254,7 +257,8 @@ class MembersTest {
           .hasMessageContaining("./grapevine cluster retire rm3 --url http://127.0.0.1:")
           .hasNoCause();
       cluster.stop("rm3");
-      assertThat(cluster.post("rm1", "/admin/retire", "{\"name\":\"rm3\"}").statusCode())
+      assertThat(
+              cluster.postWithMajority("rm1", "/admin/retire", "{\"name\":\"rm3\"}").statusCode())
           .isEqualTo(200);
       cluster.restart("rm3");
       assertThat(awaitFailure(cluster, "rm3").exitCode()).isEqualTo(ExitCode.RETIRED);

@@ -163,6 +163,13 @@ public final class TestCluster implements AutoCloseable {
             .POST(HttpRequest.BodyPublishers.ofString(body)));
   }
 
+  /** Asks again during an election, because a member that was stopped may have been the leader. */
+  HttpResponse<String> postWithMajority(String name, String path, String body) {
+    return await()
+        .atMost(TestFrontEnd.PATIENCE.multipliedBy(2))
+        .until(() -> post(name, path, body), answer -> !answer.body().contains("NO_MAJORITY"));
+  }
+
   MembersPage members(String name) {
     return Json.read(get(name, "/members").body(), MembersPage.class);
   }

@@ -40,10 +40,7 @@ class ScrubTest {
       cluster.restart("rm2", 0);
       TestFrontEnd rm2 = cluster.link("rm2");
       List<ReplicaCall> orders =
-          IntStream.rangeClosed(1, ORDERS)
-              .mapToObj(i -> TestFrontEnd.placing(10_000 + i, new CallId(1, i), Token.EMPTY))
-              .toList();
-      orders.forEach(rm2::send);
+          IntStream.rangeClosed(1, ORDERS).mapToObj(i -> send(rm2, i)).toList();
       rm2.awaitDone(orders);
       await()
           .atMost(TestFrontEnd.PATIENCE)
@@ -52,6 +49,8 @@ class ScrubTest {
           .atMost(TestFrontEnd.PATIENCE)
           .until(() -> metric(cluster, "rm2", "grapevine_table_rows_total") > 0);
 
+      // Calls are taken in order, so no repeated one waits behind this.
+      rm2.awaitDone(List.of(send(rm2, ORDERS + 1)));
       awaitStillness(cluster);
 
       damage(
@@ -89,7 +88,16 @@ class ScrubTest {
     }
   }
 
-  /** An outsider that writes between a look and a write of the process ends it. */
+  private static ReplicaCall send(TestFrontEnd link, int order) {
+    ReplicaCall call = TestFrontEnd.placing(10_000 + order, new CallId(1, order), Token.EMPTY);
+    link.send(call);
+    return call;
+  }
+
+  /**
+   * An outsider that writes between a look and a write of the process ends it. A pause between
+   * commits may be a slow disk, so the log must be empty too.
+   */
   private static void awaitStillness(TestCluster cluster) {
     double[] last = {-1};
     await()
@@ -98,7 +106,10 @@ class ScrubTest {
         .until(
             () -> {
               double commits = metric(cluster, "rm2", "grapevine_commit_seconds_count");
-              boolean isStill = commits > 0 && commits == last[0];
+              boolean isStill =
+                  commits > 0
+                      && commits == last[0]
+                      && metric(cluster, "rm2", "grapevine_log_records") == 0;
               last[0] = commits;
               return isStill;
             });

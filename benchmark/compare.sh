@@ -7,7 +7,7 @@ root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 here=$root/benchmark/compare
 readonly root here host=127.0.0.1
 
-peers=() rounds=3 seconds=10 warm_up=20 base=27000 json='' keep=false earlier=''
+peers=() rounds=3 seconds=10 warm_up=20 orders=100000 base=27000 json='' keep=false earlier=''
 connections=(1 16 64 256) operations=(place read)
 systems=() work='' runs=''
 
@@ -47,7 +47,7 @@ read_arguments() {
     case $1 in
       --help | -h) print_help; exit 0 ;;
       --keep) keep=true ;;
-      --rounds | --seconds | --warm-up | --port | --connections | --operations | --json | --before)
+      --rounds | --seconds | --warm-up | --orders | --port | --connections | --operations | --json | --before)
         case ${2-} in '' | --*) wrong "$1 needs a value" ;; esac
         read_option "$1" "$2"
         shift ;;
@@ -67,6 +67,7 @@ read_option() { # option value
     --rounds) need_number "$1" "$2" 1 99; rounds=$2 ;;
     --seconds) need_number "$1" "$2" 1 600; seconds=$2 ;;
     --warm-up) need_number "$1" "$2" 0 600; warm_up=$2 ;;
+    --orders) need_number "$1" "$2" 1 999999; orders=$2 ;;
     --port) need_number "$1" "$2" 1024 65000; base=$2 ;;
     --json) json=$2 ;;
     --before)
@@ -104,13 +105,14 @@ Redis (primary and two replicas, appendfsync always, WAIT 1) and of PostgreSQL (
 ANY 1 synchronous). All run on this machine and get the same requests from wrk. All systems stay started, but only one
 gets load at a time; every round measures each of them. The script installs missing programs (on Debian, as root), and
 at the end it stops everything and deletes its data. Nothing else should run on the machine meanwhile; the last line of
-the result shows how much did.
+the result shows how much did. Baskets differ and reads are spread, so that no cache helps a system.
 
   --rounds N             how often to measure everything (default 3)
   --seconds N            how long to measure each time (default 10)
   --warm-up N            seconds of load on each system before the first round, not counted (default 20)
   --connections "N ..."  numbers of connections to measure with (default "1 16 64 256")
   --operations "O ..."   place (an order) and read (a customer's own order by its id); default "place read"
+  --orders N             how many orders the reads are spread over; they are placed first (default 100000)
   --before DIR           also measure the Grapevine of this other clone, for example of the last release, as "before"
   --json FILE            also write every run and the comparison to this file
   --port BASE            first port to use (default 27000)

@@ -1,22 +1,23 @@
 # shellcheck shell=bash
 # Sourced by compare.sh: prepares customers, sends the load, and measures its processor time.
 
-readonly load_threads_most=2 warm_up_connections=64 settle_looks_most=25
+readonly guests=64 load_threads_most=2 warm_up_connections=64 settle_looks_most=25
 ticks_a_second=$(getconf CLK_TCK)
 readonly ticks_a_second
 load='' loads=0 # process id of wrk while it runs; number of runs so far
 
 # Each Grapevine creates its customers. The other systems get the same names and tokens, but orders of their own.
 prepare_customers() {
-  local system known
+  local system known each=1
+  [[ " ${operations[*]} " != *" read "* ]] || each=$(((orders + guests - 1) / guests))
   for system in "${systems[@]}"; do
-    say "placing the orders that customers will read at $system"
+    say "placing $((each * guests)) orders at $system"
     case $system in
       grapevine | before) known=() ;;
       *) known=(--known "$work/customers-grapevine") ;;
     esac
     "${java[@]}" grapevine.benchmark.compare.CustomersMain --url "$(url_of "$system")" --body "$here/order.json" \
-      --output "$work/customers-$system" ${known[@]+"${known[@]}"} ||
+      --guests "$guests" --orders "$each" --output "$work/customers-$system" ${known[@]+"${known[@]}"} ||
       fail "$system did not take the orders; --keep keeps its logs"
   done
 }

@@ -1,7 +1,10 @@
 -- The load, as a script for wrk: wrk ... -s orders.lua URL -- place|read CUSTOMERS ORDER RUN
--- All requests are prepared before the run; placing an order only puts in a new key. The script reads no answers, because wrk counts
--- refusals by itself.
+-- No cache helps a system: baskets differ, and reads are spread over all orders in CUSTOMERS. The script reads no answers, because
+-- wrk counts refusals by itself.
 
+-- Each of the order's three dishes is ordered 1 to 32 times. That makes 32 times as many baskets as a front end remembers.
+local quantities = 32
+local threads_most = 2
 local threads = 0
 
 function setup(thread)
@@ -9,49 +12,59 @@ function setup(thread)
   threads = threads + 1
 end
 
--- Each line of CUSTOMERS has a guest, a token and order ids.
+-- Each line of CUSTOMERS has a guest, a token and order ids. The ids stay one text: wrk's first thread already sends requests while
+-- the second one prepares, so preparing must be quick.
 local function customers(file)
   local all = {}
   for line in io.lines(file) do
-    local words = line:gmatch("%S+")
-    local customer = { headers = { ["Grapevine-Guest"] = words(), ["Causal-Token"] = words() }, orders = {} }
-    for order in words do customer.orders[#customer.orders + 1] = order end
-    all[#all + 1] = customer
+    local guest, token, orders = line:match("^(%S+) (%S+)(.*)")
+    all[#all + 1] = { headers = { ["Grapevine-Guest"] = guest, ["Causal-Token"] = token }, orders = orders }
   end
   return all
 end
 
+-- The text of a request before and after "{n}". No token has braces. Letters could occur in one by chance.
+local function halves(text)
+  local from, to = text:find("{n}", 1, true)
+  return text:sub(1, from - 1), text:sub(to + 1)
+end
+
+local function quantity(basket, dish)
+  return math.floor(basket / quantities ^ dish) % quantities + 1
+end
+
 -- The numbers of the thread and of the run make every key unique.
-local function prepare_place(all, body, run)
+local function prepare_place(all, order, run)
   local heads, tails, count = {}, {}, #all
   for i, customer in ipairs(all) do
     customer.headers["Content-Type"] = "application/json"
     customer.headers["Idempotency-Key"] = run .. "-" .. number .. "-{n}"
-    local text = wrk.format("POST", "/v1/orders", customer.headers, body)
-    -- No token has braces. Letters could occur in one by chance.
-    local from, to = text:find("{n}", 1, true)
-    heads[i], tails[i] = text:sub(1, from - 1), text:sub(to + 1)
+    -- Without the empty line at the end, because the body's length follows.
+    heads[i], tails[i] = halves(wrk.format("POST", "/v1/orders", customer.headers):sub(1, -3))
   end
+  local pattern = order:gsub("%%", "%%%%"):gsub('"quantity":%d+', '"quantity":%%d')
   local n = 0
   function request()
     n = n + 1
     local i = n % count + 1
-    return heads[i] .. n .. tails[i]
+    -- Threads have no basket in common, and each run begins with other baskets.
+    local basket = (run * 4999 + n) * threads_most + number
+    local body = pattern:format(quantity(basket, 0), quantity(basket, 1), quantity(basket, 2))
+    return heads[i] .. n .. tails[i] .. "Content-Length: " .. #body .. "\r\n\r\n" .. body
   end
 end
 
-local function prepare_read(all)
-  local requests = {}
-  for i = 1, #all[1].orders do
-    for _, customer in ipairs(all) do
-      requests[#requests + 1] = wrk.format("GET", "/v1/orders/" .. customer.orders[i], customer.headers)
-    end
+local function prepare_read(all, run)
+  local heads, tails, count = {}, {}, #all
+  for i, customer in ipairs(all) do
+    heads[i], tails[i] = halves(wrk.format("GET", "/v1/orders/{n}", customer.headers))
   end
-  local count = #requests
-  local n = number * 997
+  math.randomseed(run * threads_most + number)
   function request()
-    n = n + 1
-    return requests[n % count + 1]
+    local i = math.random(count)
+    local orders = all[i].orders
+    -- The first id after a random place; after the last id comes the first.
+    return heads[i] .. (orders:match(" (%S+)", math.random(#orders)) or orders:match("%S+")) .. tails[i]
   end
 end
 
@@ -60,7 +73,7 @@ function init(arguments)
   if operation == "place" then
     prepare_place(all, io.open(arguments[3]):read("*l"), arguments[4])
   else
-    prepare_read(all)
+    prepare_read(all, arguments[4])
   end
 end
 

@@ -31,6 +31,7 @@ record Comparison(List<Row> rows) {
       double p99Millis,
       double cpuMicrosPerRequest,
       Spread throughputRatio,
+      Spread p99Ratio,
       Spread cpuRatio) {}
 
   private record Setting(String operation, int connections) {}
@@ -73,6 +74,7 @@ record Comparison(List<Row> rows) {
         spread(runs, Measurement::p99Millis).median(),
         spread(runs, Measurement::cpuMicrosPerRequest).median(),
         ratio(baseline, runs, Measurement::requestsPerSecond),
+        ratio(baseline, runs, Measurement::p99Millis),
         ratio(baseline, runs, Measurement::cpuMicrosPerRequest));
   }
 

@@ -18,6 +18,7 @@ final class ComparisonText {
         "p99 ms",
         "CPU us",
         "Grapevine/peer req/s",
+        "Grapevine/peer p99",
         "Grapevine/peer CPU",
         "");
     Comparison.Row above = null;
@@ -36,6 +37,7 @@ final class ComparisonText {
           number("%.1f", row.p99Millis()),
           number("%.0f", row.cpuMicrosPerRequest()),
           ratio(row.throughputRatio()),
+          ratio(row.p99Ratio()),
           ratio(row.cpuRatio()),
           row.valid() ? "" : number("INVALID: %,d errors", row.errors()));
       above = row;
@@ -55,7 +57,8 @@ final class ComparisonText {
 
   private static void line(StringBuilder text, Object... columns) {
     text.append(
-        String.format(Locale.ROOT, "%-6s %5s  %-11s %8s %8s %8s %8s   %-20s %-20s%s%n", columns)
+        String.format(
+                Locale.ROOT, "%-6s %5s  %-11s %8s %8s %8s %8s   %-20s %-20s %-20s%s%n", columns)
             .replaceAll(" +(?=\\R)", ""));
   }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = "Place orders for some customers, read one of each back, and list the customers.")
 public final class CustomersMain implements Callable<Integer> {
-  private static final int AT_ONCE = 8;
+  private static final int AT_ONCE = 32;
 
   @Option(names = "--url", required = true, description = "The system's base URL.")
   private URI url;

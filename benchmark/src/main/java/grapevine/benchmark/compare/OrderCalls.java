@@ -16,6 +16,9 @@ import java.util.UUID;
 /** Sends the calls before the load: one at a time for each customer, each with the last token. */
 final class OrderCalls {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final int UNAVAILABLE = 503;
+  private static final int TRIES_MAX = 10;
+  private static final long PAUSE_MILLIS = 500;
   private static final String GUEST = "Grapevine-Guest";
   private static final String TOKEN = "Causal-Token";
 
@@ -73,6 +76,11 @@ final class OrderCalls {
       throws IOException, InterruptedException {
     HttpRequest request = builder.build();
     HttpResponse<byte[]> response = http.send(request, BodyHandlers.ofByteArray());
+    // Processes that have just started are slow, and may refuse some of the first calls.
+    for (int tries = 1; response.statusCode() == UNAVAILABLE && tries < TRIES_MAX; tries++) {
+      Thread.sleep(PAUSE_MILLIS);
+      response = http.send(request, BodyHandlers.ofByteArray());
+    }
     if (response.statusCode() != expected) {
       throw new IOException(
           request.method() + " " + request.uri() + " answers " + response.statusCode());

@@ -31,6 +31,7 @@ class ComparisonTest {
     assertThat(ours.p99Millis()).isEqualTo(30);
     assertThat(ours.throughputRatio()).isNull();
     assertThat(theirs.throughputRatio()).isEqualTo(new Spread(0.4, 0.3, 0.5));
+    assertThat(theirs.p99Ratio()).isEqualTo(new Spread(1.5, 40.0 / 30, 2));
     assertThat(theirs.cpuMicrosPerRequest()).isEqualTo(100);
     assertThat(theirs.cpuRatio()).isEqualTo(new Spread(4, 4, 4));
     assertThat(comparison.isValid()).isTrue();
@@ -62,9 +63,10 @@ class ComparisonTest {
 
     assertThat(text.lines().map(line -> line.replaceAll(" +", " ").strip()))
         .containsExactly(
-            "conns system req/s p50 ms p99 ms CPU us Grapevine/peer req/s Grapevine/peer CPU",
+            "conns system req/s p50 ms p99 ms CPU us Grapevine/peer req/s Grapevine/peer p99"
+                + " Grapevine/peer CPU",
             "place 64 grapevine 1,000 5.0 20.0 400",
-            "redis 2,000 4.0 10.0 100 0.50 (0.50..0.50) 4.00 (4.00..4.00)");
+            "redis 2,000 4.0 10.0 100 0.50 (0.50..0.50) 2.00 (2.00..2.00) 4.00 (4.00..4.00)");
   }
 
   @Test

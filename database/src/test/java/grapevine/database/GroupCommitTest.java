@@ -4,6 +4,7 @@ import static grapevine.database.Samples.ME;
 import static grapevine.database.Samples.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.protocol.GroupCommit;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
@@ -19,6 +20,24 @@ class GroupCommitTest {
   private static final int BATCH = 64;
 
   @TempDir Path directory;
+
+  /** An open transaction would keep SQLite from emptying its write-ahead log. */
+  @Test
+  void a_turn_that_only_read_leaves_no_transaction_open() {
+    try (ReplicaDatabase database = Samples.open(directory, 1)) {
+      GroupCommit groupCommit = new GroupCommit(database);
+      LogRecord record = record(ME, 1, "a", 1, Samples.place("a", 1, 900));
+      database.append(record);
+      Samples.execute(database, record);
+      groupCommit.commit();
+
+      assertThat(database.executedOperations().find(record.callId())).isPresent();
+      groupCommit.commit();
+
+      Samples.change(directory, "PRAGMA wal_checkpoint(TRUNCATE)");
+      assertThat(database.walBytes()).isZero();
+    }
+  }
 
   /**
    * The bound is far above what it takes (well under a second): it catches a sync for each order,

@@ -47,9 +47,7 @@ public final class GroupCommit {
    * @throws DiskFullException nothing is committed yet: call this again, with no step in between
    */
   public List<Effect> commit() {
-    if (journal.hasWork()) {
-      journal.commit();
-    }
+    journal.commit();
     List<Effect> ready = deferred;
     deferred = new ArrayList<>();
     return ready;

@@ -20,6 +20,7 @@ public interface Journal {
 
   /**
    * Syncs everything since the last commit, as one. Only then may other processes hear of it (R8).
+   * Call this after every turn: without work it syncs nothing, but it ends the turn's reads.
    *
    * @throws DiskFullException nothing is committed and everything still waits: call this again
    */

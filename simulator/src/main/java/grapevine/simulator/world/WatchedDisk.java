@@ -63,7 +63,9 @@ final class WatchedDisk {
 
     @Override
     public void commit() {
-      crashPoint.before("commit");
+      if (hasWork()) {
+        crashPoint.before("commit");
+      }
       super.commit();
     }
   }

@@ -118,7 +118,7 @@ public final class NewCluster {
     StateRow state = StateRow.read(connection);
     LogTable log = new LogTable(connection, state.logFirst());
     ValueTable table =
-        new ValueTable(new OperationTable(connection, new MemberDictionary(connection)));
+        new ValueTable(new OperationTable(connection, new MemberDictionary(connection)), state);
     OrderingState value = new OrderingState(table, state.sequence(), state.digest(), row -> {});
     Timestamps before = state.timestamps();
     // By origin and number.
@@ -153,12 +153,13 @@ public final class NewCluster {
     VectorTimestamp begun = all.withForced((all.forced() / FORCED_STEP + 1) * FORCED_STEP);
     Timestamps beginning = new Timestamps(begun, all.withForced(0), begun, 0, 0, lamport);
     Schema.requireKnown(value.level());
-    table.write(value.recent());
+    StateRow tables =
+        new StateRow(beginning, value.digest(), value.sequence(), log.last() + 1, log.last());
+    table.write(value.recent(), tables, value.openWork().hasOrphans());
     connection.update("DELETE FROM log");
     connection.update("DELETE FROM member");
     connection.update("DELETE FROM identity");
-    new StateRow(beginning, value.digest(), value.sequence(), log.last() + 1, log.last())
-        .write(connection);
+    tables.write(connection);
     connection.commit();
     return new NewCluster(prepared, unexecuted.size(), incomplete);
   }

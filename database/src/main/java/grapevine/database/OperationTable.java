@@ -3,15 +3,18 @@ package grapevine.database;
 import grapevine.ordering.state.FiledUnder;
 import grapevine.ordering.state.Filing;
 import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.PlacedOrder;
 import grapevine.ordering.state.WrittenRows;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** The executed operations on disk. The newest ones may still be only in memory. */
@@ -122,23 +125,34 @@ final class OperationTable implements WrittenRows {
         .isPresent();
   }
 
-  /**
-   * Reads only the columns, which have no checksum. Callers read the row before they act on an
-   * order.
-   */
   @Override
-  public List<PlacedOrder> placed(long after, long upTo) {
-    return connection.all(
-        row ->
-            new PlacedOrder(
-                row.getLong(1),
-                new CallId(column(row.getLong(2)), column(row.getLong(3))),
-                row.getLong(4)),
-        "SELECT id, call_high, call_low, at_millis FROM operation"
-            + " WHERE id > ? AND id <= ? AND kind = ? ORDER BY id",
-        after,
-        upTo,
-        OperationKind.ORDER.number());
+  public List<Listing> listed(ListRange range, long limit) {
+    return lists().listed(range, limit);
+  }
+
+  OpenWorkTable lists() {
+    return new OpenWorkTable(connection);
+  }
+
+  /** The call ids of the next orders, by the sequence numbers of their rows. */
+  TreeMap<Long, CallId> orders(long after, long limit) {
+    TreeMap<Long, CallId> orders = new TreeMap<>();
+    connection
+        .all(
+            row ->
+                Map.entry(
+                    row.getLong(1), new CallId(column(row.getLong(2)), column(row.getLong(3)))),
+            "SELECT id, call_high, call_low FROM operation WHERE id > ? AND kind = ?"
+                + " ORDER BY id LIMIT ?",
+            after,
+            OperationKind.ORDER.number(),
+            limit)
+        .forEach(order -> orders.put(order.getKey(), order.getValue()));
+    return orders;
+  }
+
+  long count(OperationKind kind) {
+    return connection.number("SELECT count(*) FROM operation WHERE kind = " + kind.number());
   }
 
   @Override
@@ -156,16 +170,6 @@ final class OperationTable implements WrittenRows {
       rows.add(decoded(bytes, row -> row.sequence() <= upTo, upTo));
     }
     return rows;
-  }
-
-  /** The time of the first order after this row. */
-  @Override
-  public Optional<Long> nextPlacedAtMillis(long after) {
-    return connection.first(
-        row -> row.getLong(1),
-        "SELECT at_millis FROM operation WHERE id > ? AND kind = ? ORDER BY id LIMIT 1",
-        after,
-        OperationKind.ORDER.number());
   }
 
   void insert(OperationRow row) {

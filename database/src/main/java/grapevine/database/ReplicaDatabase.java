@@ -73,15 +73,17 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
     this.members = memberTable.read();
     this.committedMembers = members;
     this.log = new LogTable(connection, written.logFirst());
-    this.table = new ValueTable(new OperationTable(connection, new MemberDictionary(connection)));
+    this.table =
+        new ValueTable(new OperationTable(connection, new MemberDictionary(connection)), written);
     this.value = new OrderingState(table, written.sequence(), written.digest(), this::executed);
+    value.openWork().observe(changed::add);
     this.repairs = new Repairs(table);
     this.recovered = recoverLog();
     Schema.requireKnown(value.level());
     this.committed = timestamps;
     value.committed();
     publish();
-    connection.rollback();
+    connection.commit(); // The lists of open work may be new.
     // A newer release may have added steps to a level that the cluster has already reached.
     while (schema.takeStep(connection, level)) {
       connection.commit();
@@ -176,6 +178,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
         || value.hasExecutedSinceCommit()
         || rewriting != null
         || repairs.isAny()
+        || table.openWork().isRebuildDue()
         || !timestamps.equals(committed)
         || !members.equals(committedMembers);
   }
@@ -226,7 +229,9 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
     }
     long commits = log.last() - written.logWritten();
     boolean isTablesDue =
-        rewriting != null || schedule.isDue(written.sequence(), value.sequence(), commits, members);
+        rewriting != null
+            || table.openWork().isRebuildDue()
+            || schedule.isDue(written.sequence(), value.sequence(), commits, members);
     return isTablesDue ? Optional.of(writeTables()) : Optional.empty();
   }
 
@@ -281,7 +286,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
 
   /** Opens a scrub for one thread. Any thread. Close it before this database. */
   public RowScrub newScrub() {
-    return new RowScrub(file.openReader());
+    return new RowScrub(file.openReader(), table.openWork()::foundDamaged);
   }
 
   /** For tests and simulations: while true, commits find the disk full. */
@@ -358,12 +363,12 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
 
   private StateRow writeTables() {
     long beganNanos = System.nanoTime();
-    table.write(value.recent());
     if (rewriting == null) {
       log.discard(timestamps.floor());
     }
     StateRow tables =
         new StateRow(timestamps, value.digest(), value.sequence(), log.first(), log.last());
+    table.write(value.recent(), tables, value.openWork().hasOrphans());
     tables.write(connection);
     tablesNanos = System.nanoTime() - beganNanos;
     return tables;

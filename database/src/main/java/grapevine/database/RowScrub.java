@@ -1,6 +1,7 @@
 package grapevine.database;
 
 import grapevine.ordering.state.FiledUnder;
+import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.LogRecord;
 import java.util.ArrayList;
@@ -8,24 +9,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Reads the rows of {@code operation} and {@code log} again, a few at a time, and reports damaged
- * ones. SQLite does not notice a flipped byte. Without this class, a row that nobody reads could
- * stay damaged until the last good copy is gone. Used by one thread, with its own connection. Keeps
- * no read transaction open between calls.
+ * Reads the rows of {@code operation}, {@code open_work} and {@code log} again, a few at a time,
+ * and reports damaged ones. SQLite does not notice a flipped byte. Without this class, a row that
+ * nobody reads could stay damaged until the last good copy is gone. Used by one thread, with its
+ * own connection. Keeps no read transaction open between calls.
  */
 public final class RowScrub implements AutoCloseable {
   private static final String SELECT = DamagedOperation.Found.SELECT;
   private static final Pattern CALL_ID = Pattern.compile("([0-9a-f]{16})([0-9a-f]{16})");
 
+  private static final Logger LOG = LoggerFactory.getLogger(RowScrub.class);
+
   private final SqliteConnection connection;
   private final MemberDictionary members;
+  private final Runnable onDamagedLists;
+  private Optional<Listing> listsDone = Optional.empty();
   private long operationsDone;
   private long logDone;
   private boolean isInLog;
 
-  RowScrub(SqliteConnection connection) {
+  /**
+   * @param onDamagedLists called when an entry of the lists of open work is damaged
+   */
+  RowScrub(SqliteConnection connection, Runnable onDamagedLists) {
+    this.onDamagedLists = onDamagedLists;
     this.connection = connection;
     this.members = new MemberDictionary(connection);
   }
@@ -42,6 +53,7 @@ public final class RowScrub implements AutoCloseable {
   /** Looks at the next rows. */
   public Findings next(int rowsMax) {
     try {
+      nextOfLists(rowsMax);
       return isInLog ? nextOfLog(rowsMax) : nextOfOperations(rowsMax);
     } finally {
       release();
@@ -51,6 +63,9 @@ public final class RowScrub implements AutoCloseable {
   /** Returns the damaged rows among those that a reader was looking for when it found damage. */
   public List<DamagedOperation> look(DamagedRecordException met) {
     try {
+      if (met.table().equals(OpenWorkTable.TABLE)) {
+        onDamagedLists.run();
+      }
       return isOfOperations(met) ? damagedOf(met.key()) : List.of();
     } finally {
       release();
@@ -85,6 +100,16 @@ public final class RowScrub implements AutoCloseable {
   private void release() {
     connection.update("PRAGMA shrink_memory");
     connection.rollback();
+  }
+
+  private void nextOfLists(int rowsMax) {
+    try {
+      listsDone = new OpenWorkTable(connection).verify(listsDone, rowsMax);
+    } catch (DamagedRecordException e) {
+      LOG.error("{}; the lists of open work are made again. Check the disk", e.finding());
+      listsDone = Optional.empty();
+      onDamagedLists.run();
+    }
   }
 
   private Findings nextOfOperations(int rowsMax) {

@@ -4,15 +4,23 @@ import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RecentRows;
 import grapevine.ordering.state.RowsOnDisk;
 import grapevine.protocol.CallId;
+import java.util.List;
 import java.util.Optional;
 
 /** The writer's access to the operation table. Knows most call ids that are not in the table. */
 final class ValueTable implements RowsOnDisk {
   private final OperationTable table;
+  private final OpenWorkWriter openWork;
   private final CallFilter calls = new CallFilter();
 
-  ValueTable(OperationTable table) {
+  /**
+   * @param state the state that the table holds. If the lists of open work are not those of this
+   *     state, they are made in the open transaction
+   */
+  ValueTable(OperationTable table, StateRow state) {
     this.table = table;
+    this.openWork = new OpenWorkWriter(table);
+    openWork.open(state);
     table.fill(calls);
   }
 
@@ -37,19 +45,39 @@ final class ValueTable implements RowsOnDisk {
                     "the row of an executed call id is missing"));
   }
 
-  /** Writes the rows in the open transaction. */
-  void write(RecentRows recent) {
+  @Override
+  public List<OperationRow> rowsOfOrder(CallId order, CallId claim) {
+    return openWork.rowsOfOrder(order, claim);
+  }
+
+  @Override
+  public boolean hasOrphans() {
+    return openWork.hasOrphans();
+  }
+
+  OpenWorkWriter openWork() {
+    return openWork;
+  }
+
+  /**
+   * Writes the rows and the lists of open work in the open transaction.
+   *
+   * @param state the state that the tables hold then
+   */
+  void write(RecentRows recent, StateRow state, boolean hasOrphans) {
     for (OperationRow row : recent.all()) {
       if (mayContain(row.callId())) {
         table.delete(row.callId());
       }
       table.insert(row);
     }
+    openWork.write(recent.listings(), state, hasOrphans);
   }
 
   /** Call this when the rows of {@link #write} are committed. */
   void committed(RecentRows recent) {
     recent.eachCall(callId -> calls.add(callId.high()));
+    openWork.committed();
   }
 
   /** Call this when the changes since the last commit were rolled back. */
@@ -64,6 +92,7 @@ final class ValueTable implements RowsOnDisk {
   boolean repair(OperationRepair repair) {
     // At the start, the filter may have been filled with the damaged call id.
     calls.add(repair.row().callId().high());
+    openWork.repaired();
     return table.repair(repair);
   }
 }

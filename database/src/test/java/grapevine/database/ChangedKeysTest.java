@@ -58,17 +58,24 @@ class ChangedKeysTest {
         .containsExactlyInAnyOrder(
             ofOrder("a"),
             Subjects.ofCustomer(CUSTOMER),
-            Subjects.ofRestaurant(OrderRows.RESTAURANT));
+            Subjects.ofRestaurant(OrderRows.RESTAURANT),
+            Subjects.ofUnanswered());
   }
 
   @Test
-  void a_move_is_told_to_who_watches_the_order_and_an_accepted_one_to_all_couriers() {
+  void a_move_is_told_to_who_watches_the_order_or_a_list_that_it_enters_is_in_or_leaves() {
     rows.place("a", Service.DELIVERY, 1_000);
     told();
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
     assertThat(told()).contains(ofOrder("a"), Subjects.ofDeliveries());
     rows.command("a", OrderCommandKind.PREPARE, 3_000, null);
-    assertThat(told()).contains(ofOrder("a")).doesNotContain(Subjects.ofDeliveries());
+    assertThat(told()).contains(ofOrder("a"), Subjects.ofDeliveries());
+    rows.command("a", OrderCommandKind.PICK_UP, 4_000, null);
+    assertThat(told()).contains(ofOrder("a"), Subjects.ofDeliveries());
+    rows.command("a", OrderCommandKind.DELIVER, 5_000, null);
+    assertThat(told())
+        .contains(ofOrder("a"), Subjects.ofRestaurant(OrderRows.RESTAURANT))
+        .doesNotContain(Subjects.ofDeliveries());
   }
 
   @Test

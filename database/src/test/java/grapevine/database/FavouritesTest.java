@@ -113,6 +113,7 @@ class FavouritesTest {
             null,
             null,
             null,
+            null,
             null);
     make("o", 1, order);
   }

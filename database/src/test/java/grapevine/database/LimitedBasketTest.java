@@ -246,6 +246,7 @@ class LimitedBasketTest {
         null,
         null,
         voucherUse,
+        null,
         null);
   }
 

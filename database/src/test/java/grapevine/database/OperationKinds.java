@@ -148,7 +148,8 @@ final class OperationKinds {
         null,
         some.text(),
         null,
-        timing(some));
+        timing(some),
+        null);
   }
 
   private static Timing timing(Universe some) {

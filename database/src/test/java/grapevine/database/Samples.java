@@ -104,7 +104,8 @@ final class Samples {
         null,
         null,
         null,
-        timing);
+        timing,
+        null);
   }
 
   static Payload command(String orderKey, Actor by, OrderCommandKind kind, long atMillis) {

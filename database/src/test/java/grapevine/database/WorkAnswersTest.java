@@ -68,10 +68,10 @@ class WorkAnswersTest {
     assertThat(isRefused(new Viewer("a-rival", "a-rival", Role.RESTAURANT))).isTrue();
   }
 
-  /** Few are open among many that are over: pages may be short, but none is lost. */
+  /** Few are open among many that are over. */
   @Test
-  void a_page_looks_at_a_bounded_number_of_orders_and_its_cursor_goes_on_from_there() {
-    int all = WorkAnswers.LOOKED_AT_MAX + 30;
+  void finished_orders_bury_no_open_one_and_leave_no_page_short() {
+    int all = 430;
     List<String> open = new ArrayList<>();
     for (int n = 1; n <= all; n++) {
       rows.place("k" + n, Service.DELIVERY, 1_000 + n / 5);
@@ -83,8 +83,9 @@ class WorkAnswersTest {
     }
     rows.commit();
     OrderPage first = inbox(OPERATOR, true, 100, null);
-    assertThat(first.items().size()).isLessThan(open.size());
-    assertThat(first.nextCursor()).isNotNull();
+    assertThat(ids(first)).containsExactlyInAnyOrderElementsOf(open);
+    assertThat(first.nextCursor()).isNull();
+    assertThat(inbox(OPERATOR, true, 2, null).items()).hasSize(2);
     assertThat(allIds(cursor -> inbox(OPERATOR, true, 100, cursor)))
         .containsExactlyInAnyOrderElementsOf(open);
     assertThat(allIds(cursor -> inbox(OPERATOR, true, 2, cursor)))

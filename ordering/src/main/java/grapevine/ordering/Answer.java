@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.catalogue.Position;
 import java.util.List;
 
 /**
@@ -43,6 +44,8 @@ public sealed interface Answer {
    *     is too low
    * @param voucher the code of the voucher that was meant, if the basket has it with other dashes;
    *     null, and then not written, in all other cases
+   * @param pickUp where a courier picks the order up; null, and then not written, for a collection
+   *     and below feature level 6
    */
   record Prepared(
       Order existing,
@@ -51,12 +54,13 @@ public sealed interface Answer {
       String restaurantName,
       boolean mustBeForced,
       @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String voucher)
+      @JsonInclude(JsonInclude.Include.NON_NULL) String voucher,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp)
       implements Answer {
     /** For a basket in which nothing is limited. */
     public Prepared(
         Order existing, Hash128 existingRequestHash, Quote quote, String restaurantName) {
-      this(existing, existingRequestHash, quote, restaurantName, false, null, null);
+      this(existing, existingRequestHash, quote, restaurantName, false, null, null, null);
     }
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.catalogue.Position;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
@@ -44,6 +45,8 @@ public sealed interface Operation {
    * @param voucherUse how often the order's built-in voucher may be used; null, and then not
    *     written, if it has no limit or is not built in
    * @param timing null, and then not written, below feature level 3
+   * @param pickUp where the restaurant is; null, and then not written, for a collection and below
+   *     feature level 6
    */
   record PlaceOrder(
       String orderId,
@@ -65,7 +68,8 @@ public sealed interface Operation {
       DeliverTo deliverTo,
       String note,
       @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Timing timing)
+      @JsonInclude(JsonInclude.Include.NON_NULL) Timing timing,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp)
       implements Operation {
     public PlaceOrder {
       lines = List.copyOf(lines);
@@ -73,6 +77,9 @@ public sealed interface Operation {
 
     @Override
     public int level() {
+      if (pickUp != null) {
+        return OfferArea.LEVEL;
+      }
       if (timing != null) {
         return Timing.LEVEL;
       }

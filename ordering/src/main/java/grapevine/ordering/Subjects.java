@@ -35,6 +35,16 @@ public final class Subjects {
     return ofCustomer("deliveries");
   }
 
+  /** The key of the deliveries that one restaurant offers. */
+  public static long ofOffers(String restaurantId) {
+    return ofCustomer("offers/" + restaurantId);
+  }
+
+  /** The key of the orders that no restaurant has answered yet. */
+  public static long ofUnanswered() {
+    return ofCustomer("unanswered");
+  }
+
   /**
    * @param inbox the name of an inbox, from {@link Threads}
    */

@@ -312,6 +312,7 @@ class ForcedRulesTest {
         null,
         null,
         use,
+        null,
         null);
   }
 
@@ -338,7 +339,8 @@ class ForcedRulesTest {
         now.deliverTo(),
         now.note(),
         now.voucherUse(),
-        timing);
+        timing,
+        null);
   }
 
   private static String orderId(String key) {

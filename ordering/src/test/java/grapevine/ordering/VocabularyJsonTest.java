@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.tls.ProcessIdentity;
+import grapevine.ordering.catalogue.Position;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -237,7 +238,15 @@ class VocabularyJsonTest {
             new Answer.FoundOrder(
                 order(), OrderStatus.PLACED, "c", List.of(Actor.CUSTOMER, Actor.RESTAURANT)),
             new Answer.FoundOrders(new OrderPage(List.of(order()), null)),
-            new Answer.Prepared(null, null, QUOTE, "R", true, new VoucherUse(100, 1), "LUCKY-7"),
+            new Answer.Prepared(
+                null,
+                null,
+                QUOTE,
+                "R",
+                true,
+                new VoucherUse(100, 1),
+                "LUCKY-7",
+                new Position(54.77, -1.57)),
             new Answer.FoundName(NameKind.ACCOUNT, "Ann", null),
             new Answer.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c"),
             new Answer.FoundStock("r", List.of(new Answer.StockLevel("chana", null))),
@@ -275,6 +284,7 @@ class VocabularyJsonTest {
         2000,
         null,
         DOOR,
+        null,
         null,
         null,
         null);

@@ -247,6 +247,7 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
         null,
         null,
         null,
+        null,
         null);
   }
 }

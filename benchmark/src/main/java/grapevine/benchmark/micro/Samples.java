@@ -98,6 +98,7 @@ final class Samples {
                 new DeliverTo("A. Customer", "1 Palace Green", null, "07700 900123"),
                 "Please ring the bell twice.",
                 null,
+                null,
                 null)));
   }
 }

@@ -17,13 +17,14 @@ package grapevine.common.release;
  *       kitchens shorten orders, customers decline them, and operators cancel any.
  *   <li>4: processes have certificates, and encrypt all connections between them.
  *   <li>5: processes can be invited instead of having the cluster key, and be shut out again.
+ *   <li>6: deliveries say where they are picked up; front ends read all that is watched in batches.
  * </ul>
  */
 public final class FeatureLevel {
   public static final int FIRST = 1;
 
   /** The highest that this release knows. */
-  public static final int KNOWN = 5;
+  public static final int KNOWN = 6;
 
   /** Sent by both ends of a link before it opens; a process of the first release sends none. */
   public static final String HEADER = "Grapevine-Level";

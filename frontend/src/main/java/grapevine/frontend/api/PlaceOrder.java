@@ -15,6 +15,7 @@ import grapevine.ordering.Query;
 import grapevine.ordering.Quote;
 import grapevine.ordering.QuoteIssue.Code;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.catalogue.Position;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Optional;
@@ -64,7 +65,8 @@ final class PlaceOrder {
             .find(placement.basket(), token, calls.forcedSeen(), placement.atMillis())
             .filter(priced -> isPriceAgreed(request, priced.quote()));
     if (known.isPresent()) {
-      return update(call, placement, known.get().quote(), known.get().restaurantName());
+      return update(
+          call, placement, known.get().quote(), known.get().restaurantName(), known.get().pickUp());
     }
     return call.ask(placement.toQuery(false))
         .thenCompose(seen -> checkPrice(call, placement, seen));
@@ -77,7 +79,12 @@ final class PlaceOrder {
       VectorTimestamp shown = call.token().orElse(Token.EMPTY).vector();
       pricedBaskets.put(
           placement.basket(),
-          new Priced(prepared.quote(), prepared.restaurantName(), shown, placement.atMillis()));
+          new Priced(
+              prepared.quote(),
+              prepared.restaurantName(),
+              prepared.pickUp(),
+              shown,
+              placement.atMillis()));
     }
     boolean isNew = prepared.existing() == null && prepared.quote().orderable();
     if (isNew && !isPriceAgreed(placement.request(), prepared.quote())) {
@@ -101,7 +108,7 @@ final class PlaceOrder {
     }
     return prepared.mustBeForced()
         ? force(call, placement, prepared)
-        : update(call, placement, prepared.quote(), prepared.restaurantName());
+        : update(call, placement, prepared.quote(), prepared.restaurantName(), prepared.pickUp());
   }
 
   /**
@@ -123,7 +130,11 @@ final class PlaceOrder {
       ClusterCall call, Placement placement, Answer.Prepared prepared) {
     Operation.PlaceOrder facts =
         placement.toOperation(
-            prepared.quote(), prepared.restaurantName(), prepared.voucher(), prepared.voucherUse());
+            prepared.quote(),
+            prepared.restaurantName(),
+            prepared.voucher(),
+            prepared.voucherUse(),
+            prepared.pickUp());
     call.learnLevel(facts.level()); // Only a cluster on this level gives such an answer.
     return call.force(placement.callId(), placement.requestHash(), facts)
         .thenCompose(
@@ -137,8 +148,8 @@ final class PlaceOrder {
   }
 
   private static CompletableFuture<Reply> update(
-      ClusterCall call, Placement placement, Quote quote, String restaurantName) {
-    Operation.PlaceOrder facts = placement.toOperation(quote, restaurantName, null, null);
+      ClusterCall call, Placement placement, Quote quote, String restaurantName, Position pickUp) {
+    Operation.PlaceOrder facts = placement.toOperation(quote, restaurantName, null, null, pickUp);
     call.learnLevel(facts.level());
     return call.update(placement.callId(), placement.requestHash(), facts)
         .thenCompose(

@@ -16,6 +16,7 @@ import grapevine.ordering.QuoteRequest;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Timing;
 import grapevine.ordering.VoucherUse;
+import grapevine.ordering.catalogue.Position;
 import java.util.List;
 
 /**
@@ -54,9 +55,10 @@ record Placement(
    *
    * @param voucher the code as it was issued; null if the basket has it already
    * @param voucherUse null unless the order uses a voucher with limited uses
+   * @param pickUp as in {@link Answer.Prepared}
    */
   Operation.PlaceOrder toOperation(
-      Quote quote, String restaurantName, String voucher, VoucherUse voucherUse) {
+      Quote quote, String restaurantName, String voucher, VoucherUse voucherUse, Position pickUp) {
     if (basket.level() >= Timing.LEVEL && quote.arrival() == null) {
       // R26: the replica manager that made the quote has not executed the rise yet. It left out the
       // time and the notes, so the order would be another one.
@@ -82,7 +84,8 @@ record Placement(
         request.deliverTo(),
         request.note(),
         voucherUse,
-        Timing.placed(quote.arrival(), request.wantedAt(), atMillis));
+        Timing.placed(quote.arrival(), request.wantedAt(), atMillis),
+        pickUp);
   }
 
   /** The order right after its acknowledgement, before anything else can have happened to it. */

@@ -3,6 +3,7 @@ package grapevine.frontend.api;
 import grapevine.common.LastUsed;
 import grapevine.ordering.Quote;
 import grapevine.ordering.QuoteRequest;
+import grapevine.ordering.catalogue.Position;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Map;
@@ -21,7 +22,8 @@ final class PricedBaskets {
   /**
    * @param shown the timestamp of the state that gave the price
    */
-  record Priced(Quote quote, String restaurantName, VectorTimestamp shown, long atMillis) {
+  record Priced(
+      Quote quote, String restaurantName, Position pickUp, VectorTimestamp shown, long atMillis) {
     private boolean isFresh(long nowMillis) {
       return nowMillis >= atMillis && nowMillis - atMillis < AGE_MILLIS_MAX;
     }

@@ -75,6 +75,7 @@ final class TestOrders {
         null,
         null,
         null,
+        null,
         null);
   }
 }

@@ -20,12 +20,12 @@ class PlacementTest {
   @Test
   void an_order_for_later_never_becomes_one_for_now() {
     Placement later = placement("2027-01-16T18:00:00Z");
-    assertThatThrownBy(() -> later.toOperation(quote(null), "R", null, null))
+    assertThatThrownBy(() -> later.toOperation(quote(null), "R", null, null, null))
         .isInstanceOf(RequestRefused.class);
     Arrival arrival = new Arrival("", "", 20, 0);
-    assertThat(later.toOperation(quote(arrival), "R", null, null).timing().wantedAtMillis())
+    assertThat(later.toOperation(quote(arrival), "R", null, null, null).timing().wantedAtMillis())
         .isEqualTo(1_800_122_400_000L);
-    assertThat(placement(null).toOperation(quote(null), "R", null, null).timing()).isNull();
+    assertThat(placement(null).toOperation(quote(null), "R", null, null, null).timing()).isNull();
   }
 
   private static Quote quote(Arrival arrival) {

@@ -95,7 +95,7 @@ final class DishReader {
             OperationKind.DISH_ADDED,
             ListCursor.START,
             Bounds.DISHES_ADDED)) {
-      TalkRows.readAs(KitchenEdit.AddDish.class, row)
+      row.as(KitchenEdit.AddDish.class)
           // Two restaurants can have the same fingerprint.
           .filter(facts -> facts.restaurantId().equals(restaurantId))
           .filter(facts -> known.add(facts.itemId()))

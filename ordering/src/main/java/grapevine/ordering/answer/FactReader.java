@@ -22,7 +22,6 @@ import grapevine.ordering.catalogue.Limits;
 import grapevine.ordering.catalogue.Quarters;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,16 +64,6 @@ final class FactReader {
   /** The courier who has claimed the delivery. Empty if nobody has. */
   Optional<String> courierOf(String orderId) throws CommittedState.Outdated {
     return find(ForcedFacts.claimKey(orderId), ClaimFact.class).map(ClaimFact::courier);
-  }
-
-  /**
-   * The order whose delivery the courier has claimed, according to this row. Empty if the row is
-   * about another courier.
-   */
-  static Optional<String> claimedBy(String courier, OperationRow row) {
-    String key = Json.readOwn(row.body().bytes(), Fact.class).key();
-    ClaimFact claim = Json.readOwn(Fact.valueIn(row, key), ClaimFact.class);
-    return courier.equals(claim.courier()) ? ForcedFacts.orderOfClaim(key) : Optional.empty();
   }
 
   /** Empty while the restaurant belongs to nobody. */

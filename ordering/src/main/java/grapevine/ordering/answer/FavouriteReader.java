@@ -47,7 +47,7 @@ final class FavouriteReader {
               ROWS_AT_ONCE);
       for (OperationRow row : rows) {
         Optional<Operation.SetFavourite> said =
-            TalkRows.readAs(Operation.SetFavourite.class, row)
+            row.as(Operation.SetFavourite.class)
                 // Two customers can have the same fingerprint.
                 .filter(facts -> facts.customerId().equals(customerId));
         if (said.isPresent() && seen.add(said.get().restaurantId()) && said.get().on()) {

@@ -156,7 +156,7 @@ final class InboxReader {
               at,
               MARKS_AT_ONCE);
       for (OperationRow mark : marks) {
-        TalkRows.readAs(Operation.MarkRead.class, mark)
+        mark.as(Operation.MarkRead.class)
             .filter(facts -> facts.inbox().equals(inbox))
             .ifPresent(facts -> read.addAll(facts.ids()));
       }

@@ -62,6 +62,6 @@ final class MessageReader {
   }
 
   static Optional<Found> read(OperationRow row) {
-    return TalkRows.readAs(Operation.PostMessage.class, row).map(facts -> new Found(row, facts));
+    return row.as(Operation.PostMessage.class).map(facts -> new Found(row, facts));
   }
 }

@@ -53,7 +53,7 @@ final class NoticeReader {
   }
 
   private static Optional<Notice> read(OperationRow row) {
-    return TalkRows.readAs(Operation.PostNotice.class, row)
+    return row.as(Operation.PostNotice.class)
         .map(facts -> Notice.of(TalkRows.callHash(row), facts));
   }
 }

@@ -39,13 +39,19 @@ final class OrderAnswers {
   /** An order, and the roles in which the viewer may act on it. */
   record Part(Found found, List<Actor> actors) {}
 
+  /** Finds an order of any customer, with its courier. */
+  Optional<Found> find(String orderId) throws CommittedState.Outdated {
+    Optional<Found> found = orders.find(orderId);
+    return found.isPresent() ? Optional.of(withCourier(found.get())) : found;
+  }
+
   /** Empty if there is no such order, or the viewer may not see it. */
   Optional<Part> part(String orderId, Viewer viewer) throws CommittedState.Outdated {
-    Optional<Found> found = orders.find(orderId);
+    Optional<Found> found = find(orderId);
     if (found.isEmpty()) {
       return Optional.empty();
     }
-    Found shown = withCourier(found.get());
+    Found shown = found.get();
     Set<Actor> actors = actors(viewer, shown);
     return OrderRights.isSeenBy(viewer, actors)
         ? Optional.of(new Part(shown, List.copyOf(actors)))

@@ -1,14 +1,13 @@
 package grapevine.ordering.answer;
 
 import grapevine.common.Hash128;
-import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Order;
-import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.OrderStatus;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.ShortenOrder;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Filing;
 import grapevine.ordering.state.OperationKind;
@@ -23,15 +22,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Assembles orders from the rows of one committed state. The status of an order is the join of its
  * events.
  */
 final class OrderReader {
-  private static final Logger LOG = LoggerFactory.getLogger(OrderReader.class);
   private static final Comparator<Event> BY_TIME =
       Comparator.comparingLong((Event event) -> event.atMillis)
           .thenComparing(event -> event.row.callId());
@@ -56,27 +52,18 @@ final class OrderReader {
   /**
    * An order, with data that clients do not see.
    *
-   * @param accepted the first event that accepted the order; null if there is none
+   * @param version as in a {@link grapevine.ordering.state.Listing}
    */
   record Found(
-      Order order,
-      OrderStatus exactStatus,
-      String customerId,
-      Hash128 requestHash,
-      CallId accepted) {
+      Order order, OrderStatus exactStatus, String customerId, Hash128 requestHash, long version) {
     Found withCourier(String courier) {
-      return new Found(order.withCourier(courier), exactStatus, customerId, requestHash, accepted);
+      return new Found(
+          order.withCourier(courier),
+          exactStatus,
+          customerId,
+          requestHash,
+          version + Subjects.ofCourier(courier));
     }
-  }
-
-  /** Whether the row is an order for later, or the event that accepted one early. */
-  static boolean isForLater(OperationRow row) {
-    Operation.PlaceOrder placed = readAs(Operation.PlaceOrder.class, row).orElse(null);
-    return placed == null
-        ? readAs(Operation.OrderCommand.class, row)
-            .filter(command -> command.dueAtMillis() != null)
-            .isPresent()
-        : placed.timing() != null && placed.timing().dueAtMillis() != null;
   }
 
   /** The call id under which the order was placed. */
@@ -113,14 +100,6 @@ final class OrderReader {
     return order.flatMap(row -> assemble(row, customerId, events));
   }
 
-  /** The order that this event accepted. Empty if it accepted none, or an earlier event did. */
-  Optional<Found> acceptedBy(OperationRow row) throws CommittedState.Outdated {
-    Optional<Operation.OrderCommand> command = readAs(Operation.OrderCommand.class, row);
-    return command.isEmpty()
-        ? Optional.empty()
-        : find(command.get().orderId()).filter(found -> row.callId().equals(found.accepted()));
-  }
-
   /** The order that this row placed. Empty if the row is no order, or another customer's order. */
   Optional<Found> of(OperationRow row, Optional<String> customerId) throws CommittedState.Outdated {
     return assemble(
@@ -134,7 +113,7 @@ final class OrderReader {
 
   private Optional<Found> assemble(
       OperationRow row, Optional<String> customerId, List<OperationRow> eventRows) {
-    Operation.PlaceOrder placed = readAs(Operation.PlaceOrder.class, row).orElse(null);
+    Operation.PlaceOrder placed = row.as(Operation.PlaceOrder.class).orElse(null);
     // Two customers can have the same fingerprint.
     if (placed == null || !customerId.orElse(placed.customerId()).equals(placed.customerId())) {
       return Optional.empty();
@@ -142,7 +121,7 @@ final class OrderReader {
     OrderStatus status = OrderStatus.PLACED;
     Long readyAt = null;
     long since = placed.placedAtMillis();
-    CallId accepted = null;
+    long version = row.contentHash();
     boolean isSettled = safety.isSettled(row.dot());
     List<Order.Event> shown = new ArrayList<>();
     shown.add(
@@ -153,6 +132,7 @@ final class OrderReader {
     Map<Integer, Integer> left = new HashMap<>();
     for (Event event : events(eventRows, placed.orderId())) {
       isSettled &= safety.isSettled(event.row.dot());
+      version += event.row.contentHash();
       if (event.operation instanceof ShortenOrder shorten) {
         shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
         shown.add(shorten.event());
@@ -161,8 +141,6 @@ final class OrderReader {
       Operation.OrderCommand command = (Operation.OrderCommand) event.operation;
       status = status.join(command.target());
       shown.add(command.event());
-      boolean isFirstAccept = accepted == null && command.kind() == OrderCommandKind.ACCEPT;
-      accepted = isFirstAccept ? event.row.callId() : accepted;
       readyAt = command.readyAtMillis() == null ? readyAt : command.readyAtMillis();
       since = command.kind().isMilestone() ? command.atMillis() : since;
     }
@@ -176,13 +154,13 @@ final class OrderReader {
             status,
             placed.customerId(),
             placed.requestHash(),
-            accepted));
+            version));
   }
 
   private static List<Event> events(List<OperationRow> rows, String orderId) {
     List<Event> events = new ArrayList<>();
     for (OperationRow row : rows) {
-      Operation operation = readAs(Operation.class, row).orElse(null);
+      Operation operation = row.as(Operation.class).orElse(null);
       // Two orders can have the same first half of their call ids.
       if (operation == null || !operation.orderId().equals(orderId)) {
         continue;
@@ -195,19 +173,5 @@ final class OrderReader {
     }
     events.sort(BY_TIME);
     return events;
-  }
-
-  /**
-   * Empty if this release cannot read the row as this type. Then the operation has no effect here.
-   */
-  private static <T extends Operation> Optional<T> readAs(Class<T> type, OperationRow row) {
-    try {
-      return Optional.of(Json.readOwn(row.body().bytes(), Operation.class))
-          .filter(type::isInstance)
-          .map(type::cast);
-    } catch (RuntimeException e) {
-      LOG.debug("operation {} has no effect here: {}", row.callId(), e.toString());
-      return Optional.empty();
-    }
   }
 }

@@ -29,8 +29,7 @@ final class ProfiledRestaurants {
   /** Returns the id of the restaurant; empty if the row is damaged or strange. */
   Optional<String> add(OperationRow row) {
     Optional<String> id =
-        TalkRows.readAs(KitchenEdit.SetProfile.class, row)
-            .map(KitchenEdit.SetProfile::restaurantId);
+        row.as(KitchenEdit.SetProfile.class).map(KitchenEdit.SetProfile::restaurantId);
     id.ifPresent(ids::add);
     return id;
   }

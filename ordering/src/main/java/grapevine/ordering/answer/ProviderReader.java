@@ -96,7 +96,7 @@ final class ProviderReader {
             OperationKind.POSTCODE_RESOLVED,
             ListCursor.START,
             LISTED)) {
-      TalkRows.readAs(PostcodeResolved.class, row).ifPresent(resolved::add);
+      row.as(PostcodeResolved.class).ifPresent(resolved::add);
     }
     return resolved;
   }

@@ -54,7 +54,7 @@ public final class ProviderWants implements AutoCloseable {
                 state.newest(
                     FiledUnder.AUDIENCE, ProviderFiling.WANTS, kind, ListCursor.START, LOOKED_AT)) {
               if (row.filing().atMillis() >= atMillis) {
-                TalkRows.readAs(Want.class, row).ifPresent(wants::add);
+                row.as(Want.class).ifPresent(wants::add);
               }
             }
           }
@@ -71,7 +71,7 @@ public final class ProviderWants implements AutoCloseable {
         state -> {
           List<Want> wants = new ArrayList<>();
           for (OperationRow row : state.wanted(after, upTo)) {
-            TalkRows.readAs(Want.class, row).ifPresent(wants::add);
+            row.as(Want.class).ifPresent(wants::add);
           }
           return wants;
         });

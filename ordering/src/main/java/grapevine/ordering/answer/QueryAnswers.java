@@ -51,7 +51,7 @@ public final class QueryAnswers {
     this.orderAnswers = new OrderAnswers(committed, orders, facts);
     this.workAnswers =
         new WorkAnswers(
-            committed, orders, facts, new TakingsReader(committed, orders, memory.takings()));
+            committed, orderAnswers, facts, new TakingsReader(committed, orders, memory.takings()));
     ReviewReader reviews = new ReviewReader(committed, memory);
     this.talks = new TalkAnswers(committed, orders, orderAnswers, reviews);
     this.places = new PlaceReader(committed, catalogue, providers);
@@ -179,7 +179,8 @@ public final class QueryAnswers {
         restaurant.map(Restaurant::name).orElse(null),
         mustBeForced,
         voucherUse.orElse(null),
-        request.equals(prepare.request()) ? null : request.voucher());
+        request.equals(prepare.request()) ? null : request.voucher(),
+        restaurants.pickUp(request, restaurant));
   }
 
   /**

@@ -73,7 +73,7 @@ final class Registers {
     }
     Map<String, Written<T>> newest = new HashMap<>();
     for (OperationRow row : rows) {
-      TalkRows.readAs(type, row)
+      row.as(type)
           .filter(value -> value.restaurantId().equals(restaurantId))
           .ifPresent(value -> newest.putIfAbsent(dish.apply(value), new Written<>(value, row)));
     }
@@ -84,7 +84,7 @@ final class Registers {
       Class<T> type, long register, OperationKind kind, Predicate<T> isAsked)
       throws CommittedState.Outdated {
     return committed.newest(FiledUnder.SUBJECT, register, kind, ListCursor.START, NEWEST).stream()
-        .flatMap(row -> TalkRows.readAs(type, row).map(value -> new Written<>(value, row)).stream())
+        .flatMap(row -> row.as(type).map(value -> new Written<>(value, row)).stream())
         .filter(written -> isAsked.test(written.value))
         .findFirst();
   }

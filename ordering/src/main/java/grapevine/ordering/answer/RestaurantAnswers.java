@@ -3,6 +3,7 @@ package grapevine.ordering.answer;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Attribution;
 import grapevine.ordering.Basket;
+import grapevine.ordering.OfferArea;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Order;
 import grapevine.ordering.OrderRights;
@@ -13,6 +14,7 @@ import grapevine.ordering.Quote;
 import grapevine.ordering.QuoteRequest;
 import grapevine.ordering.RestaurantPage;
 import grapevine.ordering.RestaurantSummary;
+import grapevine.ordering.Service;
 import grapevine.ordering.VoucherCode;
 import grapevine.ordering.VoucherUse;
 import grapevine.ordering.answer.KitchenReader.Run;
@@ -21,6 +23,7 @@ import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.catalogue.CatalogueQueries.Shown;
 import grapevine.ordering.catalogue.Limits;
 import grapevine.ordering.catalogue.Place;
+import grapevine.ordering.catalogue.Position;
 import grapevine.ordering.catalogue.Quarters;
 import grapevine.ordering.catalogue.Restaurant;
 import grapevine.ordering.catalogue.RestaurantCard;
@@ -185,6 +188,12 @@ final class RestaurantAnswers {
     return use.isPresent() && committed.level() >= Operation.VOUCHER_USE_LEVEL
         ? use
         : Optional.empty();
+  }
+
+  /** Where a courier picks the basket up. Null if none does, or orders cannot say it yet (R26). */
+  Position pickUp(QuoteRequest request, Optional<Restaurant> restaurant) {
+    boolean isSaid = request.service() == Service.DELIVERY && committed.level() >= OfferArea.LEVEL;
+    return isSaid ? restaurant.map(Restaurant::position).orElse(null) : null;
   }
 
   Quote quote(Restaurant restaurant, QuoteRequest request, Limits limits, long atMillis)

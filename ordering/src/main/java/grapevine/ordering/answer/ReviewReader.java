@@ -125,6 +125,6 @@ final class ReviewReader {
   }
 
   private static Optional<Written> written(OperationRow row) {
-    return TalkRows.readAs(Operation.WriteReview.class, row).map(facts -> new Written(row, facts));
+    return row.as(Operation.WriteReview.class).map(facts -> new Written(row, facts));
   }
 }

@@ -7,9 +7,11 @@ import grapevine.ordering.ProviderMode;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OpenWork;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RecentRows;
+import grapevine.ordering.state.RowsOnDisk;
 import grapevine.ordering.state.WrittenRows;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
@@ -25,6 +27,7 @@ import java.util.Optional;
  */
 public final class RowsInMemory {
   private final RecentRows rows = new RecentRows();
+  private final OpenWork openWork = new OpenWork(RowsOnDisk.NONE);
   private long sequence;
 
   public void put(LogRecord record) {
@@ -44,7 +47,9 @@ public final class RowsInMemory {
   }
 
   private void put(OperationRow row) {
+    Optional<OperationRow> replaced = rows.newest(row.callId());
     rows.put(row);
+    openWork.executed(row, replaced, rows);
     sequence = Math.max(sequence, row.sequence());
   }
 
@@ -70,7 +75,7 @@ public final class RowsInMemory {
     }
   }
 
-  private CommittedState stateAt(Timestamps timestamps) {
+  public CommittedState stateAt(Timestamps timestamps) {
     return new CommittedState(
         WrittenRows.NONE, new ReadView(timestamps, sequence, 0, level(), rows));
   }

@@ -7,12 +7,15 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.OrderStatus;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.Timing;
 import grapevine.ordering.answer.OrderReader.Found;
 import grapevine.ordering.answer.OrderReader.Safety;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.PlacedOrder;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.MemberId;
@@ -24,17 +27,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Finds orders that no restaurant has answered. They are read in the sequence in which they were
- * executed here, which is roughly from old to new. So the caller needs no index by age, and only
- * remembers how far it has looked. Used by one thread.
- */
+/** Finds orders that no restaurant has answered, by the time they are due. Used by one thread. */
 public final class UnansweredOrders implements AutoCloseable {
   /** It is part of the updates, so it must be the same at every replica manager. */
   public static final long ANSWER_MILLIS_MAX = Timing.ANSWER_MILLIS_MAX;
-
-  /** The search for a start need not be exact. */
-  private static final long CLOSE_ENOUGH = 256;
 
   private static final Safety NOT_SHOWN = new Safety(VectorTimestamp.ZERO, 1);
 
@@ -87,33 +83,10 @@ public final class UnansweredOrders implements AutoCloseable {
     }
   }
 
-  /** The sequence number of the row that was executed last. */
-  public long newest() {
-    return states.newest(CommittedState::sequence);
-  }
-
-  /**
-   * The orders after one sequence number, up to and including another. The second must not be above
-   * {@link #newest}.
-   */
-  public List<PlacedOrder> between(long after, long upTo) {
-    return upTo <= after ? List.of() : states.newest(state -> state.placed(after, upTo));
-  }
-
-  /** Roughly the last sequence number before the orders that were placed since this time. */
-  public long before(long placedAtMillis) {
-    long before = 0;
-    long behind = newest();
-    while (behind - before > CLOSE_ENOUGH) {
-      long middle = before + (behind - before) / 2;
-      Optional<Long> next = states.newest(state -> state.nextPlacedAtMillis(middle));
-      if (next.isPresent() && next.get() < placedAtMillis) {
-        before = middle;
-      } else {
-        behind = middle;
-      }
-    }
-    return before;
+  /** The next orders behind a place that were due by this time, the oldest first. */
+  public List<Listing> due(ListCursor after, long untilMillis, int limit) {
+    ListRange range = new ListRange(Subjects.ofUnanswered(), after, untilMillis, false);
+    return states.newest(state -> state.listed(range, limit));
   }
 
   /** Empty if the order was answered, or does not exist. */

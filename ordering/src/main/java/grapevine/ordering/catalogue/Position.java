@@ -24,7 +24,7 @@ public record Position(double latitude, double longitude) {
   }
 
   /** Great-circle distance by the haversine formula, in whole metres. */
-  int metresTo(Position other) {
+  public int metresTo(Position other) {
     double halfLatitude = StrictMath.toRadians(other.latitude - latitude) / 2;
     double halfLongitude = StrictMath.toRadians(other.longitude - longitude) / 2;
     double sinLatitude = StrictMath.sin(halfLatitude);
@@ -37,14 +37,14 @@ public record Position(double latitude, double longitude) {
   }
 
   /** A cheap lower bound, to skip most of the country before computing a distance. */
-  boolean isSurelyBeyond(int metres, Position other) {
+  public boolean isSurelyBeyond(int metres, Position other) {
     double northMetres =
         StrictMath.toRadians(Math.abs(other.latitude - latitude)) * EARTH_RADIUS_METRES;
     return northMetres > metres + 1;
   }
 
   /** Accurate to about a metre over the few kilometres for which it is used. */
-  Position movedBy(int metres, int bearingDegrees) {
+  public Position movedBy(int metres, int bearingDegrees) {
     double bearing = StrictMath.toRadians(bearingDegrees);
     double north = metres * StrictMath.cos(bearing) / EARTH_RADIUS_METRES;
     double east =

@@ -36,6 +36,13 @@ public final class ChangedKeys {
     }
   }
 
+  /** Adds the key of a list of open work. */
+  public void add(long list) {
+    if (listener.isListening() && keys.size() < KEYS_MAX) {
+      keys.add(list);
+    }
+  }
+
   public void committed(VectorTimestamp value) {
     if (!keys.isEmpty()) {
       List<Long> changed = new ArrayList<>(keys);

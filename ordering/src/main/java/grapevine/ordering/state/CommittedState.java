@@ -5,6 +5,7 @@ import grapevine.protocol.DurableState.Timestamps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -91,21 +92,25 @@ public final class CommittedState {
     return view.sequence();
   }
 
-  /** The orders whose rows come after one sequence number, up to and including another. */
-  public List<PlacedOrder> placed(long after, long upTo) throws Outdated {
-    List<PlacedOrder> placed = new ArrayList<>(tables().placed(after, upTo));
-    if (upTo > view.written()) {
-      for (OperationRow row : view.recent().all()) {
-        boolean isAsked =
-            row.filing().kind() == OperationKind.ORDER
-                && row.sequence() > Math.max(after, view.written())
-                && row.sequence() <= upTo;
-        if (isAsked) {
-          placed.add(new PlacedOrder(row.sequence(), row.callId(), row.filing().atMillis()));
-        }
+  /** The first orders in this part of a list of open work. */
+  public List<Listing> listed(ListRange range, int limit) throws Outdated {
+    Map<ListCursor, RecentListings.Change> changes =
+        view.recent().listings().in(range, view.sequence());
+    List<Listing> listed = new ArrayList<>();
+    for (RecentListings.Change change : changes.values()) {
+      if (change.isListed()) {
+        listed.add(change.listing());
       }
     }
-    return placed;
+    // Some in the table may have left the list, so as many more are read.
+    long enough = (long) limit + changes.size() - listed.size();
+    for (Listing written : tables().listed(range, enough)) {
+      if (!changes.containsKey(written.place())) {
+        listed.add(written);
+      }
+    }
+    listed.sort(Comparator.comparing(Listing::place, range.order()));
+    return listed.subList(0, Math.min(limit, listed.size()));
   }
 
   /** The requests to providers after one sequence number, up to and including another. */
@@ -123,14 +128,6 @@ public final class CommittedState {
       }
     }
     return wanted;
-  }
-
-  /**
-   * When the next order after this sequence number was placed. Only the tables are searched, not
-   * the recent rows.
-   */
-  public Optional<Long> nextPlacedAtMillis(long after) throws Outdated {
-    return tables().nextPlacedAtMillis(after);
   }
 
   private List<OperationRow> recent(FiledUnder index, long key, OperationKind kind) {

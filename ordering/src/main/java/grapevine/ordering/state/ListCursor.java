@@ -4,6 +4,7 @@ import grapevine.ordering.Answer;
 import grapevine.protocol.CallId;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -18,15 +19,18 @@ public record ListCursor(long atMillis, CallId callId) {
   /** The start of a list, before its newest row. */
   public static final ListCursor START = new ListCursor(Long.MAX_VALUE, new CallId(-1, -1));
 
+  public static final Comparator<ListCursor> OLDEST_FIRST =
+      Comparator.comparingLong(ListCursor::atMillis).thenComparing(ListCursor::callId);
+
+  /** The position between all rows up to this time and all later ones. */
+  public static ListCursor endOf(long atMillis) {
+    return new ListCursor(atMillis, START.callId);
+  }
+
   /** Whether the row comes after this position in a list that starts with the newest row. */
   boolean isBefore(OperationRow row) {
     int byTime = Long.compare(row.filing().atMillis(), atMillis);
     return (byTime != 0 ? byTime : row.callId().compareTo(callId)) < 0;
-  }
-
-  /** Whether the row comes before this position in a list that starts with the newest row. */
-  public boolean isAfter(OperationRow row) {
-    return !isBefore(row) && !equals(at(row));
   }
 
   /** The position right after this row. */

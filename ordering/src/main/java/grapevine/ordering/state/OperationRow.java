@@ -1,6 +1,8 @@
 package grapevine.ordering.state;
 
+import grapevine.common.Json;
 import grapevine.common.Sha256;
+import grapevine.ordering.Operation;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.ExecutedOperations.Execution;
@@ -11,6 +13,9 @@ import grapevine.protocol.Update;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The row of an executed operation. There is one for each call id, and it shows that the call id
@@ -29,6 +34,7 @@ public record OperationRow(
     long requestHash,
     Payload body,
     Dot dot) {
+  private static final Logger LOG = LoggerFactory.getLogger(OperationRow.class);
 
   public static OperationRow of(long sequence, LogRecord record) {
     Payload body = record.update().operation();
@@ -42,6 +48,18 @@ public record OperationRow(
         record.dot());
   }
 
+  /** Empty if this release cannot read the row as this type. Then the operation has no effect. */
+  public <T extends Operation> Optional<T> as(Class<T> type) {
+    try {
+      return Optional.of(Json.readOwn(body.bytes(), Operation.class))
+          .filter(type::isInstance)
+          .map(type::cast);
+    } catch (RuntimeException e) {
+      LOG.debug("operation {} has no effect here: {}", callId, e.toString());
+      return Optional.empty();
+    }
+  }
+
   /** The same row with another sequence number. */
   OperationRow at(long newSequence) {
     return new OperationRow(newSequence, callId, filing, lamport, requestHash, body, dot);
@@ -53,7 +71,7 @@ public record OperationRow(
   }
 
   /** As {@link LogRecord#contentHash}. */
-  long contentHash() {
+  public long contentHash() {
     return body.fingerprint(lamport);
   }
 

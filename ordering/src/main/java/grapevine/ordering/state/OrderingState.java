@@ -9,6 +9,7 @@ import grapevine.ordering.ForcedRules;
 import grapevine.ordering.Operation;
 import grapevine.protocol.CallId;
 import grapevine.protocol.ExecutedOperations;
+import grapevine.protocol.ExecutedOperations.Execution;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -33,6 +34,7 @@ public final class OrderingState implements Value, ExecutedOperations {
 
   private final RowsOnDisk disk;
   private final Consumer<OperationRow> listener;
+  private final OpenWork openWork;
   private RecentRows recent = new RecentRows();
   private final List<LogRecord> executedSinceCommit = new ArrayList<>();
   private long sequence;
@@ -48,6 +50,7 @@ public final class OrderingState implements Value, ExecutedOperations {
       RowsOnDisk disk, long sequence, long digest, Consumer<OperationRow> listener) {
     this.disk = disk;
     this.listener = listener;
+    this.openWork = new OpenWork(disk);
     this.sequence = sequence;
     this.digest = digest;
     this.level =
@@ -70,7 +73,7 @@ public final class OrderingState implements Value, ExecutedOperations {
     if (row.filing().kind() == OperationKind.IGNORED && !isKnown(record)) {
       LOG.warn("operation {} has no effect: this release does not know it", record.callId());
     }
-    put(row);
+    put(row, Optional.empty());
     executedSinceCommit.add(record);
   }
 
@@ -97,7 +100,7 @@ public final class OrderingState implements Value, ExecutedOperations {
       digest -= kept.hash();
       // It can be of another order or restaurant, which is without it now.
       listener.accept(kept.at(variant.sequence()));
-      put(variant);
+      put(variant, Optional.of(kept));
     }
     return isKept;
   }
@@ -136,8 +139,9 @@ public final class OrderingState implements Value, ExecutedOperations {
   }
 
   private void putFact(String key, byte[] value, LogRecord by) {
-    row(Fact.callId(key)).ifPresent(replaced -> digest -= replaced.hash());
-    put(Fact.row(sequence + 1, key, value, by));
+    Optional<OperationRow> before = row(Fact.callId(key));
+    before.ifPresent(replaced -> digest -= replaced.hash());
+    put(Fact.row(sequence + 1, key, value, by), before);
     if (key.equals(ForcedFacts.levelKey())) {
       level = levelIn(value);
     }
@@ -154,7 +158,7 @@ public final class OrderingState implements Value, ExecutedOperations {
   private void placeOrder(LogRecord record) {
     Optional<OperationRow> kept = row(record.callId());
     if (kept.isEmpty()) {
-      put(OperationRow.of(sequence + 1, record));
+      put(OperationRow.of(sequence + 1, record), kept);
     } else {
       keepSmaller(kept.get(), record);
     }
@@ -178,6 +182,10 @@ public final class OrderingState implements Value, ExecutedOperations {
 
   public long sequence() {
     return sequence;
+  }
+
+  public OpenWork openWork() {
+    return openWork;
   }
 
   public RecentRows recent() {
@@ -208,8 +216,9 @@ public final class OrderingState implements Value, ExecutedOperations {
     return inMemory.isPresent() ? inMemory : disk.find(callId);
   }
 
-  private void put(OperationRow row) {
+  private void put(OperationRow row, Optional<OperationRow> replaced) {
     recent.put(row);
+    openWork.executed(row, replaced, recent);
     listener.accept(row);
     sequence = row.sequence();
     digest += row.hash();

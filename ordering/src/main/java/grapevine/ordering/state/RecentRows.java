@@ -37,6 +37,8 @@ public final class RecentRows {
   private final ConcurrentHashMap<CallId, Version> byCall = new ConcurrentHashMap<>();
   private final Map<FiledUnder, ConcurrentHashMap<Long, Filed>> filed = newIndexes();
 
+  private final RecentListings listings = new RecentListings();
+
   private static Map<FiledUnder, ConcurrentHashMap<Long, Filed>> newIndexes() {
     Map<FiledUnder, ConcurrentHashMap<Long, Filed>> indexes = new EnumMap<>(FiledUnder.class);
     for (FiledUnder index : FiledUnder.values()) {
@@ -104,5 +106,10 @@ public final class RecentRows {
 
   public int size() {
     return byCall.size();
+  }
+
+  /** What these rows have changed in the lists of open work. */
+  public RecentListings listings() {
+    return listings;
   }
 }

@@ -1,6 +1,7 @@
 package grapevine.ordering.state;
 
 import grapevine.protocol.CallId;
+import java.util.List;
 import java.util.Optional;
 
 /** The rows that {@link OrderingState} no longer keeps in memory. Used by the core's thread. */
@@ -9,6 +10,16 @@ public interface RowsOnDisk {
   RowsOnDisk NONE = callId -> Optional.empty();
 
   Optional<OperationRow> find(CallId callId);
+
+  /** The rows of an order, its events and its claim. Damaged ones may be missing. */
+  default List<OperationRow> rowsOfOrder(CallId order, CallId claim) {
+    return List.of();
+  }
+
+  /** As {@link OpenWork#hasOrphans}, for these rows. */
+  default boolean hasOrphans() {
+    return false;
+  }
 
   /** A row that must be there: the operation has been executed. */
   default OperationRow get(CallId callId) {

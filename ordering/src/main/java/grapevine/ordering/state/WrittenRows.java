@@ -24,9 +24,8 @@ public interface WrittenRows {
 
   boolean isAny(FiledUnder index, long key);
 
-  List<PlacedOrder> placed(long after, long upTo);
-
-  Optional<Long> nextPlacedAtMillis(long after);
+  /** The first orders in this part of a list of open work. */
+  List<Listing> listed(ListRange range, long limit);
 
   /** Requests to providers, in the sequence in which they were executed. */
   List<OperationRow> wanted(long after, long upTo);
@@ -67,13 +66,8 @@ public interface WrittenRows {
     }
 
     @Override
-    public List<PlacedOrder> placed(long after, long upTo) {
+    public List<Listing> listed(ListRange range, long limit) {
       return List.of();
-    }
-
-    @Override
-    public Optional<Long> nextPlacedAtMillis(long after) {
-      return Optional.empty();
     }
 
     @Override

@@ -2,18 +2,20 @@ package grapevine.replica.expiry;
 
 import grapevine.common.Rendezvous;
 import grapevine.database.DamagedRecordException;
-import grapevine.ordering.Timing;
 import grapevine.ordering.answer.UnansweredOrders;
 import grapevine.ordering.answer.UnansweredOrders.Unanswered;
-import grapevine.ordering.state.PlacedOrder;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Update;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,9 +25,6 @@ import org.slf4j.LoggerFactory;
  * id and the time in an update are derived from the order, so the same update from several replica
  * managers counts only once. Normally, one replica manager makes it, chosen by a hash. The others
  * make it only after a minute of grace.
- *
- * <p>An order that arrives late, behind newer ones, waits until those are due. It expires at the
- * latest ten minutes after its arrival.
  */
 public final class ExpiryScan {
   public static final long GRACE_MILLIS = TimeUnit.MINUTES.toMillis(1);
@@ -35,20 +34,18 @@ public final class ExpiryScan {
 
   static final int ROWS_AT_ONCE = 500;
 
-  /**
-   * How many orders with a time in the future are set aside. They are orders for later, or come
-   * from front ends whose clocks are ahead, and must not delay the orders after them.
-   */
-  private static final int EARLY_MAX = 100_000;
-
   private static final Logger LOG = LoggerFactory.getLogger(ExpiryScan.class);
 
   private final UnansweredOrders orders;
   private final boolean isForOthers;
-  private final ArrayDeque<PlacedOrder> early = new ArrayDeque<>();
-  private long position = -1;
-  // The time of the order at which the scan has stopped, because it was not due yet.
-  private long awaitedMillis = Long.MIN_VALUE;
+
+  // Where the scan goes on; null between two rounds. Each round begins at the oldest order, because
+  // one can arrive late, behind newer ones.
+  private ListCursor position;
+
+  // The orders whose updates were made: before this round, and those that it has met so far.
+  private Set<CallId> madeBefore = new HashSet<>();
+  private Set<CallId> made = new HashSet<>();
 
   /**
    * @param isForOthers whether it also makes updates that others should have made a while ago
@@ -68,50 +65,29 @@ public final class ExpiryScan {
   /** Checks the next orders. */
   Step step(ReplicaReport report, long nowMillis) {
     long age = UnansweredOrders.ANSWER_MILLIS_MAX + (isForOthers ? GRACE_MILLIS : 0);
-    if (position < 0) {
-      // Orders for later can have been placed long ago. After a restart, the slower of the two
-      // scans finds them.
-      long ahead = isForOthers ? Timing.AHEAD_MILLIS_MAX : 0;
-      position = orders.before(nowMillis - LOOK_BACK_MILLIS - ahead);
+    if (position == null) {
+      position = ListCursor.endOf(nowMillis - LOOK_BACK_MILLIS);
+      madeBefore = made;
+      made = new HashSet<>();
     }
-    List<PlacedOrder> due = new ArrayList<>();
-    takeEarly(due, nowMillis - age);
-    // If the clock was set back past the awaited order, that order must be set aside.
-    boolean isWaiting = awaitedMillis > nowMillis - age && awaitedMillis <= nowMillis;
-    long upTo = isWaiting ? position : Math.min(orders.newest(), position + ROWS_AT_ONCE);
-    boolean isAll = upTo < position + ROWS_AT_ONCE;
-    for (PlacedOrder placed : orders.between(position, upTo)) {
-      if (placed.dueAtMillis() > nowMillis && early.size() < EARLY_MAX) {
-        early.add(placed);
-      } else if (placed.dueAtMillis() > nowMillis - age) {
-        upTo = placed.sequence() - 1;
-        awaitedMillis = placed.dueAtMillis();
-        isAll = true;
-        break;
-      } else if (placed.dueAtMillis() > nowMillis - LOOK_BACK_MILLIS) {
-        due.add(placed);
-      }
-    }
-    position = upTo;
+    List<Listing> due = orders.due(position, nowMillis - age, ROWS_AT_ONCE);
     List<Update> updates = new ArrayList<>();
-    for (PlacedOrder placed : due) {
-      if (isForOthers || isMine(placed.orderId(), report)) {
+    for (Listing placed : due) {
+      if (madeBefore.contains(placed.order())) {
+        made.add(placed.order());
+      } else if (isForOthers || isMine(placed.orderId(), report)) {
+        made.add(placed.order());
         find(placed).ifPresent(order -> updates.add(order.expiry()));
       }
     }
+    boolean isAll = due.size() < ROWS_AT_ONCE;
+    position = isAll ? null : due.get(due.size() - 1).place();
     return new Step(updates, isAll);
   }
 
-  private void takeEarly(List<PlacedOrder> due, long untilMillis) {
-    for (int left = early.size(); left > 0; left--) {
-      PlacedOrder next = early.remove();
-      (next.dueAtMillis() > untilMillis ? early : due).add(next);
-    }
-  }
-
-  private Optional<Unanswered> find(PlacedOrder placed) {
+  private Optional<Unanswered> find(Listing placed) {
     try {
-      return orders.find(placed.callId());
+      return orders.find(placed.order());
     } catch (DamagedRecordException e) {
       // The scrubber repairs the row. Meanwhile, another replica manager expires the order.
       LOG.warn("{} cannot be read, so it does not expire here: {}", placed.orderId(), e.toString());

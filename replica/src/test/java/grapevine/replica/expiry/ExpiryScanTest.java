@@ -216,7 +216,8 @@ class ExpiryScanTest {
             null,
             null,
             null,
-            timing));
+            timing,
+            null));
     return orderId;
   }
 

@@ -215,7 +215,8 @@ final class Diners implements Party {
         null,
         null,
         null,
-        new Timing(20, 0, wanted, wanted - Quarter.MILLIS));
+        new Timing(20, 0, wanted, wanted - Quarter.MILLIS),
+        null);
   }
 
   private static QuotedLine line(String dish) {

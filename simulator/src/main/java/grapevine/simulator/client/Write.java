@@ -87,6 +87,7 @@ record Write(String id, CallId callId, KnownOrder order, OrderMove move, String 
         null,
         body,
         null,
+        null,
         null);
   }
 }

@@ -76,6 +76,7 @@ final class Samples {
                 null,
                 "no onions",
                 null,
+                null,
                 null)));
   }
 

@@ -1,0 +1,141 @@
+package grapevine.database;
+
+import grapevine.ordering.state.OpenWork;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.OrderProgress;
+import grapevine.ordering.state.RecentListings;
+import grapevine.protocol.CallId;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps {@link OpenWorkTable} true. Usually it writes what has changed. It makes the lists again
+ * from all orders if they belong to another state, as after an earlier release has run, or if
+ * damage has made them wrong.
+ */
+final class OpenWorkWriter {
+  private static final int ORDERS_AT_ONCE = 1_000;
+  private static final int ORDERS_A_LOG_LINE = 100_000;
+  private static final Logger LOG = LoggerFactory.getLogger(OpenWorkWriter.class);
+
+  private final OperationTable operations;
+  private final OpenWorkTable lists;
+  private boolean hasOrphans;
+
+  // A row of an order could not be read. The lists may be wrong about it until it is repaired.
+  private volatile boolean isIncomplete;
+  private volatile boolean isRebuildDue;
+  private boolean isRebuildUncommitted;
+
+  OpenWorkWriter(OperationTable operations) {
+    this.operations = operations;
+    this.lists = operations.lists();
+  }
+
+  /** Makes the lists those of the state in the tables, in the open transaction. */
+  void open(StateRow state) {
+    lists.create();
+    Optional<Boolean> mark = lists.markOf(state);
+    hasOrphans = mark.orElse(false);
+    if (mark.isEmpty()) {
+      rebuild();
+      mark(state);
+    }
+  }
+
+  boolean hasOrphans() {
+    return hasOrphans;
+  }
+
+  /** As {@link grapevine.ordering.state.RowsOnDisk#rowsOfOrder}. */
+  List<OperationRow> rowsOfOrder(CallId order, CallId claim) {
+    try {
+      List<OperationRow> rows = operations.orderAndEvents(order);
+      operations.find(claim).ifPresent(rows::add);
+      return rows;
+    } catch (DamagedRecordException e) {
+      LOG.warn("an order is listed anew when its rows are repaired: {}", e.finding());
+      isIncomplete = true;
+      return List.of();
+    }
+  }
+
+  /** An entry was found damaged. Any thread. */
+  void foundDamaged() {
+    isRebuildDue = true;
+  }
+
+  /** A row of an operation was repaired. */
+  void repaired() {
+    if (isIncomplete) {
+      isRebuildDue = true;
+    }
+  }
+
+  /** Whether the tables should be written soon, so that the lists are made again. Any thread. */
+  boolean isRebuildDue() {
+    return isRebuildDue;
+  }
+
+  /**
+   * Writes the changes in the open transaction, after the operations.
+   *
+   * @param state the state that the tables hold then
+   */
+  void write(RecentListings changes, StateRow state, boolean hasOrphansNow) {
+    hasOrphans |= hasOrphansNow;
+    if (isRebuildDue) {
+      isRebuildUncommitted = true;
+      rebuild();
+    } else {
+      for (RecentListings.Change change : changes.all()) {
+        if (change.isListed()) {
+          lists.put(change.listing());
+        } else {
+          lists.remove(change.listing());
+        }
+      }
+    }
+    mark(state);
+  }
+
+  /** Call this when what {@link #write} wrote is committed. */
+  void committed() {
+    if (isRebuildUncommitted) {
+      isRebuildUncommitted = false;
+      isRebuildDue = false;
+    }
+  }
+
+  private void mark(StateRow state) {
+    if (isIncomplete) {
+      lists.unmark();
+    } else {
+      lists.mark(state, hasOrphans);
+    }
+  }
+
+  private void rebuild() {
+    isIncomplete = false;
+    lists.clear();
+    long orders = 0;
+    long events = 0;
+    TreeMap<Long, CallId> next = operations.orders(0, ORDERS_AT_ONCE);
+    for (; !next.isEmpty(); next = operations.orders(next.lastKey(), ORDERS_AT_ONCE)) {
+      for (CallId order : next.values()) {
+        List<OperationRow> rows = rowsOfOrder(order, OpenWork.claimOf(order));
+        OrderProgress.of(order, rows).ifPresent(found -> found.listings().forEach(lists::put));
+        events +=
+            rows.stream().filter(row -> row.filing().kind() == OperationKind.ORDER_EVENT).count();
+        if (++orders % ORDERS_A_LOG_LINE == 0) {
+          LOG.info("looking for open orders, which is needed once: {} orders were read", orders);
+        }
+      }
+    }
+    hasOrphans |= events != operations.count(OperationKind.ORDER_EVENT);
+  }
+}

@@ -1,0 +1,88 @@
+package grapevine.ordering.answer;
+
+import grapevine.ordering.Subjects;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.FiledUnder;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.OperationKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The lists of open work as kitchens and couriers see them at one time, from one committed state.
+ */
+final class WorkLists {
+  private final CommittedState committed;
+
+  WorkLists(CommittedState committed) {
+    this.committed = committed;
+  }
+
+  /** A restaurant's open orders that are due, the newest first. */
+  List<Listing> open(String restaurantId, long atMillis, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    return due(Subjects.ofRestaurant(restaurantId), Long.MIN_VALUE, atMillis, after, limit);
+  }
+
+  /**
+   * A restaurant's open orders that are not due yet, the next one first.
+   *
+   * @param after {@link ListCursor#START} for the first page
+   */
+  List<Listing> later(String restaurantId, long atMillis, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    boolean isFromNow = after.equals(ListCursor.START) || after.atMillis() <= atMillis;
+    long list = Listing.forLater(Subjects.ofRestaurant(restaurantId));
+    ListCursor from = isFromNow ? ListCursor.endOf(atMillis) : after;
+    return committed.listed(new ListRange(list, from, Long.MAX_VALUE, false), limit);
+  }
+
+  /** All orders of a restaurant, the newest first. Their versions are not known. */
+  List<Listing> all(String restaurantId, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    long list = Subjects.ofRestaurant(restaurantId);
+    return committed.newest(FiledUnder.AUDIENCE, list, OperationKind.ORDER, after, limit).stream()
+        .map(row -> new Listing(list, ListCursor.at(row), 0, null))
+        .toList();
+  }
+
+  /**
+   * Deliveries that nobody has claimed, the newest first.
+   *
+   * @param list the key of all offers, of a restaurant's or of a cell's
+   */
+  List<Listing> offers(long list, long atMillis, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    return due(list, atMillis - WorkAnswers.OFFERED_MILLIS, atMillis, after, limit);
+  }
+
+  /** A courier's unfinished deliveries, the newest claim first. */
+  List<Listing> claimed(String courier, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    return committed.listed(
+        new ListRange(Subjects.ofCourier(courier), after, Long.MIN_VALUE, true), limit);
+  }
+
+  /**
+   * @param listed one more than the limit, if there is a next page
+   * @return null on the last page
+   */
+  static String nextCursor(List<Listing> listed, int limit) {
+    return listed.size() > limit ? listed.get(limit - 1).place().encode() : null;
+  }
+
+  /** An order for now shows even if its time is ahead, because the clocks of front ends differ. */
+  private List<Listing> due(long list, long sinceMillis, long atMillis, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    ListRange forNow = new ListRange(list, after, sinceMillis, true);
+    ListCursor due = after.atMillis() > atMillis ? ListCursor.endOf(atMillis) : after;
+    List<Listing> both = new ArrayList<>(committed.listed(forNow, limit));
+    both.addAll(
+        committed.listed(new ListRange(Listing.forLater(list), due, sinceMillis, true), limit));
+    both.sort(Comparator.comparing(Listing::place, forNow.order()));
+    return both.subList(0, Math.min(limit, both.size()));
+  }
+}

@@ -1,0 +1,137 @@
+package grapevine.ordering.state;
+
+import grapevine.common.Hash128;
+import grapevine.common.LastUsed;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedFacts;
+import grapevine.protocol.CallId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
+
+/**
+ * Keeps the lists of open work as rows are executed. The lists are derived from the rows, so they
+ * are no part of the digest. Used by the core's thread.
+ */
+public final class OpenWork {
+  /** A busy evening's open orders. The progress of others is read from their rows again. */
+  private static final int REMEMBERED = 20_000;
+
+  private final RowsOnDisk disk;
+  private final Map<CallId, OrderProgress> remembered = LastUsed.map(REMEMBERED);
+  private LongConsumer listener = list -> {};
+  private boolean hasOrphans;
+
+  public OpenWork(RowsOnDisk disk) {
+    this.disk = disk;
+    this.hasOrphans = disk.hasOrphans();
+  }
+
+  /** The listener gets the key of each list in which something changes, perhaps several times. */
+  public void observe(LongConsumer newListener) {
+    listener = newListener;
+  }
+
+  /**
+   * Whether an event or a claim was ever executed before its order. That takes a reused key or a
+   * restore. Until then, no new order has to be looked up.
+   */
+  public boolean hasOrphans() {
+    return hasOrphans;
+  }
+
+  /** The call id of the fact that says who has claimed this order. */
+  public static CallId claimOf(CallId order) {
+    String orderId = CanonicalHash.orderId(new Hash128(order.high(), order.low()));
+    return Fact.callId(ForcedFacts.claimKey(orderId));
+  }
+
+  /**
+   * @param row the newest of the recent rows
+   * @param replaced the row that had its call id before
+   */
+  public void executed(OperationRow row, Optional<OperationRow> replaced, RecentRows recent) {
+    boolean isVariant = replaced.isPresent() && row.filing().kind() != OperationKind.FACT;
+    if (isVariant) {
+      // R10: the smaller variant takes back what the other one did, which may have been to finish
+      // an order. A join cannot be undone, so the orders of both are read again.
+      Set<CallId> orders = new TreeSet<>();
+      orderOf(replaced.get()).ifPresent(orders::add);
+      orderOf(row).ifPresent(orders::add);
+      orders.forEach(order -> readAgain(order, row.sequence(), recent));
+    } else if (row.filing().kind() != OperationKind.ORDER) {
+      OrderChange.of(row).ifPresent(change -> advance(change, recent));
+    } else if (hasOrphans) {
+      readAgain(row.callId(), row.sequence(), recent);
+    } else {
+      relist(Optional.empty(), Optional.of(OrderProgress.ofNew(row)), row.sequence(), recent);
+    }
+  }
+
+  private static Optional<CallId> orderOf(OperationRow row) {
+    return row.filing().kind() == OperationKind.ORDER
+        ? Optional.of(row.callId())
+        : OrderChange.of(row).map(OrderChange::order);
+  }
+
+  private void advance(OrderChange change, RecentRows recent) {
+    long sequence = change.row().sequence();
+    Optional<OrderProgress> before = takeProgress(change.order(), sequence - 1, recent);
+    Optional<OrderProgress> after = before.map(progress -> progress.after(change));
+    hasOrphans |= before.isEmpty();
+    after
+        .filter(progress -> !progress.status().isFinal())
+        .ifPresent(progress -> remembered.put(change.order(), progress));
+    relist(before, after, sequence, recent);
+  }
+
+  private void readAgain(CallId order, long sequence, RecentRows recent) {
+    Optional<OrderProgress> before = takeProgress(order, sequence - 1, recent);
+    Optional<OrderProgress> after = read(order, sequence, recent);
+    hasOrphans |= after.isEmpty();
+    relist(before, after, sequence, recent);
+  }
+
+  private Optional<OrderProgress> takeProgress(CallId order, long upTo, RecentRows recent) {
+    return Optional.ofNullable(remembered.remove(order)).or(() -> read(order, upTo, recent));
+  }
+
+  private Optional<OrderProgress> read(CallId order, long upTo, RecentRows recent) {
+    CallId claim = claimOf(order);
+    List<OperationRow> rows =
+        recent.filedUnder(
+            FiledUnder.SUBJECT, Filing.subjectOf(order), OperationKind.ORDER_EVENT, upTo);
+    recent.find(order, upTo).ifPresent(rows::add);
+    recent.find(claim, upTo).ifPresent(rows::add);
+    for (OperationRow written : disk.rowsOfOrder(order, claim)) {
+      if (recent.find(written.callId(), upTo).isEmpty()) {
+        rows.add(written);
+      }
+    }
+    return OrderProgress.of(order, rows);
+  }
+
+  private void relist(
+      Optional<OrderProgress> before,
+      Optional<OrderProgress> after,
+      long sequence,
+      RecentRows recent) {
+    List<Listing> now = after.map(OrderProgress::listings).orElse(List.of());
+    for (Listing old : before.map(OrderProgress::listings).orElse(List.of())) {
+      if (now.stream().noneMatch(old::hasPlaceOf)) {
+        note(new RecentListings.Change(sequence, old, false), recent);
+      }
+    }
+    now.forEach(listing -> note(new RecentListings.Change(sequence, listing, true), recent));
+    // A finished order stands in no list of open work, but in the list of all of its restaurant.
+    after.map(progress -> progress.placed().filing().audience()).ifPresent(listener::accept);
+  }
+
+  private void note(RecentListings.Change change, RecentRows recent) {
+    recent.listings().add(change);
+    listener.accept(change.listing().list());
+  }
+}

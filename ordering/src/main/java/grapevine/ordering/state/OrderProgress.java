@@ -1,0 +1,143 @@
+package grapevine.ordering.state;
+
+import grapevine.ordering.OfferCell;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OrderStatus;
+import grapevine.ordering.Service;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Timing;
+import grapevine.ordering.catalogue.Position;
+import grapevine.protocol.CallId;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What decides in which lists an order stands. It follows from the order's rows, in whatever
+ * sequence they are added.
+ *
+ * @param acceptedAtMillis the time under which its first acceptance is filed; null before that
+ * @param claim the filing of its claim; null while no courier has it
+ * @param rowsHash the sum of the content hashes of the order and its events
+ */
+public record OrderProgress(
+    Placed placed, OrderStatus status, Long acceptedAtMillis, Filing claim, long rowsHash) {
+  private static final long DELIVERIES = Subjects.ofDeliveries();
+  private static final long UNANSWERED = Subjects.ofUnanswered();
+  private static final Set<OrderStatus> OFFERED =
+      EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
+
+  /**
+   * What the row of the order itself says.
+   *
+   * @param delivery null for a collection
+   */
+  record Placed(CallId order, Filing filing, boolean isForLater, Delivery delivery) {}
+
+  /**
+   * @param offers the key of its restaurant's offers
+   */
+  record Delivery(long offers, long cell, Position pickUp) {}
+
+  /**
+   * @param rows the order, its events and its claim, as far as they are there
+   * @return empty without the order
+   */
+  public static Optional<OrderProgress> of(CallId order, List<OperationRow> rows) {
+    OrderProgress progress = null;
+    for (OperationRow row : rows) {
+      if (row.callId().equals(order) && row.filing().kind() == OperationKind.ORDER) {
+        progress = placed(row, row.as(Operation.PlaceOrder.class));
+      }
+    }
+    for (int i = 0; progress != null && i < rows.size(); i++) {
+      Optional<OrderChange> change = OrderChange.of(rows.get(i));
+      // Two orders can have the same first half of their call ids.
+      if (change.isPresent() && change.get().order().equals(order)) {
+        progress = progress.after(change.get());
+      }
+    }
+    return Optional.ofNullable(progress);
+  }
+
+  /**
+   * An order without events, only for its {@link #listings}. Nobody is offered it yet, so its body
+   * is parsed only if it may be for later.
+   */
+  static OrderProgress ofNew(OperationRow row) {
+    String body = new String(row.body().bytes(), StandardCharsets.ISO_8859_1);
+    boolean mayBeForLater = body.contains("dueAtMillis");
+    return placed(row, mayBeForLater ? row.as(Operation.PlaceOrder.class) : Optional.empty());
+  }
+
+  private static OrderProgress placed(OperationRow row, Optional<Operation.PlaceOrder> facts) {
+    boolean isForLater =
+        facts.map(Operation.PlaceOrder::timing).map(Timing::dueAtMillis).isPresent();
+    Delivery delivery =
+        facts
+            .filter(order -> order.service() == Service.DELIVERY)
+            .map(
+                order ->
+                    new Delivery(
+                        Subjects.ofOffers(order.restaurantId()),
+                        OfferCell.of(order.pickUp()).key(),
+                        order.pickUp()))
+            .orElse(null);
+    Placed placed = new Placed(row.callId(), row.filing(), isForLater, delivery);
+    return new OrderProgress(placed, OrderStatus.PLACED, null, null, row.contentHash());
+  }
+
+  /** With one more event, or with the newest claim. */
+  OrderProgress after(OrderChange change) {
+    Filing filing = change.row().filing();
+    if (filing.kind() == OperationKind.FACT) {
+      Filing newClaim = filing.audience() == null ? null : filing;
+      return new OrderProgress(placed, status, acceptedAtMillis, newClaim, rowsHash);
+    }
+    boolean isFirstAcceptance =
+        change.target() == OrderStatus.ACCEPTED
+            && (acceptedAtMillis == null || filing.atMillis() < acceptedAtMillis);
+    return new OrderProgress(
+        placed,
+        status.join(change.target()),
+        isFirstAcceptance ? Long.valueOf(filing.atMillis()) : acceptedAtMillis,
+        claim,
+        rowsHash + change.row().contentHash());
+  }
+
+  /** Where the order stands now: nowhere, once it is finished. */
+  public List<Listing> listings() {
+    List<Listing> listings = new ArrayList<>();
+    if (status.isFinal()) {
+      return listings;
+    }
+    long dueAtMillis = placed.filing.atMillis();
+    if (placed.filing.audience() != null) {
+      listings.add(whenDue(placed.filing.audience(), dueAtMillis, null));
+    }
+    if (status == OrderStatus.PLACED) {
+      listings.add(listing(UNANSWERED, dueAtMillis, null));
+    }
+    if (claim != null) {
+      listings.add(listing(claim.audience(), claim.atMillis(), null));
+    } else if (placed.delivery != null && OFFERED.contains(status)) {
+      long offeredAtMillis = acceptedAtMillis == null ? dueAtMillis : acceptedAtMillis;
+      listings.add(whenDue(DELIVERIES, offeredAtMillis, null));
+      listings.add(whenDue(placed.delivery.cell, offeredAtMillis, placed.delivery.pickUp));
+      listings.add(whenDue(placed.delivery.offers, dueAtMillis, null));
+    }
+    return listings;
+  }
+
+  private Listing whenDue(long list, long atMillis, Position pickUp) {
+    return listing(placed.isForLater ? Listing.forLater(list) : list, atMillis, pickUp);
+  }
+
+  private Listing listing(long list, long atMillis, Position pickUp) {
+    long version = rowsHash + (claim == null ? 0 : claim.audience());
+    return new Listing(list, new ListCursor(atMillis, placed.order), version, pickUp);
+  }
+}

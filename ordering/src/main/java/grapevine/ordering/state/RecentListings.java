@@ -1,0 +1,54 @@
+package grapevine.ordering.state;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * How the lists of open work have changed since the tables were last written. As with {@link
+ * RecentRows}, the core's thread writes, and any thread reads up to a sequence number.
+ */
+public final class RecentListings {
+  /**
+   * An order has entered a list, has changed in it, or has left it.
+   *
+   * @param sequence of the row that caused it
+   */
+  public record Change(long sequence, Listing listing, boolean isListed) {}
+
+  /** The changes of one list, the newest first; never changed. */
+  private record Chain(Change change, Chain older) {}
+
+  private final ConcurrentHashMap<Long, Chain> byList = new ConcurrentHashMap<>();
+
+  void add(Change change) {
+    byList.put(change.listing.list(), new Chain(change, byList.get(change.listing.list())));
+  }
+
+  /** The last change of each place in the range. Only to be looked up or sorted. */
+  Map<ListCursor, Change> in(ListRange range, long upTo) {
+    Map<ListCursor, Change> last = new HashMap<>();
+    for (Chain each = byList.get(range.list()); each != null; each = each.older) {
+      ListCursor place = each.change.listing.place();
+      if (each.change.sequence <= upTo && range.has(place)) {
+        last.putIfAbsent(place, each.change);
+      }
+    }
+    return last;
+  }
+
+  /** The last change of each place of each list, sorted by list and place. */
+  public List<Change> all() {
+    List<Change> all = new ArrayList<>();
+    for (long list : new TreeSet<>(byList.keySet())) {
+      TreeMap<ListCursor, Change> sorted = new TreeMap<>(ListCursor.OLDEST_FIRST);
+      sorted.putAll(in(ListRange.all(list), Long.MAX_VALUE));
+      all.addAll(sorted.values());
+    }
+    return all;
+  }
+}

@@ -10,7 +10,7 @@ import java.util.Random;
  * Makes up a city of restaurants around one postcode. A restaurant is always the same for the same
  * number.
  */
-final class City {
+public final class City {
   static final String POSTCODE = "DH1 3LE";
   private static final double LATITUDE = 54.773;
   private static final double LONGITUDE = -1.576;
@@ -43,11 +43,16 @@ final class City {
     Random dice = new Random(number);
     return Json.bytes(
         Map.of(
-            "name", one(MANNERS, dice) + " " + one(INGREDIENTS, dice) + " No. " + number,
-            "cuisines", List.of(CUISINES.get(number % CUISINES.size())),
-            "latitude", LATITUDE + SPREAD * dice.nextGaussian(),
-            "longitude", LONGITUDE + SPREAD * dice.nextGaussian(),
-            "radiusMetres", 10_000));
+            "name",
+            name(number, dice),
+            "cuisines",
+            List.of(cuisine(number)),
+            "latitude",
+            LATITUDE + SPREAD * dice.nextGaussian(),
+            "longitude",
+            LONGITUDE + SPREAD * dice.nextGaussian(),
+            "radiusMetres",
+            10_000));
   }
 
   /** The restaurant's menu as a CSV file. Each restaurant has one dish that no other one has. */
@@ -67,6 +72,18 @@ final class City {
           .append(",9.50\n");
     }
     return file.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  public static String name(int number, Random dice) {
+    return one(MANNERS, dice) + " " + one(INGREDIENTS, dice) + " No. " + number;
+  }
+
+  public static String cuisine(int number) {
+    return CUISINES.get(number % CUISINES.size());
+  }
+
+  public static String dish(Random dice) {
+    return one(MANNERS, dice) + " " + one(INGREDIENTS, dice) + " " + one(DISHES, dice);
   }
 
   static String special(int number) {

@@ -63,7 +63,7 @@ public final class FrontEndAddress {
     return url;
   }
 
-  InetSocketAddress socketAddress() {
+  public InetSocketAddress socketAddress() {
     return socketAddress;
   }
 

@@ -27,9 +27,16 @@ public final class HttpAnswer {
   private static final Header CONTENT_LENGTH = new Header("content-length", 3);
   private static final Header TRANSFER_ENCODING = new Header("transfer-encoding", 4);
   private static final Header CONNECTION = new Header("connection", 5);
+  public static final Header RETRY_AFTER = new Header("retry-after", 6);
   private static final List<Header> HEADERS =
       List.of(
-          LOCATION, CAUSAL_TOKEN, GRAPEVINE_GUEST, CONTENT_LENGTH, TRANSFER_ENCODING, CONNECTION);
+          LOCATION,
+          CAUSAL_TOKEN,
+          GRAPEVINE_GUEST,
+          CONTENT_LENGTH,
+          TRANSFER_ENCODING,
+          CONNECTION,
+          RETRY_AFTER);
 
   private static final byte[] VERSION = "HTTP/1.1 ".getBytes(StandardCharsets.US_ASCII);
   private static final int STATUS_LINE_MIN = VERSION.length + 3;
@@ -81,6 +88,11 @@ public final class HttpAnswer {
     return from[i] < 0 ? null : Arrays.copyOfRange(bytes, from[i], to[i]);
   }
 
+  /** Returns the body with one character for each byte. A chunked body keeps its chunk sizes. */
+  public String body() {
+    return new String(bytes, bodyFrom, bodyTo - bodyFrom, StandardCharsets.ISO_8859_1);
+  }
+
   /** Returns the first JSON field of this name in the body, or null if it is not a string. */
   public String jsonText(String field) {
     int at = afterField(field);
@@ -105,7 +117,7 @@ public final class HttpAnswer {
   }
 
   /** Whether the front end closes the connection after this answer. */
-  boolean closes() {
+  public boolean closes() {
     return valueIs(CONNECTION, "close");
   }
 

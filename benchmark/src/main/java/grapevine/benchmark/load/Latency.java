@@ -12,7 +12,7 @@ public record Latency(
     long maxMicros,
     double meanMicros) {
 
-  static Latency of(Histogram micros) {
+  public static Latency of(Histogram micros) {
     return new Latency(
         micros.getTotalCount(),
         micros.getValueAtPercentile(50),

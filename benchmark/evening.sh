@@ -1,0 +1,16 @@
+#!/usr/bin/env bash
+# Measures how many whole orders a second a cluster takes to the door while kitchens, couriers and customers watch.
+# The program is grapevine.benchmark.evening; --help lists its options.
+set -eu
+
+root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
+readonly root
+
+# shellcheck source=scripts/java.sh
+. "$root/scripts/java.sh"
+
+find_java
+"$root/grapevine" build
+# Unlike ./grapevine bench, with the JVM's second compiler: only that one searches the events' text many bytes at a time.
+exec "$java" -Xmx1g -Xmn96m -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError -Xshare:auto -Dgrapevine.project="$root" \
+  -cp "$(jar_of benchmark)" grapevine.benchmark.evening.EveningMain "$@"

@@ -1,0 +1,194 @@
+package grapevine.benchmark.evening;
+
+import grapevine.benchmark.http.FrontEndAddress;
+import grapevine.common.Json;
+import grapevine.common.security.ClusterKey;
+import java.io.IOException;
+import java.io.StringReader;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A cluster in a data directory, run by the scripts of one clone. Closing it, or ending this
+ * program, stops what was started here and deletes a temporary directory. Thread-safe.
+ */
+final class Cluster implements AutoCloseable {
+  static final Path PROJECT = Path.of(System.getProperty("grapevine.project", "."));
+  private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+  private static final String SIZES_FILE = "evening.json";
+  private static final long COMMAND_MINUTES_MAX = 60;
+
+  private final Path clone;
+  private final Path data;
+  private final boolean isKept;
+  private Process command;
+  private boolean isStartedHere;
+  private boolean isEnded;
+
+  /**
+   * @param kept null for a temporary directory
+   */
+  Cluster(Path clone, Path kept) throws IOException {
+    this.clone = clone.toAbsolutePath();
+    isKept = kept != null;
+    data = isKept ? kept.toAbsolutePath() : Files.createTempDirectory("grapevine-evening");
+    Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+  }
+
+  /** Fills the directory, unless an earlier run has done that. */
+  void prepare(Country country) throws IOException {
+    Path sizesFile = data.resolve(SIZES_FILE);
+    if (Files.exists(sizesFile)) {
+      Sizes sizes = Json.read(Files.readAllBytes(sizesFile), Sizes.class);
+      if (!sizes.equals(country.sizes)) {
+        throw new IOException(
+            data
+                + " was prepared with "
+                + sizes.asOptions()
+                + ": give the same, or another --data");
+      }
+      return;
+    }
+    try (Stream<Path> files = Files.list(Files.createDirectories(data))) {
+      if (files.findAny().isPresent()) {
+        throw new IOException(data + " is neither empty nor prepared: choose another --data");
+      }
+    }
+    run(script("grapevine", "build"));
+    Path work = Files.createDirectory(data.resolve("preparing"));
+    Path backup = work.resolve("backup.db");
+    Report.say("writing " + country.sizes.asOptions());
+    writeBackup(country, work.resolve("database"), backup);
+    Report.say("restoring that for three replica managers");
+    Path restored = work.resolve("restored");
+    run(script("grapevine", "restore", backup, "--data", restored));
+    for (String name : List.of("rm1", "rm2", "rm3", "cluster.conf")) {
+      Files.move(restored.resolve(name), data.resolve(name));
+    }
+    delete(work);
+    Files.write(sizesFile, Json.bytes(country.sizes));
+  }
+
+  /** Returns how many seconds the start took; null if the cluster runs already. */
+  Double start(int port, int frontEnds) throws IOException {
+    if (!processes().isEmpty()) {
+      Report.say("using the cluster that runs in " + data);
+      return null;
+    }
+    Report.say("starting the cluster");
+    synchronized (this) {
+      isStartedHere = true;
+    }
+    long began = System.nanoTime();
+    run(
+        script(
+            "launch.sh", "--detach", "--no-demo", "--data", data, "--port", port, frontEnds, 3, 0));
+    return (System.nanoTime() - began) / 1e9;
+  }
+
+  /** The processes that run now, by name. */
+  List<ClusterProcess> processes() throws IOException {
+    return ClusterProcess.allIn(data.resolve("run"));
+  }
+
+  List<FrontEndAddress> frontEnds() throws IOException {
+    Properties settings = new Properties();
+    settings.load(new StringReader(Files.readString(data.resolve("cluster.conf"))));
+    int port = Integer.parseInt(settings.getProperty("port"));
+    return IntStream.range(0, Integer.parseInt(settings.getProperty("frontends")))
+        .mapToObj(i -> FrontEndAddress.parse("http://127.0.0.1:" + (port + i)))
+        .toList();
+  }
+
+  ClusterKey key() throws IOException {
+    return ClusterKey.read(data.resolve("cluster.key"));
+  }
+
+  private void writeBackup(Country country, Path database, Path backup) throws IOException {
+    Path jar = clone.resolve("replica/target/grapevine-replica.jar");
+    Path source = PROJECT.resolve("benchmark/evening/WriteBackup.java");
+    Process writer =
+        begin(command(JAVA, "-Xmx2g", "-XX:+UseSerialGC", "-cp", jar, source, database, backup));
+    String level = writer.inputReader(StandardCharsets.UTF_8).readLine();
+    if (level != null) {
+      new Past(country, Integer.parseInt(level), writer.getOutputStream())
+          .write(System.currentTimeMillis());
+    }
+    await(writer, source.toString());
+    delete(database);
+  }
+
+  private ProcessBuilder script(String name, Object... arguments) {
+    return command(clone.resolve(name), arguments).redirectOutput(Redirect.DISCARD);
+  }
+
+  private static ProcessBuilder command(Path program, Object... arguments) {
+    Stream<Object> words = Stream.concat(Stream.of(program), Stream.of(arguments));
+    return new ProcessBuilder(words.map(Object::toString).toList()).redirectError(Redirect.INHERIT);
+  }
+
+  private void run(ProcessBuilder builder) throws IOException {
+    await(begin(builder), String.join(" ", builder.command()));
+  }
+
+  private synchronized Process begin(ProcessBuilder builder) throws IOException {
+    if (isEnded) {
+      throw new IOException("interrupted");
+    }
+    command = builder.start();
+    return command;
+  }
+
+  private static void await(Process process, String what) throws IOException {
+    if (!hasEnded(process) || process.exitValue() != 0) {
+      throw new IOException(what + " has failed");
+    }
+  }
+
+  private static boolean hasEnded(Process process) {
+    try {
+      return process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (isEnded) {
+      return;
+    }
+    isEnded = true;
+    try {
+      if (command != null) {
+        command.destroy();
+        hasEnded(command);
+      }
+      if (isStartedHere) {
+        await(script("launch.sh", "--stop", "--data", data).start(), "launch.sh --stop");
+      }
+      if (!isKept) {
+        delete(data);
+      }
+    } catch (IOException e) {
+      Report.say("cannot clean up " + data + ": " + e.getMessage());
+    }
+  }
+
+  private static void delete(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}

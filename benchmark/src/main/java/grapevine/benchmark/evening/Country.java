@@ -1,0 +1,180 @@
+package grapevine.benchmark.evening;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.benchmark.City;
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DishDetails;
+import grapevine.ordering.KitchenEdit.MenuDish;
+import grapevine.ordering.QuotedLine;
+import grapevine.ordering.RestaurantProfile;
+import grapevine.ordering.Role;
+import grapevine.ordering.catalogue.Position;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/** The towns, restaurants and people of the evening. The same sizes give the same country. */
+final class Country {
+  static final int TOWNS_MAX = 40;
+  static final long DELIVERY_FEE_PENCE = 199;
+  private static final int DELIVERY_METRES = 15_000;
+  private static final int PREPARATION_MINUTES = 20;
+
+  /** About a kilometre, in degrees of latitude. */
+  private static final double SPREAD = 0.01;
+
+  final Sizes sizes;
+  final List<Restaurant> restaurants = new ArrayList<>();
+  final List<Courier> couriers = new ArrayList<>();
+
+  /** The position is that of the first postcode; the others are near it. */
+  record Town(int number, List<String> postcodes, double latitude, double longitude) {}
+
+  record Account(String id, String name, Role role) {
+    static Account named(String name, Role role) {
+      return new Account(CanonicalHash.accountId(hash(name)), name, role);
+    }
+  }
+
+  record Restaurant(
+      int number,
+      String id,
+      Town town,
+      Account owner,
+      RestaurantProfile profile,
+      List<MenuDish> menu) {}
+
+  /** The courier looks for offers within these metres of the postcode. */
+  record Courier(int number, Account account, String postcode, int metres) {}
+
+  /** What somebody orders where, and the courier of that town who will bring it. */
+  record Meal(
+      Restaurant restaurant,
+      Courier courier,
+      String postcode,
+      List<QuotedLine> lines,
+      int tipPence) {}
+
+  Country(Sizes sizes) {
+    this.sizes = sizes;
+    List<Town> towns = builtInTowns();
+    for (int i = 0; i < sizes.restaurants(); i++) {
+      restaurants.add(restaurant(i, towns.get(i % sizes.towns())));
+    }
+    Random dice = new Random(1);
+    for (int i = 0; i < sizes.couriers(); i++) {
+      Account account = Account.named("courier" + i, Role.COURIER);
+      String postcode = one(towns.get(i % sizes.towns()).postcodes(), dice);
+      couriers.add(new Courier(i, account, postcode, one(List.of(3000, 5000, 8000), dice)));
+    }
+  }
+
+  Meal meal(Random dice) {
+    Restaurant restaurant = one(restaurants, dice);
+    Town town = restaurant.town();
+    int ofTown = (sizes.couriers() - 1 - town.number()) / sizes.towns() + 1;
+    Courier courier = couriers.get(town.number() + sizes.towns() * dice.nextInt(ofTown));
+    List<QuotedLine> lines =
+        dice.ints(0, restaurant.menu().size())
+            .distinct()
+            .limit(1 + dice.nextInt(5))
+            .mapToObj(restaurant.menu()::get)
+            .map(dish -> line(dish, 1 + dice.nextInt(3)))
+            .toList();
+    return new Meal(restaurant, courier, one(town.postcodes(), dice), lines, dice.nextInt(300));
+  }
+
+  /** The id of the guest who places the order with this name. */
+  static String guest(String order) {
+    return "g-" + hash(order).hex();
+  }
+
+  /** The call id that a front end gives to a step of this order, if the step is the key. */
+  static Hash128 callId(String order, String step) {
+    return CanonicalHash.callId(guest(order), step);
+  }
+
+  static String orderId(String order) {
+    return CanonicalHash.orderId(callId(order, "place"));
+  }
+
+  static Hash128 hash(String name) {
+    return Hash128.of("grapevine/evening/1", name.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static List<Town> builtInTowns() {
+    Map<String, Town> towns = new LinkedHashMap<>();
+    try (InputStream file = Position.class.getResourceAsStream("postcodes.json")) {
+      for (JsonNode entry : Json.mapper().readTree(file).path("postcodes")) {
+        double latitude = entry.path("latitude").asDouble();
+        double longitude = entry.path("longitude").asDouble();
+        Town first = new Town(towns.size(), new ArrayList<>(), latitude, longitude);
+        Town town = towns.computeIfAbsent(entry.path("town").asText(), name -> first);
+        if (Math.hypot(latitude - town.latitude(), longitude - town.longitude()) < 4 * SPREAD) {
+          town.postcodes().add(entry.path("postcode").asText());
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return List.copyOf(towns.values());
+  }
+
+  private static Restaurant restaurant(int number, Town town) {
+    Hash128 hash = hash("restaurant" + number);
+    Random dice = new Random(hash.low());
+    RestaurantProfile profile =
+        new RestaurantProfile(
+            City.name(number, dice),
+            List.of(City.cuisine(number / 7)),
+            null,
+            null,
+            null,
+            null,
+            town.latitude() + SPREAD * dice.nextGaussian(),
+            town.longitude() + SPREAD * dice.nextGaussian(),
+            true,
+            true,
+            DELIVERY_METRES,
+            List.of(),
+            PREPARATION_MINUTES);
+    List<MenuDish> menu = new ArrayList<>();
+    for (int i = 20 + dice.nextInt(41); i > 0; i--) {
+      long pence = 395 + 50L * dice.nextInt(24);
+      List<String> allergens = List.of(one(DishDetails.ALLERGENS, dice));
+      menu.add(
+          new MenuDish(
+              CanonicalHash.dishId(hash("dish" + number + "/" + i)),
+              new DishDetails("Mains", City.dish(dice), pence, List.of(), allergens, true)));
+    }
+    Account owner = Account.named("owner" + number, Role.RESTAURANT);
+    return new Restaurant(number, CanonicalHash.restaurantId(hash), town, owner, profile, menu);
+  }
+
+  private static QuotedLine line(MenuDish item, int quantity) {
+    DishDetails dish = item.dish();
+    return new QuotedLine(
+        item.itemId(),
+        dish.name(),
+        quantity,
+        dish.pricePence(),
+        quantity * dish.pricePence(),
+        List.of(),
+        dish.diet(),
+        dish.allergens(),
+        null,
+        null);
+  }
+
+  private static <T> T one(List<T> all, Random dice) {
+    return all.get(dice.nextInt(all.size()));
+  }
+}

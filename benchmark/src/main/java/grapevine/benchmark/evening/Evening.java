@@ -1,0 +1,216 @@
+package grapevine.benchmark.evening;
+
+import com.sun.management.OperatingSystemMXBean;
+import grapevine.benchmark.evening.Calls.Answer;
+import grapevine.benchmark.evening.Country.Meal;
+import grapevine.ordering.OrderStatus;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * One evening at a running cluster: opens the streams, orders at one rate after another, checks.
+ */
+final class Evening {
+  private static final int OPENING_AT_ONCE = 32;
+  private static final long OPENING_MILLIS_MAX = 120_000;
+  private static final long NO_ROOM_MILLIS = 20_000;
+  private static final long DRAIN_MILLIS_MAX = 60_000;
+  private static final long LAST_NEWS_MILLIS = 500;
+  private static final int LEFT_OPEN = 30;
+  private static final long LEFT_OPEN_APART_MILLIS = 100;
+  private static final OperatingSystemMXBean SELF =
+      ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+
+  final Loop loop;
+  final Calls calls;
+  final Audience audience;
+  final Findings findings = new Findings();
+  private final Country country;
+  private final List<ClusterProcess> processes;
+  private final Map<String, WholeOrder> orders = new LinkedHashMap<>();
+  private final String run = UUID.randomUUID().toString();
+  private final Random dice = new Random(2);
+  private Tally tally = new Tally();
+
+  /**
+   * The streams that stay open all evening.
+   *
+   * @param wholePages whether the release has only streams of whole pages, without areas
+   */
+  record Streams(
+      boolean wholePages, int wanted, long open, double seconds, Map<String, Integer> refusals) {}
+
+  Evening(Loop loop, Country country, Cluster cluster) throws IOException {
+    this.loop = loop;
+    this.country = country;
+    processes = cluster.processes();
+    calls = new Calls(loop, why -> tally.refused(why));
+    audience = new Audience(loop, cluster.frontEnds(), cluster.key(), why -> tally.refused(why));
+  }
+
+  /**
+   * @param followers how many customers follow an order that stays open
+   */
+  Streams openStreams(int followers) throws IOException {
+    chooseStreams();
+    Screen.Listener idle = listener((order, status) -> {});
+    Screen.Listener kitchen = listener((order, status) -> order.shownToKitchen());
+    Screen.Listener offers = listener(WholeOrder::offered);
+    country.restaurants.forEach(restaurant -> audience.addKitchen(restaurant, kitchen));
+    country.couriers.forEach(courier -> audience.addCourier(courier, offers, idle));
+    List<LiveScreens> all = audience.standing;
+    for (int i = 0; i < followers; i++) {
+      String order = Past.openOrder(i);
+      all.add(audience.follower(audience.customerOf(order), Country.orderId(order), idle));
+    }
+    long began = System.nanoTime();
+    LongSupplier millisLeft = () -> OPENING_MILLIS_MAX - (System.nanoTime() - began) / 1_000_000;
+    for (int i = 0; i < all.size(); i++) {
+      all.get(i).open(null);
+      if (i >= OPENING_AT_ONCE) {
+        loop.runUntil(all.get(i - OPENING_AT_ONCE)::isAnswered, millisLeft.getAsLong());
+      }
+    }
+    // Refused streams try again. If none gets in for longer than their pauses, there is no room.
+    long open = -1;
+    while (open < countLive() && millisLeft.getAsLong() > 0) {
+      open = countLive();
+      loop.runUntil(
+          () -> all.stream().allMatch(LiveScreens::isLive),
+          Math.min(NO_ROOM_MILLIS, millisLeft.getAsLong()));
+    }
+    return new Streams(
+        audience.hasWholePages(),
+        all.size(),
+        countLive(),
+        (System.nanoTime() - began) / 1e9,
+        new TreeMap<>(tally.refusals));
+  }
+
+  /**
+   * Orders arrive at random times, however slow the cluster is. The processor time is that of the
+   * last two thirds, when as many orders end as begin.
+   *
+   * @param victims the processes to kill in the middle
+   */
+  StepResult step(double rate, int seconds, boolean isWarmUp, List<String> victims)
+      throws IOException {
+    tally = new Tally();
+    long millis = 1000L * seconds;
+    long began = System.nanoTime();
+    // As many as the rate says, so that the time for each does not depend on luck.
+    dice.longs(
+            Math.max(1, Math.round(rate * seconds)),
+            began,
+            began + TimeUnit.SECONDS.toNanos(seconds))
+        .forEach(due -> loop.at(due, () -> order(due, Step.DELIVER)));
+    loop.after(millis / 2, () -> kill(victims));
+    loop.runFor(millis / 3);
+    Map<String, Long> before = cpuMillis();
+    long measuredFrom = System.nanoTime();
+    loop.runFor(millis - millis / 3);
+    double measuredMillis = (System.nanoTime() - measuredFrom) / 1e6;
+    Map<String, Double> cores = new LinkedHashMap<>();
+    cpuMillis()
+        .forEach((name, used) -> cores.put(name, (used - before.get(name)) / measuredMillis));
+    drain();
+    return StepResult.of(rate, isWarmUp, tally, cores);
+  }
+
+  /** Leaves some orders at each step, so that the screens are not all empty at the end. */
+  void leaveOrdersOpen() throws IOException {
+    tally = new Tally();
+    for (int i = 0; i < LEFT_OPEN; i++) {
+      order(System.nanoTime(), Step.ALL.get(i % (Step.ALL.size() - 1)));
+      loop.runFor(LEFT_OPEN_APART_MILLIS);
+    }
+    drain();
+  }
+
+  Findings.Summary check(List<String> killed) throws IOException {
+    new FinalCheck(this).run(audience.standing, orders.values());
+    for (ClusterProcess process : processes) {
+      if (!process.isRunning() && !killed.contains(process.name)) {
+        findings.add(
+            Findings.Outcome.PROCESS_ENDED, process.name + " has ended; --data keeps its log");
+      }
+    }
+    return findings.summary();
+  }
+
+  /** Without a watch, a release that has the path refuses the parameters. */
+  private void chooseStreams() throws IOException {
+    List<Answer> answers = new ArrayList<>();
+    calls.get(audience.customerOf(run), "/v1/events", answers::add);
+    loop.runUntil(() -> !answers.isEmpty(), 2 * Calls.CALL_MILLIS_MAX);
+    if (answers.isEmpty() || answers.get(0).status() == 0) {
+      throw new IOException("no front end answers");
+    }
+    if (answers.get(0).status() == 404) {
+      audience.useWholePages();
+    }
+  }
+
+  private long countLive() {
+    return audience.standing.stream().filter(LiveScreens::isLive).count();
+  }
+
+  private Screen.Listener listener(BiConsumer<WholeOrder, OrderStatus> onShown) {
+    return new Screen.Listener() {
+      @Override
+      public void shown(SeenOrder seen) {
+        WholeOrder order = orders.get(seen.id());
+        if (order != null) {
+          onShown.accept(order, seen.status());
+        }
+      }
+
+      @Override
+      public void wrong(String what) {
+        findings.wrongEvent(what);
+      }
+    };
+  }
+
+  private void order(long dueNanos, Step last) {
+    Tally.since(dueNanos, tally.late);
+    Meal meal = country.meal(dice);
+    WholeOrder order = new WholeOrder(this, tally, run + orders.size(), meal, last);
+    orders.put(order.id, order);
+    order.begin(meal);
+  }
+
+  private void kill(List<String> victims) {
+    for (ClusterProcess process : processes) {
+      if (victims.contains(process.name)) {
+        Report.say("killing " + process.name);
+        process.kill();
+      }
+    }
+  }
+
+  private void drain() throws IOException {
+    loop.runFor(LAST_NEWS_MILLIS);
+    loop.runUntil(() -> tally.running == 0, DRAIN_MILLIS_MAX);
+    orders.values().forEach(order -> order.giveUp("still under way after a minute"));
+    loop.runFor(LAST_NEWS_MILLIS);
+  }
+
+  private Map<String, Long> cpuMillis() {
+    Map<String, Long> used = new LinkedHashMap<>();
+    processes.forEach(process -> used.put(process.name, process.cpuMillis()));
+    used.put(StepResult.CLUSTER, used.values().stream().mapToLong(Long::longValue).sum());
+    used.put(StepResult.GENERATOR, TimeUnit.NANOSECONDS.toMillis(SELF.getProcessCpuTime()));
+    return used;
+  }
+}

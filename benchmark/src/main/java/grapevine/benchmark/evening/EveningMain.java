@@ -1,0 +1,196 @@
+package grapevine.benchmark.evening;
+
+import grapevine.common.Json;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The command {@code benchmark/evening.sh}. */
+@Command(
+    name = "benchmark/evening.sh",
+    sortOptions = false,
+    abbreviateSynopsis = true,
+    usageHelpWidth = 120,
+    description = {
+      "",
+      "Starts a cluster of its own (one front end, three replica managers) and takes whole orders to the door, while all kitchens, couriers and customers watch their streams. Use an otherwise idle machine; it takes about five minutes.",
+      "",
+      "A step holds if 99 %% of its orders are delivered, 99 %% of its calls take under 0.5 s, and kitchens see 99 %% of its orders within 1 s. At the end, every acknowledged order is read back, and every screen is compared with what GET returns. The last line is the highest rate that held.",
+      ""
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  benchmark/evening.sh --before ../earlier-release",
+      "  benchmark/evening.sh --rates 25 --history 1000000 --open 50000 --streams 10000 --data /tmp/million",
+      "  benchmark/evening.sh --rates 50 --seconds 60 --kill",
+      "",
+      "Exit codes: 0 measured, 1 the final check of this clone has failed, 2 wrong arguments, 3 nothing could be measured."
+    })
+public final class EveningMain implements Callable<Integer> {
+  private static final int MISSES_MAX = 2;
+  private static final int CHECK_FAILED = 1;
+  private static final int NOT_MEASURED = 3;
+
+  @Spec private CommandSpec spec;
+  @Mixin private EveningOptions options;
+
+  @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "This text.")
+  private boolean isHelpWanted;
+
+  /**
+   * @param startSeconds null if the cluster ran already
+   * @param highestRateHeld 0 if none has
+   */
+  record Run(
+      String directory,
+      Sizes sizes,
+      Double startSeconds,
+      Evening.Streams streams,
+      List<StepResult> steps,
+      List<ClusterProcess.Memory> memory,
+      Findings.Summary check,
+      double highestRateHeld) {}
+
+  public static void main(String[] arguments) {
+    System.exit(commandLine().execute(arguments));
+  }
+
+  static CommandLine commandLine() {
+    return new CommandLine(new EveningMain())
+        .setParameterExceptionHandler(
+            (wrong, given) -> {
+              wrong
+                  .getCommandLine()
+                  .getErr()
+                  .println(
+                      "evening.sh: " + wrong.getMessage() + "; see benchmark/evening.sh --help");
+              return CommandLine.ExitCode.USAGE;
+            })
+        .setExitCodeExceptionMapper(failure -> NOT_MEASURED);
+  }
+
+  @Override
+  public Integer call() {
+    try {
+      options.check();
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+    try {
+      return measureAll(new Country(options.sizes()));
+    } catch (IOException e) {
+      spec.commandLine().getErr().println("evening.sh: " + e.getMessage());
+      return NOT_MEASURED;
+    }
+  }
+
+  private int measureAll(Country country) throws IOException {
+    if (options.isOnlyPreparing) {
+      try (Cluster cluster = new Cluster(Cluster.PROJECT, options.data)) {
+        cluster.prepare(country);
+      }
+      return 0;
+    }
+    Map<String, Run> runs = new LinkedHashMap<>();
+    if (options.before != null) {
+      runs.put("before", measure(country, options.before, null));
+    }
+    Run now = measure(country, Cluster.PROJECT, options.data);
+    runs.put("now", now);
+    if (options.isJson) {
+      System.out.println(Json.text(runs));
+    }
+    return now.check().right() ? 0 : CHECK_FAILED;
+  }
+
+  private Run measure(Country country, Path clone, Path data) throws IOException {
+    Report report = new Report(options.isJson ? System.err : System.out);
+    Run run;
+    try (Cluster cluster = new Cluster(clone, data);
+        Loop loop = new Loop()) {
+      cluster.prepare(country);
+      Double startSeconds = cluster.start(options.port, options.victims.isEmpty() ? 1 : 2);
+      requireVictims(cluster);
+      Evening evening = new Evening(loop, country, cluster);
+      Report.say("opening the streams");
+      Evening.Streams streams = evening.openStreams(options.followers());
+      report.opened(clone, country.sizes, startSeconds, streams);
+      evening.leaveOrdersOpen();
+      List<StepResult> steps = steps(evening, report);
+      Report.say("checking orders and screens");
+      evening.leaveOrdersOpen();
+      Findings.Summary check = evening.check(options.victims);
+      List<ClusterProcess.Memory> memory = new ArrayList<>();
+      for (ClusterProcess process : cluster.processes()) {
+        memory.add(process.memory());
+      }
+      report.checked(check, memory);
+      run =
+          new Run(
+              clone.toString(),
+              country.sizes,
+              startSeconds,
+              streams,
+              steps,
+              memory,
+              check,
+              highestHeld(steps));
+    }
+    report.held(run.highestRateHeld());
+    return run;
+  }
+
+  private void requireVictims(Cluster cluster) throws IOException {
+    List<String> running = cluster.processes().stream().map(process -> process.name).toList();
+    if (!options.victims.isEmpty()
+        && !running.containsAll(List.of("fe1", "fe2", "rm1", "rm2", "rm3"))) {
+      throw new IOException(
+          "--kill needs two front ends and three replica managers, not " + running);
+    }
+  }
+
+  private List<StepResult> steps(Evening evening, Report report) throws IOException {
+    List<StepResult> steps = new ArrayList<>();
+    if (options.warmUpSeconds > 0) {
+      steps.add(evening.step(options.warmUpRate(), options.warmUpSeconds, true, List.of()));
+      report.step(steps.get(0));
+    }
+    int misses = 0;
+    for (int i = 0; i < options.rates.size(); i++) {
+      boolean isLast = i == options.rates.size() - 1;
+      // The step with the kill is never left out, because the final check would claim too much.
+      if (misses < MISSES_MAX || (isLast && !options.victims.isEmpty())) {
+        StepResult step =
+            evening.step(
+                options.rates.get(i), options.seconds, false, isLast ? options.victims : List.of());
+        steps.add(step);
+        report.step(step);
+        misses += step.held() ? 0 : 1;
+      }
+    }
+    return steps;
+  }
+
+  static double highestHeld(List<StepResult> steps) {
+    return steps.stream()
+        .filter(step -> step.held() && !step.warmUp())
+        .mapToDouble(StepResult::rate)
+        .max()
+        .orElse(0);
+  }
+}

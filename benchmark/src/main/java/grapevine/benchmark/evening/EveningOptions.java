@@ -1,0 +1,166 @@
+package grapevine.benchmark.evening;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options of {@code benchmark/evening.sh}. */
+final class EveningOptions {
+  /** Each takes a file descriptor, here and in the front end. */
+  private static final int STREAMS_MAX = 20_000;
+
+  /** The final check keeps something of every order. */
+  private static final int ORDERS_MAX = 200_000;
+
+  @Option(
+      names = "--rates",
+      paramLabel = "N",
+      split = ",",
+      splitSynopsisLabel = ",",
+      defaultValue = "25,50,100,150,200,250",
+      description =
+          "Whole orders a second, one step for each; two misses end the run. Default: ${DEFAULT-VALUE}")
+  List<Double> rates;
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      description = "Of each step. Default: ${DEFAULT-VALUE}")
+  int seconds = 30;
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "N",
+      description = "Seconds before the first step. Default: ${DEFAULT-VALUE}")
+  int warmUpSeconds = 60;
+
+  @Option(names = "--warm-up-rate", paramLabel = "N", description = "Default: the first of --rates")
+  Double warmUpRate;
+
+  @Option(names = "--towns", paramLabel = "N", description = "Default: ${DEFAULT-VALUE}")
+  int towns = 20;
+
+  @Option(
+      names = "--restaurants",
+      paramLabel = "N",
+      description = "Each has a stream. Default: ${DEFAULT-VALUE}")
+  int restaurants = 1_000;
+
+  @Option(
+      names = "--couriers",
+      paramLabel = "N",
+      description = "Each has a stream. Default: ${DEFAULT-VALUE}")
+  int couriers = 2_000;
+
+  @Option(
+      names = "--history",
+      paramLabel = "N",
+      description = "Finished orders of the last 90 days. Default: none")
+  int history;
+
+  @Option(
+      names = "--open",
+      paramLabel = "N",
+      description =
+          "Orders that stay open. One in 25 is an offer, for 22 hours after the data is prepared. Default: none")
+  int open;
+
+  @Option(
+      names = "--streams",
+      paramLabel = "N",
+      description = "Let customers follow the orders of --open, until N streams stay open in all.")
+  int streams;
+
+  @Option(
+      names = "--kill",
+      paramLabel = "NAME",
+      arity = "0..1",
+      split = ",",
+      splitSynopsisLabel = ",",
+      fallbackValue = "rm1,fe1",
+      description =
+          "Start two front ends, and kill these processes in the middle of the last step. Without names: ${FALLBACK-VALUE}")
+  List<String> victims = new ArrayList<>();
+
+  @Option(
+      names = "--before",
+      paramLabel = "DIR",
+      description =
+          "First measure the clone in DIR, such as an earlier release, with temporary data.")
+  Path before;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description =
+          "Keep the cluster's data and logs in DIR. Later runs with the same sizes use them again. If a cluster runs there, it is measured and left running.")
+  Path data;
+
+  @Option(
+      names = "--prepare-only",
+      description = "Fill the directory of --data, and measure nothing.")
+  boolean isOnlyPreparing;
+
+  @Option(
+      names = "--port",
+      paramLabel = "BASE",
+      description = "First port of the cluster. Default: ${DEFAULT-VALUE}")
+  int port = 28400;
+
+  @Option(names = "--json", description = "Print JSON; the table then goes to standard error.")
+  boolean isJson;
+
+  Sizes sizes() {
+    return new Sizes(towns, restaurants, couriers, history, open);
+  }
+
+  double warmUpRate() {
+    return warmUpRate == null ? rates.get(0) : warmUpRate;
+  }
+
+  int followers() {
+    return Math.max(0, streams - restaurants - couriers);
+  }
+
+  /** The message of a refusal is for the user. */
+  void check() {
+    requireRange("--towns", towns, 1, Country.TOWNS_MAX);
+    requireRange("--restaurants", restaurants, towns, STREAMS_MAX);
+    requireRange("--couriers", couriers, towns, STREAMS_MAX);
+    requireRange("--history", history, 0, 10_000_000);
+    requireRange("--open", open, 0, 1_000_000);
+    requireRange("--streams", streams, 0, STREAMS_MAX);
+    requireRange("--seconds", seconds, 1, 3_600);
+    requireRange("--warm-up", warmUpSeconds, 0, 3_600);
+    requireRange("--port", port, 1024, 65_000);
+    require(!rates.isEmpty(), "--rates needs a number");
+    rates.forEach(rate -> requireRange("--rates", rate, 1, 2_000));
+    requireRange("--warm-up-rate", warmUpRate(), 1, 2_000);
+    double orders =
+        warmUpRate() * warmUpSeconds + seconds * rates.stream().mapToDouble(rate -> rate).sum();
+    requireRange("the number of orders in all steps", orders, 1, ORDERS_MAX);
+    require(
+        followers() <= open, "--streams " + streams + " needs --open " + followers() + " or more");
+    require(
+        victims.stream().allMatch(name -> name.matches("rm[123]|fe[12]")),
+        "--kill takes rm1, rm2, rm3, fe1 and fe2");
+    require(
+        !isOnlyPreparing || (data != null && before == null),
+        "--prepare-only needs --data, and no --before");
+    require(
+        before == null || Files.isExecutable(before.resolve("launch.sh")),
+        "--before needs a clone of Grapevine");
+  }
+
+  private static void requireRange(String what, double value, int least, int most) {
+    require(value >= least && value <= most, what + " must be from " + least + " to " + most);
+  }
+
+  private static void require(boolean isRight, String message) {
+    if (!isRight) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package grapevine.benchmark.evening;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** What the checks of a run have found: how often each outcome, and examples of the bad ones. */
+final class Findings {
+  private static final int EXAMPLES_MAX = 5;
+
+  private final Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
+  private final List<String> examples = new ArrayList<>();
+
+  enum Outcome {
+    ORDER_RIGHT("orders are there once, with every acknowledged step", true),
+    ORDER_WRONG("orders have LOST something, or have it TWICE", false),
+    SCREEN_RIGHT("screens equal what GET returns", true),
+    SCREEN_WRONG("screens DIFFER from what GET returns", false),
+    /** Only in a release with streams of whole pages, which has room for 2,000. */
+    SCREEN_REFUSED("screens were refused their stream", true),
+    EVENT_WRONG("events WENT BACK, or did not fit their screen", false),
+    PROCESS_ENDED("processes ENDED by themselves", false),
+    NOT_READ("orders or screens could NOT BE READ", false);
+
+    final String words;
+    final boolean isFine;
+
+    Outcome(String words, boolean isFine) {
+      this.words = words;
+      this.isFine = isFine;
+    }
+  }
+
+  record Summary(boolean right, Map<Outcome, Integer> counts, List<String> examples) {}
+
+  void add(Outcome outcome, String example) {
+    if (counts.merge(outcome, 1, Integer::sum) <= EXAMPLES_MAX && !outcome.isFine) {
+      examples.add(example);
+    }
+  }
+
+  void wrongEvent(String what) {
+    add(Outcome.EVENT_WRONG, what);
+  }
+
+  Summary summary() {
+    boolean isRight = counts.keySet().stream().allMatch(outcome -> outcome.isFine);
+    return new Summary(isRight, new EnumMap<>(counts), List.copyOf(examples));
+  }
+}

@@ -1,0 +1,172 @@
+package grapevine.benchmark.evening;
+
+import grapevine.benchmark.evening.Country.Account;
+import grapevine.benchmark.evening.Country.Courier;
+import grapevine.benchmark.evening.Country.Meal;
+import grapevine.benchmark.evening.Country.Restaurant;
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.Actor;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.DeliveryTerms;
+import grapevine.ordering.KitchenEdit;
+import grapevine.ordering.OfferArea;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OrderCommandKind;
+import grapevine.ordering.PasswordHash;
+import grapevine.ordering.Postcode;
+import grapevine.ordering.QuotedLine;
+import grapevine.ordering.RestaurantProfile;
+import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
+import grapevine.ordering.catalogue.Position;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Writes the operations that were executed before the evening: accounts, restaurants, finished
+ * orders and orders that stay open. {@code benchmark/evening/WriteBackup.java} reads them. Through
+ * HTTP, passwords alone would take minutes, and a million orders an hour.
+ */
+final class Past {
+  private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
+  private static final long HISTORY_MILLIS = 90 * DAY_MILLIS;
+  private static final long OPEN_MILLIS = TimeUnit.HOURS.toMillis(1);
+  private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(2);
+  private static final int TRAVEL_MINUTES = 10;
+  private static final int UNCLAIMED_ONE_IN = 25;
+
+  /** None stays PLACED, because it would expire. */
+  private static final List<Step> CLAIMED_STAY_AT =
+      List.of(Step.CLAIM, Step.PREPARE, Step.READY, Step.PICK_UP);
+
+  private final Country country;
+  private final int level;
+  private final DataOutputStream out;
+  private final Random dice = new Random(1);
+
+  /**
+   * @param level the feature level of the release that reads the operations
+   */
+  Past(Country country, int level, OutputStream out) {
+    this.country = country;
+    this.level = level;
+    this.out = new DataOutputStream(new BufferedOutputStream(out, 1 << 16));
+  }
+
+  static String openOrder(int number) {
+    return "open" + number;
+  }
+
+  void write(long nowMillis) throws IOException {
+    Sizes sizes = country.sizes;
+    long firstMillis = nowMillis - DAY_MILLIS - HISTORY_MILLIS;
+    for (Courier courier : country.couriers) {
+      signUp(courier.account(), firstMillis);
+    }
+    for (Restaurant restaurant : country.restaurants) {
+      open(restaurant, firstMillis);
+    }
+    for (int i = 0; i < sizes.history(); i++) {
+      long atMillis = firstMillis + HISTORY_MILLIS * i / sizes.history();
+      order("past" + i, Step.DELIVER.andEarlier(), atMillis);
+    }
+    long openMillis = nowMillis - OPEN_MILLIS - Step.ALL.size() * STEP_MILLIS;
+    for (int i = 0; i < sizes.open(); i++) {
+      List<Step> steps =
+          new ArrayList<>(CLAIMED_STAY_AT.get(i % CLAIMED_STAY_AT.size()).andEarlier());
+      if (i % UNCLAIMED_ONE_IN == 0) {
+        steps.removeIf(step -> step.by == Actor.COURIER);
+      }
+      order(openOrder(i), steps, openMillis + OPEN_MILLIS * i / sizes.open());
+    }
+    out.writeByte('E');
+    out.close();
+  }
+
+  private void signUp(Account account, long atMillis) throws IOException {
+    // No password fits: the benchmark signs its sessions with the cluster key.
+    PasswordHash none = new PasswordHash("none");
+    String name = account.name();
+    write(
+        Country.hash(name),
+        new Operation.CreateAccount(
+            account.id(), name, name, account.role(), none, null, atMillis));
+  }
+
+  private void open(Restaurant restaurant, long atMillis) throws IOException {
+    String id = restaurant.id();
+    signUp(restaurant.owner(), atMillis);
+    List<DeliveryTerms.Band> bands = List.of(new DeliveryTerms.Band(0, Country.DELIVERY_FEE_PENCE));
+    write(Country.hash(id + "owner"), new Operation.GiveRestaurant(id, restaurant.owner().id()));
+    write(Country.hash(id), new KitchenEdit.SetProfile(id, restaurant.profile(), atMillis));
+    write(Country.hash(id + "menu"), new KitchenEdit.SetMenu(id, restaurant.menu(), atMillis));
+    write(
+        Country.hash(id + "hours"), new KitchenEdit.SetHours(id, OpeningHours.always(), atMillis));
+    write(Country.hash(id + "terms"), new KitchenEdit.SetTerms(id, 0, bands, atMillis));
+  }
+
+  private void order(String name, List<Step> steps, long placedAtMillis) throws IOException {
+    Meal meal = country.meal(dice);
+    String id = Country.orderId(name);
+    String guest = Country.guest(name);
+    long atMillis = placedAtMillis;
+    for (Step step : steps) {
+      Operation operation =
+          switch (step) {
+            case PLACE -> place(id, guest, meal, atMillis);
+            case CLAIM -> new Operation.ClaimDelivery(id, meal.courier().account().id());
+            default ->
+                new Operation.OrderCommand(
+                    id, guest, step.by, OrderCommandKind.valueOf(step.name()), null, atMillis);
+          };
+      write(CanonicalHash.callId(guest, step.word), operation);
+      atMillis += STEP_MILLIS;
+    }
+  }
+
+  private Operation place(String id, String guest, Meal meal, long atMillis) {
+    RestaurantProfile profile = meal.restaurant().profile();
+    long subtotal = meal.lines().stream().mapToLong(QuotedLine::linePence).sum();
+    return new Operation.PlaceOrder(
+        id,
+        guest,
+        Country.hash(id),
+        atMillis,
+        meal.restaurant().id(),
+        profile.name(),
+        Service.DELIVERY,
+        new Postcode(meal.postcode()),
+        meal.lines(),
+        subtotal,
+        0,
+        Country.DELIVERY_FEE_PENCE,
+        0,
+        meal.tipPence(),
+        subtotal + Country.DELIVERY_FEE_PENCE + meal.tipPence(),
+        null,
+        WholeOrder.DOOR,
+        null,
+        null,
+        new Timing(profile.preparationMinutes(), TRAVEL_MINUTES, null),
+        level < OfferArea.LEVEL ? null : new Position(profile.latitude(), profile.longitude()));
+  }
+
+  private void write(Hash128 callId, Operation operation) throws IOException {
+    boolean isForced =
+        operation instanceof Operation.OfAccounts || operation instanceof Operation.ClaimDelivery;
+    byte[] json = Json.bytes(operation);
+    out.writeByte(isForced ? 'F' : 'C');
+    out.writeLong(callId.high());
+    out.writeLong(callId.low());
+    out.writeInt(json.length);
+    out.write(json);
+  }
+}

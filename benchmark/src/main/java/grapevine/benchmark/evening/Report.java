@@ -1,0 +1,125 @@
+package grapevine.benchmark.evening;
+
+import grapevine.benchmark.load.Latency;
+import grapevine.benchmark.report.Figures;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Prints the results for people, each as soon as it is known. */
+final class Report {
+  private static final String ROW = "%-4s %6s %7s %6s %8s  %15s %15s %15s %15s  %5s %8s %9s%n";
+
+  private final PrintStream out;
+
+  Report(PrintStream out) {
+    this.out = out;
+  }
+
+  /** Says what happens now, apart from the results. */
+  static void say(String what) {
+    System.err.println("--- " + what);
+  }
+
+  /**
+   * @param startSeconds null if the cluster ran already
+   */
+  void opened(Path clone, Sizes sizes, Double startSeconds, Evening.Streams streams) {
+    line("%s, with %s", clone, sizes.asOptions());
+    if (startSeconds != null) {
+      line("All processes were ready %.1f s after their start.", startSeconds);
+    }
+    line(
+        "%,d of %,d streams are open after %.1f s%s.%s",
+        streams.open(),
+        streams.wanted(),
+        streams.seconds(),
+        streams.wholePages() ? ", of whole pages and without areas" : "",
+        streams.refusals().isEmpty() ? "" : " Refused: " + streams.refusals());
+    line("Times are p50/p99 in ms. Screens count from the request that made the change.");
+    out.printf(
+        ROW,
+        "",
+        "rate/s",
+        "orders",
+        "failed",
+        "refusals",
+        "calls",
+        "kitchens see",
+        "couriers see",
+        "customers see",
+        "cores",
+        "ms/order",
+        "generator");
+  }
+
+  void step(StepResult step) {
+    out.printf(
+        ROW,
+        step.warmUp() ? "warm" : step.held() ? "held" : "MISS",
+        Figures.perSecond(step.rate()),
+        Figures.count(step.orders()),
+        Figures.count(step.orders() - step.delivered()),
+        Figures.count(step.refusals().values().stream().mapToLong(Integer::longValue).sum()),
+        times(step.calls()),
+        times(step.kitchensSee()),
+        times(step.couriersSee()),
+        times(step.customersSee()),
+        format("%.2f", step.cores().get(StepResult.CLUSTER)),
+        format("%.1f", step.cpuMillisPerOrder().get(StepResult.CLUSTER)),
+        format("%.2f", step.cores().get(StepResult.GENERATOR)));
+    String processes =
+        step.cores().keySet().stream()
+            .filter(name -> !name.equals(StepResult.CLUSTER))
+            .map(
+                name ->
+                    format(
+                        "%s %.2f (%.1f)",
+                        name, step.cores().get(name), step.cpuMillisPerOrder().get(name)))
+            .collect(Collectors.joining(", "));
+    line("     cores (ms/order): %s", processes);
+    line(
+        "     seen: %,d orders by kitchens, %,d offers by couriers, %,d steps by customers; generator late %s",
+        step.kitchensSee().count(),
+        step.couriersSee().count(),
+        step.customersSee().count(),
+        times(step.generatorLate()));
+    if (!step.failures().isEmpty()) {
+      line("     failed: %s", step.failures());
+    }
+    if (!step.refusals().isEmpty()) {
+      line("     refusals: %s", step.refusals());
+    }
+  }
+
+  void checked(Findings.Summary check, List<ClusterProcess.Memory> memory) {
+    for (ClusterProcess.Memory each : memory) {
+      line(
+          "%s keeps %s MB of objects, and the process has %s MB.",
+          each.process(), each.liveMb() == null ? "?" : each.liveMb(), each.residentMb());
+    }
+    line("The final check has %s:", check.right() ? "found nothing wrong" : "FAILED");
+    check.counts().forEach((outcome, count) -> line("  %,d %s", count, outcome.words));
+    check.examples().forEach(example -> line("  for example: %s", example));
+  }
+
+  void held(double rate) {
+    line("holds %s whole orders a second", Figures.perSecond(rate));
+  }
+
+  private static String times(Latency latency) {
+    return latency.count() == 0
+        ? "-"
+        : Figures.millis(latency.p50Micros()) + "/" + Figures.millis(latency.p99Micros());
+  }
+
+  private void line(String format, Object... values) {
+    out.println(format(format, values));
+  }
+
+  private static String format(String format, Object... values) {
+    return String.format(Locale.ROOT, format, values);
+  }
+}

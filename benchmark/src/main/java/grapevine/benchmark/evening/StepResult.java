@@ -1,0 +1,54 @@
+package grapevine.benchmark.evening;
+
+import grapevine.benchmark.load.Latency;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What one rate has shown. Each wait for a screen counts from the moment when the step was sent.
+ *
+ * @param failures why orders were not delivered
+ * @param refusals why requests were repeated and streams opened again
+ * @param generatorLate how long after their time orders began
+ * @param cores processors in use, by process and for "cluster" and "generator"
+ * @param cpuMillisPerOrder by the same names
+ */
+record StepResult(
+    double rate,
+    boolean warmUp,
+    boolean held,
+    int orders,
+    int delivered,
+    Map<String, Integer> failures,
+    Map<String, Integer> refusals,
+    Latency calls,
+    Latency kitchensSee,
+    Latency couriersSee,
+    Latency customersSee,
+    Latency generatorLate,
+    Map<String, Double> cores,
+    Map<String, Double> cpuMillisPerOrder) {
+  static final String CLUSTER = "cluster";
+  static final String GENERATOR = "generator";
+
+  static StepResult of(double rate, boolean isWarmUp, Tally tally, Map<String, Double> cores) {
+    Map<String, Double> perOrder = new LinkedHashMap<>();
+    cores.forEach((name, used) -> perOrder.put(name, 1000 * used / rate));
+    return new StepResult(
+        rate,
+        isWarmUp,
+        tally.holds(),
+        tally.orders,
+        tally.done,
+        new TreeMap<>(tally.failures),
+        new TreeMap<>(tally.refusals),
+        Latency.of(tally.calls),
+        Latency.of(tally.kitchens),
+        Latency.of(tally.couriers),
+        Latency.of(tally.customers),
+        Latency.of(tally.late),
+        cores,
+        perOrder);
+  }
+}

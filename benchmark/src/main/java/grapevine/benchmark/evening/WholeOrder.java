@@ -1,0 +1,200 @@
+package grapevine.benchmark.evening;
+
+import grapevine.benchmark.evening.Calls.Answer;
+import grapevine.benchmark.evening.Country.Meal;
+import grapevine.common.Json;
+import grapevine.ordering.Actor;
+import grapevine.ordering.DeliverTo;
+import grapevine.ordering.OrderStatus;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.HdrHistogram.Histogram;
+
+/**
+ * One order from the first look to the door. The kitchen accepts it only when its stream has shown
+ * it. Each step carries the token of the one before, as if the people had told each other.
+ */
+final class WholeOrder implements Screen.Listener {
+  static final DeliverTo DOOR = new DeliverTo("A. Customer", "1 High Street", null, "07700900123");
+  private static final String DOOR_JSON = ",\"deliverTo\":" + Json.text(DOOR) + "}";
+  private static final long STEP_MILLIS = 500;
+  private static final long OFFERED_MILLIS = 1_500;
+  private static final long UNSEEN_MILLIS_MAX = 12_000;
+
+  final String id;
+  final Client customer;
+  final String courierId;
+  final LiveScreens following;
+  private final Evening evening;
+  private final Tally tally;
+  private final Step last;
+  private final Client owner;
+  private final Client courier;
+  private final Map<OrderStatus, Long> sentNanos = new EnumMap<>(OrderStatus.class);
+  private Step acknowledged;
+  private String token;
+  private boolean isSeenByKitchen;
+  private boolean isOver;
+
+  /**
+   * @param name unique among all runs in this data directory
+   * @param last the step after which the order is left alone
+   */
+  WholeOrder(Evening evening, Tally tally, String name, Meal meal, Step last) {
+    this.evening = evening;
+    this.tally = tally;
+    this.last = last;
+    id = Country.orderId(name);
+    courierId = meal.courier().account().id();
+    customer = evening.audience.customerOf(name);
+    owner = evening.audience.of(meal.restaurant().owner());
+    courier = evening.audience.of(meal.courier().account());
+    following = evening.audience.follower(customer, id, this);
+  }
+
+  void begin(Meal meal) {
+    tally.orders++;
+    tally.running++;
+    String basket = basketWithoutEnd(meal);
+    String restaurants = "/v1/restaurants?postcode=" + Audience.encoded(meal.postcode());
+    String menu = "/v1/restaurants/" + meal.restaurant().id() + "/menu";
+    Runnable place = () -> take(Step.PLACE, "/v1/orders", basket + DOOR_JSON);
+    Runnable quote =
+        () -> post(customer, "/v1/quotes", "quote", basket + "}", timed("quote", place));
+    Runnable read = () -> evening.calls.get(customer, menu, timed("menu", quote));
+    evening.calls.get(customer, restaurants, timed("restaurants", read));
+  }
+
+  /** The last step that a front end has acknowledged; null if the order was not placed. */
+  Step acknowledged() {
+    return acknowledged;
+  }
+
+  /** Takes no more steps. */
+  void giveUp(String why) {
+    if (!isOver) {
+      tally.failed(why);
+      end();
+    }
+  }
+
+  void shownToKitchen() {
+    if (!isSeenByKitchen) {
+      isSeenByKitchen = true;
+      Tally.since(sentNanos.get(OrderStatus.PLACED), tally.kitchens);
+      if (acknowledged != null) {
+        goOn();
+      }
+    }
+  }
+
+  /** A courier's screen shows the offer, or a change of it. */
+  void offered(OrderStatus status) {
+    shownTo(tally.couriers, status);
+  }
+
+  @Override
+  public void shown(SeenOrder order) {
+    shownTo(tally.customers, order.status());
+    if (order.status().isFinal()) {
+      following.close();
+    }
+  }
+
+  @Override
+  public void wrong(String what) {
+    evening.findings.wrongEvent(what);
+  }
+
+  private void shownTo(Histogram waits, OrderStatus status) {
+    Long sent = sentNanos.get(status);
+    if (sent != null) {
+      Tally.since(sent, waits);
+    }
+  }
+
+  private void take(Step step, String path, String body) {
+    if (isOver) {
+      return;
+    }
+    sentNanos.putIfAbsent(step.status, System.nanoTime());
+    Client by = step == Step.PLACE ? customer : step.by == Actor.COURIER ? courier : owner;
+    // The customer's key makes the id that Country.orderId has predicted.
+    String key = step == Step.PLACE ? step.word : id + step.word;
+    post(by, path, key, body, timed(step.word, () -> taken(step)));
+  }
+
+  private void taken(Step step) {
+    acknowledged = step;
+    if (step == Step.PLACE) {
+      following.open(token);
+    }
+    if (isSeenByKitchen) {
+      goOn();
+      return;
+    }
+    evening.loop.after(
+        UNSEEN_MILLIS_MAX,
+        () -> {
+          if (!isSeenByKitchen) {
+            giveUp("not seen by the kitchen");
+          }
+        });
+  }
+
+  private void goOn() {
+    if (isOver) {
+      return;
+    }
+    if (acknowledged == last) {
+      tally.done++;
+      end();
+      return;
+    }
+    Step next = acknowledged.next();
+    evening.loop.after(
+        next == Step.CLAIM ? OFFERED_MILLIS : STEP_MILLIS,
+        () -> take(next, "/v1/orders/" + id + "/" + next.word, "{}"));
+  }
+
+  private void end() {
+    isOver = true;
+    tally.running--;
+    // A release with too few streams would otherwise be asked again by every customer so far.
+    boolean isRefused = following.isAnswered() && !following.screens.get(0).hasList();
+    if (isRefused && evening.audience.hasWholePages()) {
+      following.close();
+    }
+  }
+
+  private void post(Client by, String path, String key, String body, Consumer<Answer> then) {
+    evening.calls.post(by, path, token, key, body, then);
+  }
+
+  /** Measures a call from now, with all its tries. */
+  private Consumer<Answer> timed(String what, Runnable next) {
+    long beganNanos = System.nanoTime();
+    return answer -> {
+      Tally.since(beganNanos, tally.calls);
+      if (answer.isSuccess()) {
+        token = answer.token() == null ? token : answer.token();
+        next.run();
+      } else {
+        giveUp(what + " " + answer.problem());
+      }
+    };
+  }
+
+  private static String basketWithoutEnd(Meal meal) {
+    String lines =
+        meal.lines().stream()
+            .map(
+                line ->
+                    "{\"itemId\":\"" + line.itemId() + "\",\"quantity\":" + line.quantity() + "}")
+            .collect(Collectors.joining(","));
+    return "{\"restaurantId\":\"%s\",\"service\":\"DELIVERY\",\"postcode\":\"%s\",\"tipPence\":%s,\"lines\":[%s]"
+        .formatted(meal.restaurant().id(), meal.postcode(), meal.tipPence(), lines);
+  }
+}

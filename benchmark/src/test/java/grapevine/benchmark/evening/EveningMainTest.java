@@ -1,0 +1,28 @@
+package grapevine.benchmark.evening;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class EveningMainTest {
+  @Test
+  void wrong_arguments_are_refused_before_anything_is_started() {
+    Map.of(
+            "--rates 0", "--rates must be from 1",
+            "--couriers 3", "--couriers must be from 20",
+            "--streams 10000", "needs --open 7000",
+            "--kill rm9", "--kill takes",
+            "--prepare-only", "needs --data")
+        .forEach(
+            (arguments, message) -> {
+              StringWriter errors = new StringWriter();
+              CommandLine line = EveningMain.commandLine().setErr(new PrintWriter(errors));
+              assertThat(line.execute(arguments.split(" ", -1))).isEqualTo(2);
+              assertThat(errors.toString()).contains(message);
+            });
+  }
+}

@@ -1,0 +1,50 @@
+package grapevine.benchmark.evening;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class TallyTest {
+  @Test
+  void a_step_holds_with_one_in_a_hundred_failed_slow_and_seen_late() {
+    assertThat(ofHundred(1, 1, 1, 0).holds()).isTrue();
+  }
+
+  @Test
+  void a_step_does_not_hold_with_two_in_a_hundred_of_any_of_them() {
+    assertThat(ofHundred(2, 0, 0, 0).holds()).isFalse();
+    assertThat(ofHundred(0, 2, 0, 0).holds()).isFalse();
+    assertThat(ofHundred(0, 0, 2, 0).holds()).isFalse();
+  }
+
+  @Test
+  void an_order_that_no_kitchen_has_seen_counts_as_seen_late() {
+    assertThat(ofHundred(0, 0, 1, 1).holds()).isFalse();
+  }
+
+  @Test
+  void neither_the_warm_up_nor_a_miss_is_the_highest_rate_that_held() {
+    List<StepResult> steps =
+        List.of(
+            StepResult.of(200, true, ofHundred(0, 0, 0, 0), Map.of()),
+            StepResult.of(50, false, ofHundred(0, 0, 0, 0), Map.of()),
+            StepResult.of(100, false, ofHundred(2, 0, 0, 0), Map.of()),
+            StepResult.of(150, false, new Tally(), Map.of()));
+    assertThat(EveningMain.highestHeld(steps)).isEqualTo(50);
+  }
+
+  private static Tally ofHundred(int failed, int slow, int seenLate, int unseen) {
+    Tally tally = new Tally();
+    tally.orders = 100;
+    tally.done = 100 - failed;
+    for (int i = 0; i < 100; i++) {
+      tally.calls.recordValue(i < slow ? 500_000 : 499_000);
+      if (i < 100 - unseen) {
+        tally.kitchens.recordValue(i < seenLate ? 1_000_000 : 999_000);
+      }
+    }
+    return tally;
+  }
+}

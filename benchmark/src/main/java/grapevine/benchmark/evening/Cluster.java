@@ -116,7 +116,17 @@ final class Cluster implements AutoCloseable {
     Path jar = clone.resolve("replica/target/grapevine-replica.jar");
     Path source = PROJECT.resolve("benchmark/evening/WriteBackup.java");
     Process writer =
-        begin(command(JAVA, "-Xmx2g", "-XX:+UseSerialGC", "-cp", jar, source, database, backup));
+        begin(
+            command(
+                JAVA,
+                "-Xms2g",
+                "-Xmx2g",
+                "-XX:+UseParallelGC",
+                "-cp",
+                jar,
+                source,
+                database,
+                backup));
     String level = writer.inputReader(StandardCharsets.UTF_8).readLine();
     if (level != null) {
       new Past(country, Integer.parseInt(level), writer.getOutputStream())

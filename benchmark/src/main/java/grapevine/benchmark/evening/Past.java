@@ -4,6 +4,7 @@ import grapevine.benchmark.evening.Country.Account;
 import grapevine.benchmark.evening.Country.Courier;
 import grapevine.benchmark.evening.Country.Meal;
 import grapevine.benchmark.evening.Country.Restaurant;
+import grapevine.benchmark.report.Figures;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Actor;
@@ -42,6 +43,7 @@ final class Past {
   private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(2);
   private static final int TRAVEL_MINUTES = 10;
   private static final int UNCLAIMED_ONE_IN = 25;
+  private static final int PROGRESS = 100_000;
 
   /** None stays PLACED, because it would expire. */
   private static final List<Step> CLAIMED_STAY_AT =
@@ -77,6 +79,9 @@ final class Past {
     for (int i = 0; i < sizes.history(); i++) {
       long atMillis = firstMillis + HISTORY_MILLIS * i / sizes.history();
       order("past" + i, Step.DELIVER.andEarlier(), atMillis);
+      if ((i + 1) % PROGRESS == 0) {
+        Report.say(Figures.count(i + 1) + " finished orders are written");
+      }
     }
     long openMillis = nowMillis - OPEN_MILLIS - Step.ALL.size() * STEP_MILLIS;
     for (int i = 0; i < sizes.open(); i++) {

@@ -232,7 +232,7 @@ paths:
       tags: [orders]
       summary: A restaurant's orders, newest first (owner, operators)
       x-roles: [its-owner, OPERATOR]
-      description: A page may have fewer orders than `limit`, or none. The last page is the one whose `nextCursor` is null.
+      description: The last page is the one whose `nextCursor` is null.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OrdersStatus'}, {$ref: '#/components/parameters/Limit'},
         {$ref: '#/components/parameters/Cursor'}]
@@ -1276,10 +1276,11 @@ paths:
       summary: Available deliveries, or your own (couriers)
       x-roles: [COURIER]
       description: >-
-        Available deliveries do not show name, address and note. A page may have fewer deliveries than `limit`, or none. The last page is
-        the one whose `nextCursor` is null.
+        Available deliveries do not show name, address and note. With `postcode`, the list has those whose restaurant is within
+        `withinMetres`, the nearest first. The last page is the one whose `nextCursor` is null.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/Mine'}, {$ref: '#/components/parameters/OfRestaurant'},
+        {$ref: '#/components/parameters/AroundPostcode'}, {$ref: '#/components/parameters/WithinMetres'},
         {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
         '200':
@@ -1290,8 +1291,37 @@ paths:
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchPostcode'}
+        '422': {$ref: '#/components/responses/NotAPostcode'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/UnavailableForArea'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/events:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [orders]
+      summary: Follow orders and lists live, change by change
+      x-roles: [its-customer, its-owner, its-courier, COURIER, OPERATOR]
+      description: >-
+        Server-sent events for up to 16 things. Each watch begins with a `list`, or with `messages`. Then `order`, `gone` and `more` say
+        what has changed. Events that are sent together share one id, which is a causal token. A watch needs the same rights as the GET of
+        the same thing. If one is refused, the problem names it as `watch`. The stream ends when a right or the session does.
+      parameters: [{$ref: '#/components/parameters/Watch'}, {$ref: '#/components/parameters/LastEventId'}]
+      responses:
+        '200':
+          description: An event stream.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {text/event-stream: {schema: {type: string, x-events: {list: {$ref: '#/components/schemas/ListEvent'},
+            order: {$ref: '#/components/schemas/OrderChangedEvent'}, gone: {$ref: '#/components/schemas/OrderGoneEvent'},
+            more: {$ref: '#/components/schemas/MoreEvent'}, messages: {$ref: '#/components/schemas/MessagesEvent'}}}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NothingToWatch'}
+        '422': {$ref: '#/components/responses/NotAPostcode'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/UnavailableForArea'}
         default: {$ref: '#/components/responses/AnyRequest'}
   /v1/deliveries/events:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
@@ -2021,6 +2051,10 @@ components:
     ToDay: {name: to, in: query, schema: {type: string, format: date}, description: 'The last day, by default the first one'}
     Mine: {name: mine, in: query, description: 'Your own deliveries. Cannot be combined with restaurantId.', schema: {type: boolean, default: false}}
     OfRestaurant: {name: restaurantId, in: query, schema: {type: string, maxLength: 100}}
+    AroundPostcode: {name: postcode, in: query, description: 'The middle of the area: a UK postcode in any spelling', schema: {type: string, maxLength: 400}, example: DH1 3LE}
+    WithinMetres: {name: withinMetres, in: query, description: 'As the crow flies. Needs postcode.', schema: {type: integer, minimum: 100, maximum: 30000, default: 5000}}
+    Watch: {name: watch, in: query, required: true, schema: {type: string, maxLength: 400}, example: offers,
+      description: 'Repeat it for each thing: order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES, claimed, messages or messages:unread'}
     Unread: {name: unread, in: query, description: 'Only unread messages. Cannot be combined with the parameter with.', schema: {type: boolean, default: false}}
     With: {name: with, in: query, description: 'The name of the other account', schema: {type: string, maxLength: 100}}
     NamePattern: {name: name, in: query, description: 'A name, in which * matches any text', schema: {type: string, maxLength: 100}, example: ann*}
@@ -2187,6 +2221,12 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [ORDER_UNKNOWN]}}}]}}}
+    NothingToWatch:
+      description: No such order, restaurant or postcode.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ORDER_UNKNOWN, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN]}}}]}}}
     NoSuchDish:
       description: No such dish.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -2335,6 +2375,13 @@ components:
         Retry-After: {$ref: '#/components/headers/RetryAfter'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NO_REPLICA_AVAILABLE, OVERLOADED, NOT_COVERED, PROVIDER_UNAVAILABLE]}}}]}}}
+    UnavailableForArea:
+      description: Nothing was changed. An area needs its postcode, and all processes of this release. Try again soon.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+        Retry-After: {$ref: '#/components/headers/RetryAfter'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [NO_REPLICA_AVAILABLE, OVERLOADED, NOT_COVERED, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY]}}}]}}}
     Undecided:
       description: Nothing was changed. Try again later, or at another front end.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -3268,6 +3315,7 @@ components:
         courier: {type: [string, 'null'], description: 'The account of the courier who has the delivery'}
         wantedAt: {$ref: '#/components/schemas/Time', description: 'Absent for an order for as soon as possible'}
         arrival: {$ref: '#/components/schemas/Arrival', description: 'Absent when it is not on its way any more'}
+        distanceMetres: {type: integer, minimum: 0, description: 'From the postcode to the restaurant; only in the offers of an area'}
     Takings:
       type: object
       additionalProperties: false
@@ -3315,6 +3363,49 @@ components:
       required: [items, nextCursor]
       properties:
         items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Order'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+    ListEvent:
+      description: The whole list. It replaces what you had.
+      type: object
+      additionalProperties: false
+      required: [watch, items, more]
+      properties:
+        watch: {type: string}
+        items: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/Order'}}
+        more: {type: boolean, description: 'Whether the list was cut at its limit'}
+    OrderChangedEvent:
+      description: A new or changed order. Remove it if you have it, and put it behind `after`.
+      type: object
+      additionalProperties: false
+      required: [watch, after, order]
+      properties:
+        watch: {type: string}
+        after: {type: [string, 'null'], description: 'The id of the order before it; null for the first'}
+        order: {$ref: '#/components/schemas/Order'}
+    OrderGoneEvent:
+      description: An order has left the list.
+      type: object
+      additionalProperties: false
+      required: [watch, id]
+      properties:
+        watch: {type: string}
+        id: {$ref: '#/components/schemas/Id'}
+    MoreEvent:
+      description: The list is now cut at its limit, or no longer.
+      type: object
+      additionalProperties: false
+      required: [watch, more]
+      properties:
+        watch: {type: string}
+        more: {type: boolean, description: 'Whether the list was cut at its limit'}
+    MessagesEvent:
+      description: The first page of the inbox.
+      type: object
+      additionalProperties: false
+      required: [watch, items, nextCursor]
+      properties:
+        watch: {type: string}
+        items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Message'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
     Reason:
       type: object
@@ -3822,6 +3913,7 @@ components:
         retryable: {type: boolean, description: 'Whether the same request can succeed later'}
         pointer: {type: string, description: 'JSON Pointer (RFC 6901) to the field that is not valid'}
         suggestion: {type: string, description: 'The postcode that was probably meant'}
+        watch: {type: string, description: 'The watch of a stream that was refused'}
         orderStatus: {$ref: '#/components/schemas/Status', description: 'The current status of the order'}
         issues: {type: array, minItems: 1, items: {$ref: '#/components/schemas/QuoteIssue'}}
         quote: {$ref: '#/components/schemas/Quote', description: 'The quote with the new price'}

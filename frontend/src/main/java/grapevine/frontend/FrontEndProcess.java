@@ -4,7 +4,6 @@ import grapevine.common.HostPort;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.security.ClusterKey;
 import grapevine.frontend.api.ClusterFeed;
-import grapevine.frontend.api.LiveStreams;
 import grapevine.frontend.api.PublicApi;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.ReplicaCluster;
@@ -13,6 +12,7 @@ import grapevine.frontend.http.Admission;
 import grapevine.frontend.http.ApiServer;
 import grapevine.frontend.http.RequestMetrics;
 import grapevine.frontend.metrics.FrontEndMetrics;
+import grapevine.frontend.watch.LiveStreams;
 import grapevine.protocol.FrontEndSettings;
 import java.io.IOException;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class FrontEndProcess {
   private final RequestMetrics requests;
   private final ApiServer server;
   private final FrontEndLoop loop;
-  private final LiveStreams streams = new LiveStreams();
+  private final LiveStreams streams;
   private final ClusterFeed feed;
   private final ReplicaCluster cluster;
   private final ClusterKey key;
@@ -52,6 +52,7 @@ public final class FrontEndProcess {
     HostPort bound = new HostPort(identity.listen.host(), server.port());
     url = identity.publicUrl.orElseGet(() -> bound.uri(access.scheme(), "").toString());
     loop = new FrontEndLoop(identity.name, url, settings, cluster, server.executor(), metrics);
+    streams = PublicApi.streams(loop, key, nowMillis);
     feed =
         new ClusterFeed(
             loop, identity.name, cluster::url, cluster.tls(), access.isPlayground(), nowMillis);

@@ -195,6 +195,7 @@ class EveryOperationTest {
     String[] courier = {"Authorization", frontEnd.bearer("courier", Role.COURIER)};
     requireStream(RESTAURANT + "/orders/events?status=all", owner);
     requireStream("/v1/deliveries/events", courier);
+    requireStream("/v1/events?watch=offers&watch=claimed", courier);
     requireStream("/v1/messages/events?unread=true", courier);
   }
 

@@ -14,6 +14,7 @@ import grapevine.frontend.fake.StreamedEvent;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.OrderStatus;
+import grapevine.ordering.ReadWatched;
 import grapevine.ordering.Role;
 import grapevine.ordering.SessionSigner;
 import grapevine.ordering.Subjects;
@@ -31,7 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Event streams for lists, and the messages about changes that update them. */
+/**
+ * Event streams of whole lists during an upgrade, while changes are announced for single orders.
+ */
 @Timeout(60)
 class InboxEventsTest {
   private static final String ORDERS =
@@ -51,6 +54,7 @@ class InboxEventsTest {
 
   @BeforeEach
   void give() {
+    frontEnd.cluster().hasLevel(ReadWatched.LEVEL - 1);
     owner = session("owner", Role.RESTAURANT);
     frontEnd.cluster().give(FakeCluster.RESTAURANT, "owner");
     courier = session("courier", Role.COURIER);
@@ -173,7 +177,10 @@ class InboxEventsTest {
     assertThat(frontEnd.get(DELIVERIES, courier).refusal()).isEqualTo("401 SESSION_EXPIRED");
   }
 
-  /** Lets a replica manager report a change, and returns the stream's next event. */
+  /**
+   * Lets a replica manager of an earlier release report a change, and returns the stream's next
+   * event.
+   */
   private JsonNode told(Response stream, long key) throws IOException {
     long before = System.nanoTime();
     frontEnd.cluster().reportChanges(List.of(key));

@@ -12,7 +12,6 @@ import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.OrderStatus;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Role;
 import grapevine.ordering.Subjects;
 import grapevine.protocol.CallId;
@@ -104,16 +103,7 @@ class OrderEventsTest {
     assertThat(frontEnd.get(path, "Grapevine-Guest", guest).refusal())
         .isEqualTo("429 TOO_MANY_REQUESTS");
     open.get(0).close();
-    String owner = frontEnd.bearer("owner", Role.RESTAURANT);
-    frontEnd.cluster().give(FakeCluster.RESTAURANT, "owner");
-    change(OrderStatus.ACCEPTED);
-    await()
-        .until(
-            () -> {
-              // The front end notices a closed stream only when it writes.
-              delay(owner);
-              return open("Grapevine-Guest", guest).code() == 200;
-            });
+    await().until(() -> open("Grapevine-Guest", guest).code() == 200);
   }
 
   @Test
@@ -130,20 +120,6 @@ class OrderEventsTest {
         frontEnd.send(frontEnd.request(path, "Grapevine-Guest", guest).head().build());
     assertThat(answer.status()).isEqualTo(405);
     assertThat(answer.header("Allow")).isEqualTo("GET");
-  }
-
-  private void delay(String owner) {
-    long readyAt = frontEnd.clock().addAndGet(1_000) + 60_000;
-    HttpAnswer delayed =
-        frontEnd.post(
-            "/v1/orders/" + id + "/delay",
-            "{\"readyAt\":\"" + Rfc3339.ofMillis(readyAt) + "\"}",
-            "Idempotency-Key",
-            "delay-" + readyAt,
-            "Authorization",
-            owner);
-    assertThat(delayed.status()).isEqualTo(200);
-    reportChange();
   }
 
   private void change(OrderStatus status) {

@@ -80,6 +80,25 @@ public sealed interface Answer {
 
   record FoundOrders(OrderPage page) implements Answer {}
 
+  /**
+   * @param metres the distance of each order of the page
+   */
+  record FoundOffers(OrderPage page, List<Integer> metres) implements Answer {
+    public FoundOffers {
+      metres = List.copyOf(metres);
+    }
+  }
+
+  /**
+   * @param sights of the things that were asked for first, at least one: as many as fit
+   */
+  record FoundWatched(List<Sight> sights, List<Sight.Body> bodies) implements Answer {
+    public FoundWatched {
+      sights = List.copyOf(sights);
+      bodies = List.copyOf(bodies);
+    }
+  }
+
   record FoundTakings(Takings takings) implements Answer {}
 
   /** {@code owner} is null while the name is free. */

@@ -7,7 +7,7 @@ package grapevine.ordering;
  * @param atMillis now, because only past days are remembered
  */
 public record GetTakings(String restaurantId, Viewer viewer, String from, int days, long atMillis)
-    implements Query.OfTakings<Answer.FoundTakings> {
+    implements Query.OfWork<Answer.FoundTakings> {
   /** The feature level from which on replica managers know this query. */
   public static final int LEVEL = 3;
 

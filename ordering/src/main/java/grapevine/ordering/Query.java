@@ -146,8 +146,9 @@ public sealed interface Query<A extends Answer> {
     }
   }
 
-  /** What a restaurant took. */
-  sealed interface OfTakings<A extends Answer> extends Query<A> permits GetTakings {}
+  /** More queries of kitchens and couriers. */
+  sealed interface OfWork<A extends Answer> extends Query<A>
+      permits GetTakings, ListOffersNear, ReadWatched {}
 
   /**
    * Deliveries that a courier can claim, from the last day. The list of all restaurants starts with

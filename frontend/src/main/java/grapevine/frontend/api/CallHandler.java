@@ -9,7 +9,6 @@ import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.Session;
-import grapevine.protocol.Token;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -69,13 +68,6 @@ final class CallHandler {
       IdempotencyKey key,
       Function<ClusterCall, CompletableFuture<Reply>> work) {
     return answer(request, authenticator.identify(request, key), work);
-  }
-
-  /** A new call for the same sender and with this token, if the session is still valid. */
-  CompletableFuture<ClusterCall> again(ClusterCall call, Token token) {
-    ClusterCall again =
-        new ClusterCall(call.request(), call.customer(), Optional.of(token), loop, forcedSeen);
-    return begin(() -> whenValid(again, CompletableFuture::completedFuture));
   }
 
   private CompletableFuture<Reply> answer(

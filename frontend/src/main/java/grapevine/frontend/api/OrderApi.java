@@ -55,7 +55,10 @@ final class OrderApi {
 
   /** Refuses malformed ids here, without asking the cluster. */
   static String requireId(ApiRequest request) {
-    String id = request.capture(0);
+    return requireId(request.capture(0));
+  }
+
+  static String requireId(String id) {
     if (CanonicalHash.parseOrderId(id).isEmpty()) {
       throw Problem.of(ProblemCode.ORDER_UNKNOWN).refused();
     }

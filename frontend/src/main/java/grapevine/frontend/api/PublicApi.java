@@ -1,5 +1,6 @@
 package grapevine.frontend.api;
 
+import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.GuestSigner;
 import grapevine.common.security.TokenSigner;
@@ -8,6 +9,7 @@ import grapevine.frontend.http.Admission;
 import grapevine.frontend.http.RequestMetrics;
 import grapevine.frontend.http.Router;
 import grapevine.frontend.metrics.FrontEndMetrics;
+import grapevine.frontend.watch.LiveStreams;
 import grapevine.ordering.SessionSigner;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -15,6 +17,15 @@ import java.util.function.UnaryOperator;
 /** Builds the router with all paths of API v1. */
 public final class PublicApi {
   private PublicApi() {}
+
+  /** The event streams, which show orders and tokens as the rest of the API does. */
+  public static LiveStreams streams(FrontEndLoop loop, ClusterKey key, LongSupplier nowMillis) {
+    return new LiveStreams(
+        loop,
+        (order, durability) -> Json.bytes(ShownOrder.of(order, durability)),
+        new CausalTokens(new TokenSigner(key), nowMillis)::sign,
+        nowMillis);
+  }
 
   /**
    * @param nowMillis the clock for the times in orders
@@ -47,9 +58,9 @@ public final class PublicApi {
     new MessageApi(calls, nowMillis).addTo(router);
     new BroadcastApi(calls, nowMillis).addTo(router);
     new ReviewApi(calls, nowMillis).addTo(router);
-    LiveAnswers live = new LiveAnswers(calls, streams, loop, tokens, nowMillis);
-    new OrderEvents(calls, live).addTo(router);
-    new InboxEvents(calls, live, nowMillis).addTo(router);
+    WorkApi work = new WorkApi(calls, open, nowMillis);
+    work.addTo(router);
+    new WatchApi(calls, streams, new WatchRights(work, nowMillis)).addTo(router);
     new FavouriteApi(calls, nowMillis).addTo(router);
     new OrderApi(calls, nowMillis).addTo(router);
     new NameApi(calls).addTo(router);
@@ -61,7 +72,7 @@ public final class PublicApi {
     new AccountApi(calls, operators, passwords, nowMillis).addTo(router);
     new SessionApi(calls, passwords, signer, nowMillis).addTo(router);
     new OwnerApi(calls, operators, nowMillis).addTo(router);
-    new WorkApi(calls, nowMillis).addTo(router);
+
     new LedgerApi(calls, nowMillis).addTo(router);
     new ClusterApi(loop, urlOfReplica).addTo(router);
     new ClusterLive(loop, feed, tokens, nowMillis).addTo(router);

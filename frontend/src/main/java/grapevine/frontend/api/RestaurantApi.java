@@ -93,7 +93,10 @@ final class RestaurantApi {
   }
 
   static String restaurantId(ApiRequest request) {
-    String id = request.capture(0);
+    return restaurantId(request.capture(0));
+  }
+
+  static String restaurantId(String id) {
     if (id.isBlank() || id.length() > Bounds.ID_CHARS || !id.equals(TypedText.line(id))) {
       throw Problem.of(ProblemCode.RESTAURANT_UNKNOWN).refused();
     }

@@ -1,6 +1,7 @@
 package grapevine.frontend.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.ordering.Answer;
 import grapevine.ordering.Order;
 import grapevine.ordering.OrderNumber;
 import grapevine.ordering.OrderPage;
@@ -9,6 +10,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Timing;
 import grapevine.ordering.text.AllergyWords;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * An order as clients get it: with what a front end can tell without asking the cluster.
@@ -20,7 +22,10 @@ import java.util.List;
 record ShownOrder(
     @JsonUnwrapped Order order, String number, String answerBy, boolean mentionsAllergy) {
   /** A page of a list. */
-  record Page(List<ShownOrder> items, String nextCursor) {}
+  record Page(List<?> items, String nextCursor) {}
+
+  /** An offer in a courier's area. */
+  record Near(int distanceMetres, @JsonUnwrapped ShownOrder order) {}
 
   static ShownOrder of(Order order, int durability) {
     return new ShownOrder(
@@ -50,5 +55,14 @@ record ShownOrder(
   static Page of(OrderPage page, int durability) {
     return new Page(
         page.items().stream().map(order -> of(order, durability)).toList(), page.nextCursor());
+  }
+
+  static Page of(Answer.FoundOffers offers, int durability) {
+    List<Order> orders = offers.page().items();
+    return new Page(
+        IntStream.range(0, orders.size())
+            .mapToObj(i -> new Near(offers.metres().get(i), of(orders.get(i), durability)))
+            .toList(),
+        offers.page().nextCursor());
   }
 }

@@ -6,10 +6,13 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.ListOffersNear;
+import grapevine.ordering.OfferArea;
 import grapevine.ordering.Query;
-import grapevine.ordering.Timing;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.Watched;
+import grapevine.ordering.catalogue.Position;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -17,9 +20,11 @@ import java.util.function.LongSupplier;
 /** Lists of orders for kitchens and couriers. */
 final class WorkApi {
   private final CallHandler calls;
+  private final LiveData live;
   private final LongSupplier nowMillis;
 
-  WorkApi(CallHandler calls, LongSupplier nowMillis) {
+  WorkApi(CallHandler calls, LiveData live, LongSupplier nowMillis) {
+    this.live = live;
     this.calls = calls;
     this.nowMillis = nowMillis;
   }
@@ -31,50 +36,44 @@ final class WorkApi {
   private CompletableFuture<Reply> inbox(ApiRequest request) {
     QueryParameters parameters = request.parameters();
     parameters.requireOnly(List.of("status", "limit", "cursor"));
-    String restaurantId = RestaurantApi.restaurantId(request);
-    Inbox inbox = inbox(parameters);
+    Watched.Board board = board(request);
     String cursor = Paging.cursor(parameters);
     return list(
         request,
         call -> {
           CallerRights.requireAccount(call);
-          return inbox.query(call, restaurantId, cursor, nowMillis.getAsLong());
+          return board.query(call.customer().viewer(), cursor, nowMillis.getAsLong(), call.level());
         });
   }
 
   /** Which orders of a restaurant are asked for. */
-  record Inbox(String status, int limit) {
-    private static final List<String> STATUS = List.of("open", "later", "all");
-
-    /** A cluster of a lower feature level has no orders for later. */
-    Query.ListInbox query(ClusterCall call, String restaurantId, String cursor, long nowMillis) {
-      Viewer viewer = call.customer().viewer();
-      boolean isOpenOnly = !status.equals("all");
-      if (call.level() < Timing.LEVEL) {
-        return new Query.ListInbox(restaurantId, viewer, isOpenOnly, limit, cursor);
-      }
-      return new Query.ListInbox(
-          restaurantId,
-          viewer,
-          isOpenOnly,
-          limit,
-          cursor,
-          status.equals("later") ? true : null,
-          isOpenOnly ? nowMillis : null);
-    }
+  static Watched.Board board(ApiRequest request) {
+    String restaurantId = RestaurantApi.restaurantId(request);
+    Watched.Status status =
+        switch (request.parameters().text("status").orElse("open")) {
+          case "open" -> Watched.Status.OPEN;
+          case "later" -> Watched.Status.LATER;
+          case "all" -> Watched.Status.ALL;
+          default -> throw QueryParameters.refusal("status must be open, later or all.").refused();
+        };
+    return new Watched.Board(restaurantId, status, Paging.limit(request.parameters()));
   }
 
-  static Inbox inbox(QueryParameters parameters) {
-    String status = parameters.text("status").orElse("open");
-    if (!Inbox.STATUS.contains(status)) {
-      throw QueryParameters.refusal("status must be open, later or all.").refused();
-    }
-    return new Inbox(status, Paging.limit(parameters));
+  /** The area around a postcode, as it was typed. */
+  CompletableFuture<OfferArea> area(ClusterCall call, String postcode, int metres) {
+    Query.GetPostcode query =
+        new Query.GetPostcode(PostcodeField.require(postcode), nowMillis.getAsLong());
+    return call.whenOn(OfferArea.LEVEL)
+        .thenCompose(ready -> live.ask(call, query))
+        .thenApply(seen -> seen.answer().place())
+        .thenApply(
+            place -> new OfferArea(new Position(place.latitude(), place.longitude()), metres));
   }
 
   private CompletableFuture<Reply> deliveries(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("mine", "restaurantId", "limit", "cursor"));
+    parameters.requireOnly(
+        List.of("mine", "restaurantId", "postcode", "withinMetres", "limit", "cursor"));
     boolean isMine = parameters.flag("mine");
     String restaurantId = parameters.text("restaurantId").orElse(null);
     if (restaurantId != null && (isMine || restaurantId.length() > Bounds.ID_CHARS)) {
@@ -84,6 +83,17 @@ final class WorkApi {
     }
     int limit = Paging.limit(parameters);
     String cursor = Paging.cursor(parameters);
+    Optional<String> postcode = parameters.text("postcode");
+    if (postcode.isPresent() && (isMine || restaurantId != null)) {
+      throw QueryParameters.refusal("postcode cannot be combined with mine=true or restaurantId.")
+          .refused();
+    }
+    if (postcode.isPresent()) {
+      return near(request, postcode.get(), limit, cursor);
+    }
+    if (parameters.sent("withinMetres").isPresent()) {
+      throw QueryParameters.refusal("withinMetres needs a postcode.").refused();
+    }
     return list(
         request,
         call -> {
@@ -91,6 +101,24 @@ final class WorkApi {
           return isMine
               ? new Query.ListClaimed(courier, limit, cursor)
               : new Query.ListOffers(restaurantId, limit, cursor, nowMillis.getAsLong());
+        });
+  }
+
+  private CompletableFuture<Reply> near(
+      ApiRequest request, String postcode, int limit, String cursor) {
+    int metres =
+        request
+            .parameters()
+            .number(
+                "withinMetres", OfferArea.METRES_USUAL, OfferArea.METRES_MIN, OfferArea.METRES_MAX);
+    return calls.answer(
+        request,
+        call -> {
+          Deliveries.requireCourier(call);
+          return area(call, postcode, metres)
+              .thenCompose(
+                  area -> call.ask(new ListOffersNear(area, limit, cursor, nowMillis.getAsLong())))
+              .thenApply(seen -> Reply.json(200, ShownOrder.of(seen.answer(), seen.durability())));
         });
   }
 

@@ -25,7 +25,7 @@ public final class ApiServer {
   private static final int SELECTORS = 2;
 
   /** An idle connection takes 6 KB of memory; 16 KB with HTTP/2 over TLS. */
-  private static final int CONNECTIONS_MAX = 10_000;
+  private static final int CONNECTIONS_MAX = 16_000;
 
   private static final int ACCEPT_QUEUE = 1024;
   private static final long IDLE_MILLIS_MAX = 30_000;

@@ -1,5 +1,6 @@
 package grapevine.frontend.http;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
@@ -7,13 +8,14 @@ import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 
 /**
  * A response of server-sent events. Only one write runs at a time, and nothing is queued here: the
  * owner is called back when it may write again. Thread-safe.
  */
-public final class EventStream {
+public final class EventStream implements Outlet {
   private static final byte[] KEEP_ALIVE = ": still here\n\n".getBytes(StandardCharsets.UTF_8);
 
   private final Response response;
@@ -67,17 +69,42 @@ public final class EventStream {
     write(frame.put(head).put(data).put((byte) '\n').put((byte) '\n').flip());
   }
 
-  /** Sends a comment, so that the client and any proxy see that the stream is alive. */
+  @Override
+  public void send(byte[] events) {
+    write(ByteBuffer.wrap(events));
+  }
+
+  // Over HTTP/1, Jetty does not read while it answers. Over HTTP/2, it fails the next write.
+  @Override
+  public void closeIfLeft() {
+    if (!sharesConnection && isLeft()) {
+      close();
+    }
+  }
+
+  private synchronized boolean isLeft() {
+    if (isClosed) {
+      return false; // The connection may serve another request by now.
+    }
+    try {
+      EndPoint plain = response.getRequest().getConnectionMetaData().getConnection().getEndPoint();
+      return plain.fill(BufferUtil.allocate(1)) < 0;
+    } catch (IOException reset) {
+      return true;
+    }
+  }
+
+  @Override
   public void sendKeepAlive() {
     write(ByteBuffer.wrap(KEEP_ALIVE));
   }
 
-  /** Whether a write is running. Until it has finished, nothing else may be written. */
+  @Override
   public synchronized boolean isWriting() {
     return isWriting;
   }
 
-  /** Ends the response properly, or cuts it off if the client is not reading. */
+  @Override
   public void close() {
     boolean isCut;
     synchronized (this) {

@@ -55,20 +55,31 @@ public final class QueryParameters {
     if (all.size() > 1) {
       throw refusal("Send " + name + " once.").refused();
     }
-    String value = TypedText.line(all.get(0));
+    return Optional.of(clean(name, all.get(0)));
+  }
+
+  /** All values of a parameter that may be repeated. */
+  public List<String> all(String name) {
+    return values.getOrDefault(name, List.of()).stream().map(value -> clean(name, value)).toList();
+  }
+
+  private static String clean(String name, String sent) {
+    String value = TypedText.line(sent);
     if (value.length() > CHARS_MAX) {
       throw refusal(name + " must have at most " + CHARS_MAX + " characters.").refused();
     }
-    return Optional.of(value);
+    return value;
   }
 
   public int number(String name, int absent, int min, int max) {
     Optional<String> value = sent(name);
-    if (value.isEmpty()) {
-      return absent;
-    }
-    if (value.get().matches("[0-9]{1,6}")) {
-      int number = Integer.parseInt(value.get());
+    return value.isEmpty() ? absent : number(name, value.get(), min, max);
+  }
+
+  /** Reads a number that is a part of a parameter. */
+  public static int number(String name, String value, int min, int max) {
+    if (value.matches("[0-9]{1,6}")) {
+      int number = Integer.parseInt(value);
       if (number >= min && number <= max) {
         return number;
       }

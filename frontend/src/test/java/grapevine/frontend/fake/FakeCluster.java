@@ -30,7 +30,6 @@ import grapevine.ordering.state.OperationKind;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
-import grapevine.protocol.VectorTimestamp;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -109,9 +108,14 @@ public final class FakeCluster implements ReplicaCluster {
     return isWatched;
   }
 
+  /** From now on all changes are reported as they happen, as real replica managers do. */
+  public void reportAllChanges() {
+    state.observe(this::reportChanges);
+  }
+
   /** Lets one replica manager report these changes. */
   public void reportChanges(List<Long> keys) {
-    listener.received("rm1", List.of(new LinkMessage.Changes(keys, VectorTimestamp.ZERO)));
+    listener.received("rm1", List.of(new LinkMessage.Changes(keys, state.executed())));
   }
 
   @Override
@@ -138,6 +142,13 @@ public final class FakeCluster implements ReplicaCluster {
   /** As if some process still ran the first release. */
   public void upgradeIsUnderWay() {
     level = new ClusterLevel(FeatureLevel.KNOWN);
+  }
+
+  /** As if some process still ran the release of this level. */
+  public void hasLevel(int agreed) {
+    upgradeIsUnderWay();
+    level.learn(agreed);
+    state.hasLevel(agreed);
   }
 
   /**

@@ -10,8 +10,11 @@ import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryAnswering;
 import grapevine.ordering.answer.RestaurantMemory;
 import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.state.ChangeListener;
+import grapevine.ordering.state.ChangedKeys;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.OrderingState;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RowsOnDisk;
@@ -26,7 +29,9 @@ import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The real ordering state, in memory. All fake replica managers share it, as if gossip took no
@@ -39,11 +44,12 @@ final class SharedState {
   /** The number of queries before the provider has answered. */
   private static final int PATIENCE = 3;
 
-  private final OrderingState value =
-      new OrderingState(RowsOnDisk.NONE, 0, 0, row -> this.memory.executed(row));
+  private final OrderingState value = new OrderingState(RowsOnDisk.NONE, 0, 0, this::executed);
+  private final ChangedKeys changed = new ChangedKeys();
   private RestaurantMemory memory = new RestaurantMemory();
   private CatalogueQueries catalogue = SmallCatalogue.WITH_CHOICES;
   private VectorTimestamp executed = VectorTimestamp.ZERO;
+  private int level = FeatureLevel.KNOWN;
   private long lamport;
   private long made;
   private long calls;
@@ -57,6 +63,37 @@ final class SharedState {
    */
   record Decided(Value.Decision decision, boolean isKnown) {}
 
+  private void executed(OperationRow row) {
+    memory.executed(row);
+    changed.add(row);
+  }
+
+  /** Answers as a cluster of this feature level. */
+  synchronized void hasLevel(int agreed) {
+    level = agreed;
+  }
+
+  synchronized VectorTimestamp executed() {
+    return executed;
+  }
+
+  /** The listener gets the keys of each change. */
+  synchronized void observe(Consumer<List<Long>> listener) {
+    value.openWork().observe(changed::add);
+    changed.observe(
+        new ChangeListener() {
+          @Override
+          public boolean isListening() {
+            return true;
+          }
+
+          @Override
+          public void changed(List<Long> keys, VectorTimestamp value) {
+            listener.accept(keys);
+          }
+        });
+  }
+
   /** Continues with another catalogue, like a new release. */
   synchronized void install(CatalogueQueries newCatalogue) {
     catalogue = newCatalogue;
@@ -68,6 +105,7 @@ final class SharedState {
     value.executeAgain(record);
     executed = executed.merge(VectorTimestamp.of(record.dot()));
     lamport = Math.max(lamport, record.update().lamport());
+    changed.committed(executed);
   }
 
   /** Decides a forced update once for each call id. */
@@ -78,7 +116,9 @@ final class SharedState {
       lamport = Math.max(lamport, update.lamport());
     }
     Dot dot = new Dot(MemberId.FORCED, forced());
-    return new Decided(value.decide(new LogRecord(dot, update)), isKnown);
+    Value.Decision decision = value.decide(new LogRecord(dot, update));
+    changed.committed(executed);
+    return new Decided(decision, isKnown);
   }
 
   /** Executes an operation as if it came from another front end. */
@@ -159,8 +199,7 @@ final class SharedState {
     // Everything is settled at once, because all replica managers have the same data.
     Timestamps timestamps =
         new Timestamps(executed, VectorTimestamp.ZERO, executed, made, made, lamport);
-    ReadView view =
-        new ReadView(timestamps, value.sequence(), 0, FeatureLevel.KNOWN, value.recent());
+    ReadView view = new ReadView(timestamps, value.sequence(), 0, level, value.recent());
     ProviderMode providers = told == null ? ProviderMode.OFFLINE : ProviderMode.AUTO;
     try {
       return new QueryAnswering(ELSEWHERE, catalogue, memory, providers)

@@ -22,6 +22,7 @@ import grapevine.ordering.catalogue.Limits;
 import grapevine.ordering.catalogue.Quarters;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,7 +64,22 @@ final class FactReader {
 
   /** The courier who has claimed the delivery. Empty if nobody has. */
   Optional<String> courierOf(String orderId) throws CommittedState.Outdated {
-    return find(ForcedFacts.claimKey(orderId), ClaimFact.class).map(ClaimFact::courier);
+    return claimOf(orderId).map(Claim::courier);
+  }
+
+  /**
+   * @param forced the number of the command that decided it
+   */
+  record Claim(String courier, long forced) {}
+
+  /** Empty if nobody has the delivery. */
+  Optional<Claim> claimOf(String orderId) throws CommittedState.Outdated {
+    String key = ForcedFacts.claimKey(orderId);
+    return row(key)
+        .flatMap(
+            row ->
+                Optional.ofNullable(Json.readOwn(Fact.valueIn(row, key), ClaimFact.class).courier())
+                    .map(courier -> new Claim(courier, row.filing().atMillis())));
   }
 
   /** Empty while the restaurant belongs to nobody. */
@@ -173,11 +189,11 @@ final class FactReader {
   }
 
   <T> Optional<T> find(String key, Class<T> type) throws CommittedState.Outdated {
-    return isAnyDecided()
-        ? committed
-            .operation(Fact.callId(key))
-            .map(row -> Json.readOwn(Fact.valueIn(row, key), type))
-        : Optional.empty();
+    return row(key).map(row -> Json.readOwn(Fact.valueIn(row, key), type));
+  }
+
+  private Optional<OperationRow> row(String key) throws CommittedState.Outdated {
+    return isAnyDecided() ? committed.operation(Fact.callId(key)) : Optional.empty();
   }
 
   /** Saves look-ups: there are no facts before the first forced update. */

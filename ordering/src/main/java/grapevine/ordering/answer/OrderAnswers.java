@@ -116,8 +116,8 @@ final class OrderAnswers {
 
   private Found withCourier(Found found) throws CommittedState.Outdated {
     Order order = found.order();
-    Optional<String> courier =
-        order.service() == Service.DELIVERY ? facts.courierOf(order.id()) : Optional.empty();
-    return courier.isPresent() ? found.withCourier(courier.get()) : found;
+    Optional<FactReader.Claim> claim =
+        order.service() == Service.DELIVERY ? facts.claimOf(order.id()) : Optional.empty();
+    return claim.map(it -> found.withCourier(it.courier(), it.forced())).orElse(found);
   }
 }

@@ -7,7 +7,6 @@ import grapevine.ordering.Order;
 import grapevine.ordering.OrderStatus;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.ShortenOrder;
-import grapevine.ordering.Subjects;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Filing;
 import grapevine.ordering.state.OperationKind;
@@ -53,16 +52,26 @@ final class OrderReader {
    * An order, with data that clients do not see.
    *
    * @param version as in a {@link grapevine.ordering.state.Listing}
+   * @param bytes the size of its rows
    */
   record Found(
-      Order order, OrderStatus exactStatus, String customerId, Hash128 requestHash, long version) {
-    Found withCourier(String courier) {
+      Order order,
+      OrderStatus exactStatus,
+      String customerId,
+      Hash128 requestHash,
+      long version,
+      int bytes) {
+    /**
+     * @param claimed the number of the forced command that gave it to the courier
+     */
+    Found withCourier(String courier, long claimed) {
       return new Found(
           order.withCourier(courier),
           exactStatus,
           customerId,
           requestHash,
-          version + Subjects.ofCourier(courier));
+          version + claimed,
+          bytes);
     }
   }
 
@@ -154,7 +163,9 @@ final class OrderReader {
             status,
             placed.customerId(),
             placed.requestHash(),
-            version));
+            version,
+            row.body().length()
+                + eventRows.stream().mapToInt(event -> event.body().length()).sum()));
   }
 
   private static List<Event> events(List<OperationRow> rows, String orderId) {

@@ -5,10 +5,12 @@ import grapevine.common.Json;
 import grapevine.common.JsonRefused;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ListOffersNear;
 import grapevine.ordering.ProviderMode;
 import grapevine.ordering.Query;
 import grapevine.ordering.Quote;
 import grapevine.ordering.QuoteRequest;
+import grapevine.ordering.ReadWatched;
 import grapevine.ordering.VoucherUse;
 import grapevine.ordering.answer.OrderReader.Found;
 import grapevine.ordering.answer.OrderReader.Safety;
@@ -30,6 +32,8 @@ public final class QueryAnswers {
   private final FactReader facts;
   private final AccountReader accounts;
   private final OrderAnswers orderAnswers;
+  private final WorkLists lists;
+  private final AreaAnswers areas;
   private final WorkAnswers workAnswers;
   private final TalkAnswers talks;
   private final RestaurantAnswers restaurants;
@@ -49,16 +53,19 @@ public final class QueryAnswers {
     this.facts = new FactReader(committed);
     this.accounts = new AccountReader(committed, facts);
     this.orderAnswers = new OrderAnswers(committed, orders, facts);
+    this.lists = new WorkLists(committed);
+    KitchenReader kitchens = new KitchenReader(committed, memory, catalogue.catalogue());
+    this.areas = new AreaAnswers(lists, orderAnswers, kitchens);
     this.workAnswers =
         new WorkAnswers(
-            committed, orderAnswers, facts, new TakingsReader(committed, orders, memory.takings()));
+            lists, orderAnswers, facts, new TakingsReader(committed, orders, memory.takings()));
     ReviewReader reviews = new ReviewReader(committed, memory);
     this.talks = new TalkAnswers(committed, orders, orderAnswers, reviews);
     this.places = new PlaceReader(committed, catalogue, providers);
     this.restaurants =
         new RestaurantAnswers(
             committed,
-            new KitchenReader(committed, memory, catalogue.catalogue()),
+            kitchens,
             reviews,
             new FavouriteReader(committed),
             facts,
@@ -74,6 +81,16 @@ public final class QueryAnswers {
       query = Json.readOwn(payload.bytes(), Query.class);
     } catch (JsonRefused e) {
       return new Answer.Invalid(e.code(), e.pointer(), e.getMessage());
+    }
+    return answer(query);
+  }
+
+  private Answer answer(Query<?> query) throws CommittedState.Outdated {
+    if (query instanceof ReadWatched read) {
+      return new WatchAnswers(lists, orderAnswers, areas, facts, this::answer).answer(read);
+    }
+    if (query instanceof ListOffersNear list) {
+      return areas.answer(list);
     }
     if (query instanceof Query.GetOrder get) {
       return orderAnswers.order(get);

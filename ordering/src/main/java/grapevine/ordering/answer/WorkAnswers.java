@@ -8,6 +8,7 @@ import grapevine.ordering.OrderRights;
 import grapevine.ordering.Query;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Viewer;
+import grapevine.ordering.Watched;
 import grapevine.ordering.answer.OrderReader.Found;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
@@ -27,9 +28,8 @@ public final class WorkAnswers {
   private final FactReader facts;
   private final TakingsReader takings;
 
-  WorkAnswers(
-      CommittedState committed, OrderAnswers orders, FactReader facts, TakingsReader takings) {
-    this.lists = new WorkLists(committed);
+  WorkAnswers(WorkLists lists, OrderAnswers orders, FactReader facts, TakingsReader takings) {
+    this.lists = lists;
     this.takings = takings;
     this.orders = orders;
     this.facts = facts;
@@ -68,14 +68,9 @@ public final class WorkAnswers {
     String id = list.restaurantId();
     // Front ends of the first release know no orders for later, and send no time.
     long now = list.atMillis() == null ? Long.MAX_VALUE : list.atMillis();
-    List<Listing> listed;
-    if (Boolean.TRUE.equals(list.later())) {
-      listed = lists.later(id, now, after.get(), list.limit() + 1);
-    } else if (list.openOnly()) {
-      listed = lists.open(id, now, after.get(), list.limit() + 1);
-    } else {
-      listed = lists.all(id, after.get(), list.limit() + 1);
-    }
+    Watched.Status due = list.openOnly() ? Watched.Status.OPEN : Watched.Status.ALL;
+    Watched.Status status = Boolean.TRUE.equals(list.later()) ? Watched.Status.LATER : due;
+    List<Listing> listed = lists.board(id, status, now, after.get(), list.limit() + 1);
     // Two restaurants can have the same fingerprint.
     return page(
         listed,

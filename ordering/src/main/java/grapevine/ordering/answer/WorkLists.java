@@ -1,6 +1,7 @@
 package grapevine.ordering.answer;
 
 import grapevine.ordering.Subjects;
+import grapevine.ordering.Watched;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.FiledUnder;
 import grapevine.ordering.state.ListCursor;
@@ -21,32 +22,16 @@ final class WorkLists {
     this.committed = committed;
   }
 
-  /** A restaurant's open orders that are due, the newest first. */
-  List<Listing> open(String restaurantId, long atMillis, ListCursor after, int limit)
-      throws CommittedState.Outdated {
-    return due(Subjects.ofRestaurant(restaurantId), Long.MIN_VALUE, atMillis, after, limit);
-  }
-
-  /**
-   * A restaurant's open orders that are not due yet, the next one first.
-   *
-   * @param after {@link ListCursor#START} for the first page
-   */
-  List<Listing> later(String restaurantId, long atMillis, ListCursor after, int limit)
-      throws CommittedState.Outdated {
-    boolean isFromNow = after.equals(ListCursor.START) || after.atMillis() <= atMillis;
-    long list = Listing.forLater(Subjects.ofRestaurant(restaurantId));
-    ListCursor from = isFromNow ? ListCursor.endOf(atMillis) : after;
-    return committed.listed(new ListRange(list, from, Long.MAX_VALUE, false), limit);
-  }
-
-  /** All orders of a restaurant, the newest first. Their versions are not known. */
-  List<Listing> all(String restaurantId, ListCursor after, int limit)
+  /** A restaurant's orders: the newest first, but of those for later the next one first. */
+  List<Listing> board(
+      String restaurantId, Watched.Status status, long atMillis, ListCursor after, int limit)
       throws CommittedState.Outdated {
     long list = Subjects.ofRestaurant(restaurantId);
-    return committed.newest(FiledUnder.AUDIENCE, list, OperationKind.ORDER, after, limit).stream()
-        .map(row -> new Listing(list, ListCursor.at(row), 0, null))
-        .toList();
+    return switch (status) {
+      case OPEN -> due(list, Long.MIN_VALUE, atMillis, after, limit);
+      case LATER -> later(list, atMillis, after, limit);
+      case ALL -> all(list, after, limit);
+    };
   }
 
   /**
@@ -72,6 +57,21 @@ final class WorkLists {
    */
   static String nextCursor(List<Listing> listed, int limit) {
     return listed.size() > limit ? listed.get(limit - 1).place().encode() : null;
+  }
+
+  private List<Listing> later(long list, long atMillis, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    boolean isFromNow = after.equals(ListCursor.START) || after.atMillis() <= atMillis;
+    ListCursor from = isFromNow ? ListCursor.endOf(atMillis) : after;
+    return committed.listed(
+        new ListRange(Listing.forLater(list), from, Long.MAX_VALUE, false), limit);
+  }
+
+  /** These come from the rows of the orders, so their versions are not known. */
+  private List<Listing> all(long list, ListCursor after, int limit) throws CommittedState.Outdated {
+    return committed.newest(FiledUnder.AUDIENCE, list, OperationKind.ORDER, after, limit).stream()
+        .map(row -> new Listing(list, ListCursor.at(row), 0, null))
+        .toList();
   }
 
   /** An order for now shows even if its time is ahead, because the clocks of front ends differ. */

@@ -137,7 +137,7 @@ public record OrderProgress(
   }
 
   private Listing listing(long list, long atMillis, Position pickUp) {
-    long version = rowsHash + (claim == null ? 0 : claim.audience());
+    long version = rowsHash + (claim == null ? 0 : claim.atMillis());
     return new Listing(list, new ListCursor(atMillis, placed.order), version, pickUp);
   }
 }

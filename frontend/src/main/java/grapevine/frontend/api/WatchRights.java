@@ -1,0 +1,84 @@
+package grapevine.frontend.api;
+
+import grapevine.frontend.http.QueryParameters;
+import grapevine.ordering.OfferArea;
+import grapevine.ordering.OrderPage;
+import grapevine.ordering.Query;
+import grapevine.ordering.Role;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Threads;
+import grapevine.ordering.Viewer;
+import grapevine.ordering.Watched;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * Checks that a caller may watch something, with the query that a GET of it would make. So the
+ * refusals are the same, and the caller's token is known to be one that the cluster can cover.
+ */
+final class WatchRights {
+  private final WorkApi work;
+  private final LongSupplier nowMillis;
+
+  WatchRights(WorkApi work, LongSupplier nowMillis) {
+    this.work = work;
+    this.nowMillis = nowMillis;
+  }
+
+  CompletableFuture<Watched> order(ClusterCall call, String orderId) {
+    return call.ask(new Query.GetOrder(orderId, call.customer().viewer()))
+        .thenApply(seen -> new Watched.OneOrder(seen.answer().order().id()));
+  }
+
+  CompletableFuture<Watched> board(ClusterCall call, Watched.Board board) {
+    CallerRights.requireAccount(call);
+    Watched.Board first = new Watched.Board(board.restaurantId(), board.status(), 1);
+    return call.ask(
+            first.query(call.customer().viewer(), null, nowMillis.getAsLong(), call.level()))
+        .thenApply(seen -> board);
+  }
+
+  CompletableFuture<Watched> offers(ClusterCall call, int limit) {
+    return claimed(call, limit).thenApply(own -> new Watched.Offers(limit));
+  }
+
+  CompletableFuture<OfferArea> area(ClusterCall call, String postcode, String metres) {
+    Deliveries.requireCourier(call);
+    int within =
+        QueryParameters.number("The distance", metres, OfferArea.METRES_MIN, OfferArea.METRES_MAX);
+    return work.area(call, postcode, within);
+  }
+
+  CompletableFuture<Watched> claimed(ClusterCall call, int limit) {
+    String courier = Deliveries.requireCourier(call);
+    return call.ask(new Query.ListClaimed(courier, 1, null))
+        .thenApply(seen -> new Watched.Claimed(courier, limit));
+  }
+
+  CompletableFuture<Watched> messages(ClusterCall call, boolean isUnread, int limit) {
+    CallerRights.requireAccount(call);
+    Viewer viewer = call.customer().viewer();
+    Query<?> inbox = new Query.ListMessages(viewer, isUnread, limit, null);
+    return call.ask(new Query.ListOrders(viewer.customerId(), Query.MAX_LIMIT, null))
+        .thenApply(
+            ordered -> new Watched.AnswerTo(inbox, inboxes(viewer, ordered.answer().page())));
+  }
+
+  /** The inboxes to watch. Restaurants where the customer orders later are found by the checks. */
+  private static List<Long> inboxes(Viewer viewer, OrderPage ordered) {
+    List<Long> keys = new ArrayList<>();
+    String own = Threads.inboxOf(viewer.accountId());
+    keys.add(Subjects.ofInbox(own));
+    keys.add(Subjects.ofReads(own));
+    if (viewer.is(Role.COURIER)) {
+      keys.add(Subjects.ofInbox(Threads.TO_COURIERS));
+    }
+    ordered.items().stream()
+        .map(order -> Subjects.ofInbox(Threads.toCustomersOf(order.restaurantId())))
+        .distinct()
+        .forEach(keys::add);
+    return keys;
+  }
+}

@@ -1,0 +1,63 @@
+package grapevine.frontend.watch;
+
+import grapevine.common.Json;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Writes the events that turn the list which a client has into the present one. */
+final class ListChanges {
+  private final String head;
+
+  /**
+   * @param watch the client's word for the list
+   */
+  ListChanges(String watch) {
+    this.head = "{\"watch\":" + Json.text(watch) + ",";
+  }
+
+  /**
+   * @param sent null if the client has nothing yet
+   */
+  void write(Snapshot sent, Snapshot now, Events events) {
+    if (now.answer() != null) {
+      events.begin("messages").text(head).fieldsOf(now.page()).end();
+    } else if (sent == null) {
+      events.begin("list").text(head).items(now.items()).text("," + more(now)).end();
+    } else {
+      writeOrders(sent.items(), now.items(), events);
+      if (sent.hasMore() != now.hasMore()) {
+        events.begin("more").text(head + more(now)).end();
+      }
+    }
+  }
+
+  // An order's place in a list changes only with its version. So the others keep their sequence.
+  private void writeOrders(List<Item> sent, List<Item> now, Events events) {
+    Map<String, Item> had = new HashMap<>();
+    sent.forEach(item -> had.put(item.id(), item));
+    List<Integer> changed = new ArrayList<>();
+    for (int i = 0; i < now.size(); i++) {
+      Item item = now.get(i);
+      Item before = had.remove(item.id());
+      if (before == null || before.version() != item.version() || before.hash() != item.hash()) {
+        changed.add(i);
+      }
+    }
+    for (Item item : sent) {
+      if (had.containsKey(item.id())) {
+        events.begin("gone").text(head + "\"id\":\"" + item.id() + "\"}").end();
+      }
+    }
+    for (int i : changed) {
+      String after = i == 0 ? "null" : '"' + now.get(i - 1).id() + '"';
+      now.get(i).writeTo(events.begin("order").text(head + "\"after\":" + after + ",\"order\":"));
+      events.text("}").end();
+    }
+  }
+
+  private static String more(Snapshot list) {
+    return "\"more\":" + list.hasMore() + "}";
+  }
+}

@@ -1,0 +1,121 @@
+package grapevine.frontend.watch;
+
+import grapevine.frontend.http.EventStream;
+import grapevine.frontend.http.Outlet;
+import grapevine.protocol.Token;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One client's open event stream. Nothing is queued for it: while a write runs, its watchers only
+ * fall behind, and the next write brings them up to date. So a slow reader delays nobody. An
+ * event's id is a causal token, so a client that reconnects to any front end sees nothing older.
+ */
+final class LiveStream implements EventStream.Owner {
+  private static final long KEEP_ALIVE_NANOS = 9_000_000_000L;
+  private static final long STUCK_NANOS = 20_000_000_000L;
+  private static final long PROBE_NANOS = 2_000_000_000L;
+
+  /** No further list joins a write of this size, which limits what a slow reader holds. */
+  private static final int WRITE_BYTES = 64 << 10;
+
+  private final Host host;
+  private final Client client;
+  private final Outlet out;
+  private final List<Watcher> watchers = new ArrayList<>();
+  private Token seen;
+  private long sentNanos;
+  private long probedNanos;
+  private volatile boolean isBehind;
+  private volatile boolean isClosed;
+
+  /** What a stream needs of the others. */
+  interface Host {
+    String sign(Token token);
+
+    /** Has a thing read again, from a state that covers the token. */
+    void await(Subscription subscription, Token token);
+
+    /** Has {@link #flush} called. Any thread. */
+    void wake(LiveStream stream);
+
+    /** Any thread. */
+    void ended(LiveStream stream);
+  }
+
+  LiveStream(Host host, Client client, List<Watch> watches, Outlet out, long nowNanos) {
+    this.host = host;
+    this.client = client;
+    this.out = out;
+    this.seen = client.seen();
+    this.sentNanos = nowNanos;
+    this.probedNanos = nowNanos;
+    client.session().ifPresent(session -> watchers.add(new Watcher(this, Watch.of(session))));
+    watches.forEach(watch -> watchers.add(new Watcher(this, watch)));
+  }
+
+  Client client() {
+    return client;
+  }
+
+  List<Watcher> watchers() {
+    return watchers;
+  }
+
+  Token seen() {
+    return seen;
+  }
+
+  /** Sends what the client lacks, or ends the stream if the client has lost a right. */
+  void flush(long nowNanos) {
+    if (!isClosed
+        && !watchers.stream().allMatch(it -> it.isAllowed(client.viewer(), client.seen()))) {
+      close();
+    }
+    // Set before the look at the write, so that its end cannot go unnoticed.
+    isBehind = true;
+    if (isClosed || out.isWriting()) {
+      return;
+    }
+    Events events = new Events();
+    for (int i = 0; i < watchers.size() && events.size() < WRITE_BYTES; i++) {
+      seen = watchers.get(i).writeNews(events, seen, unready -> host.await(unready, seen));
+    }
+    isBehind = events.size() >= WRITE_BYTES;
+    if (events.size() > 0) {
+      sentNanos = nowNanos;
+      out.send(events.joined("id: " + host.sign(seen) + "\n"));
+    }
+  }
+
+  void check(long nowNanos, long nowMillis) {
+    boolean isExpired =
+        client.session().filter(it -> it.expiresAtMillis() <= nowMillis).isPresent();
+    if (isExpired || (out.isWriting() && nowNanos - sentNanos > STUCK_NANOS)) {
+      close();
+    } else if (!out.isWriting() && nowNanos - sentNanos > KEEP_ALIVE_NANOS) {
+      sentNanos = nowNanos;
+      out.sendKeepAlive();
+    } else if (nowNanos - probedNanos > PROBE_NANOS) {
+      probedNanos = nowNanos;
+      out.closeIfLeft();
+    }
+  }
+
+  void close() {
+    out.close();
+  }
+
+  @Override
+  public void written() {
+    if (isBehind) {
+      host.wake(this);
+    }
+  }
+
+  @Override
+  public void closed() {
+    isClosed = true;
+    host.ended(this);
+  }
+}

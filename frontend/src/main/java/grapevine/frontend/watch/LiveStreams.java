@@ -1,0 +1,252 @@
+package grapevine.frontend.watch;
+
+import grapevine.common.link.LinkMessage;
+import grapevine.frontend.cluster.ChangeObserver;
+import grapevine.frontend.cluster.FrontEndLoop;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.protocol.Token;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The event streams that are open at this front end, and the thread that serves them. Between two
+ * rounds it pauses for as long as the last one took. So when the cluster is busy, watchers get
+ * their news later and in larger portions, and orders come first. Thread-safe.
+ */
+public final class LiveStreams implements ChangeObserver, AutoCloseable {
+  static final int STREAMS_MAX = 12_000;
+  static final int OF_CUSTOMER_MAX = 8;
+
+  /** While the watched orders take more memory than this, no further stream is opened. */
+  private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 3;
+
+  /** Further announcements are dropped, and the next check finds their changes. */
+  private static final int ANNOUNCEMENTS_MAX = 10_000;
+
+  private static final long CHECK_MILLIS = 500;
+  private static final long PAUSE_NANOS_MIN = 40_000_000;
+  private static final long PAUSE_NANOS_MAX = 250_000_000;
+  private static final Logger LOG = LoggerFactory.getLogger(LiveStreams.class);
+
+  private final Runnable onFirst;
+  private final Function<Token, String> signer;
+  private final LongSupplier nowMillis;
+  private final Map<String, Integer> customers = new HashMap<>();
+  private final Set<LiveStream> open = ConcurrentHashMap.newKeySet();
+  private final BlockingQueue<LinkMessage.Changes> announced =
+      new ArrayBlockingQueue<>(ANNOUNCEMENTS_MAX);
+  private final AtomicBoolean isIdle = new AtomicBoolean(true);
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            Thread own = new Thread(task, "live-streams");
+            own.setDaemon(true);
+            return own;
+          });
+  private volatile long bytes;
+  private int reserved;
+
+  // Below: used only by the thread.
+  private final Subscriptions subscriptions = new Subscriptions();
+  private final LiveStream.Host host = new Host();
+  private final Rounds rounds;
+
+  public LiveStreams(
+      FrontEndLoop loop,
+      Renderer renderer,
+      Function<Token, String> signer,
+      LongSupplier nowMillis) {
+    this.onFirst = loop::reportWatching;
+    this.signer = signer;
+    this.nowMillis = nowMillis;
+    Reads reads = new Reads(loop::query, () -> loop.level().agreed(), nowMillis);
+    this.rounds = new Rounds(subscriptions, reads, renderer, System.nanoTime());
+    // Cancelled with the executor only.
+    var unused =
+        thread.scheduleWithFixedDelay(
+            logged(this::check), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** The answer that opens a stream. Refuses if the client or this front end has too many. */
+  public Reply open(Client client, List<Watch> watches) {
+    reserve(client.viewer().customerId());
+    return Reply.stream(
+        out -> {
+          LiveStream stream = new LiveStream(host, client, watches, out, System.nanoTime());
+          out.own(stream);
+          boolean isFirst = open.isEmpty();
+          open.add(stream);
+          if (isFirst) {
+            onFirst.run();
+          }
+          later(0, () -> begin(stream));
+        });
+  }
+
+  /** How many streams are open. */
+  public int count() {
+    return open.size();
+  }
+
+  @Override
+  public boolean isWatching() {
+    return !open.isEmpty();
+  }
+
+  @Override
+  public void changed(LinkMessage.Changes changes) {
+    if (changes.keys().stream().anyMatch(subscriptions::isListeningTo)
+        && announced.offer(changes)) {
+      wake();
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    open.forEach(LiveStream::close);
+  }
+
+  private synchronized void reserve(String customerId) {
+    int own = customers.getOrDefault(customerId, 0);
+    if (own >= OF_CUSTOMER_MAX) {
+      String detail = "Too many streams are open. Close one, or poll instead.";
+      throw Problem.of(ProblemCode.TOO_MANY_REQUESTS, detail).refused();
+    }
+    if (reserved >= STREAMS_MAX || bytes > BYTES_MAX) {
+      throw Openings.refusal("This front end has too many streams. Try another, or poll instead.");
+    }
+    customers.put(customerId, own + 1);
+    reserved++;
+  }
+
+  private synchronized void release(String customerId) {
+    customers.computeIfPresent(customerId, (same, own) -> own == 1 ? null : own - 1);
+    reserved--;
+  }
+
+  private void begin(LiveStream stream) {
+    if (open.contains(stream)) {
+      stream.watchers().forEach(watcher -> subscriptions.add(watcher, System.nanoTime()));
+      flush(stream);
+    }
+  }
+
+  private void flush(LiveStream stream) {
+    stream.flush(System.nanoTime());
+    wake();
+  }
+
+  private void check() {
+    long nowNanos = System.nanoTime();
+    long now = nowMillis.getAsLong();
+    open.forEach(stream -> stream.check(nowNanos, now));
+    bytes = subscriptions.check(nowNanos);
+    wake();
+  }
+
+  /** Begins a round, unless one runs or its pause does. */
+  private void wake() {
+    if (isIdle.compareAndSet(true, false)) {
+      later(0, this::round);
+    }
+  }
+
+  private void round() {
+    for (LinkMessage.Changes next = announced.poll(); next != null; next = announced.poll()) {
+      subscriptions.announce(next);
+    }
+    long beganNanos = System.nanoTime();
+    Optional<Rounds.Round> round = rounds.begin(beganNanos);
+    if (round.isPresent()) {
+      var unused =
+          rounds
+              .read(round.get())
+              .whenComplete(
+                  (seen, failure) -> later(0, () -> end(round.get(), seen, failure, beganNanos)));
+    } else if (subscriptions.isAnyDue()) {
+      later(PAUSE_NANOS_MIN, this::round);
+    } else {
+      isIdle.set(true);
+      if (!announced.isEmpty()) {
+        wake();
+      }
+    }
+  }
+
+  private void end(Rounds.Round round, List<Reads.Seen> seen, Throwable failure, long beganNanos) {
+    try {
+      if (failure == null) {
+        rounds.end(round, seen, System.nanoTime());
+      } else {
+        rounds.fail(round, failure, System.nanoTime());
+      }
+    } finally {
+      long tookNanos = failure == null ? System.nanoTime() - beganNanos : PAUSE_NANOS_MAX;
+      later(Math.min(Math.max(tookNanos, PAUSE_NANOS_MIN), PAUSE_NANOS_MAX), this::round);
+    }
+  }
+
+  private void later(long pauseNanos, Runnable task) {
+    try {
+      var unused = thread.schedule(logged(task), pauseNanos, TimeUnit.NANOSECONDS);
+    } catch (RejectedExecutionException stopped) {
+      open.forEach(LiveStream::close);
+    }
+  }
+
+  /** The executor would swallow the exception. */
+  private static Runnable logged(Runnable task) {
+    return () -> {
+      try {
+        task.run();
+      } catch (RuntimeException e) {
+        LOG.error("streams could not be served; this is a bug", e);
+      }
+    };
+  }
+
+  private final class Host implements LiveStream.Host {
+    @Override
+    public String sign(Token token) {
+      return signer.apply(token);
+    }
+
+    @Override
+    public void await(Subscription subscription, Token token) {
+      subscriptions.await(subscription, token);
+    }
+
+    @Override
+    public void wake(LiveStream stream) {
+      later(0, () -> flush(stream));
+    }
+
+    @Override
+    public void ended(LiveStream stream) {
+      if (open.remove(stream)) {
+        release(stream.client().viewer().customerId());
+        if (!thread.isShutdown()) {
+          later(0, () -> stream.watchers().forEach(subscriptions::remove));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package grapevine.frontend.watch;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.OfferArea;
+import grapevine.protocol.CallId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Picks a courier's nearest offers from the cells of the area, without looking at each offer. */
+final class Nearest {
+  private static final Comparator<Near> BY_RANK =
+      Comparator.comparingLong(Near::rank).thenComparing(Near::order);
+
+  private Nearest() {}
+
+  private record Place(int metres, List<Item> offers) {}
+
+  private record Near(long rank, Item offer, int metres) {
+    /** Equal ranks are decided as replica managers do for a page. */
+    CallId order() {
+      Hash128 id = CanonicalHash.parseOrderId(offer.id()).orElseThrow();
+      return new CallId(id.high(), id.low());
+    }
+  }
+
+  static Snapshot of(OfferArea area, List<Snapshot> cells) {
+    List<Place> places = new ArrayList<>();
+    for (Snapshot cell : cells) {
+      cell.byPickUp()
+          .forEach(
+              (pickUp, offers) ->
+                  area.metresTo(pickUp).ifPresent(metres -> places.add(new Place(metres, offers))));
+    }
+    places.sort(Comparator.comparingInt(Place::metres));
+    List<Near> near = new ArrayList<>();
+    for (Place place : places) {
+      if (near.size() > Watch.OFFERS_MAX && place.metres > near.get(near.size() - 1).metres) {
+        break;
+      }
+      for (Item offer : place.offers) {
+        long rank = OfferArea.rank(place.metres, offer.offer().atMillis());
+        near.add(new Near(rank, offer, place.metres));
+      }
+    }
+    near.sort(BY_RANK);
+    return new Snapshot(
+        near.stream().limit(Watch.OFFERS_MAX).map(it -> new Item(it.offer, it.metres)).toList(),
+        near.size() > Watch.OFFERS_MAX || cells.stream().anyMatch(Snapshot::hasMore));
+  }
+}

@@ -1,0 +1,184 @@
+package grapevine.frontend.watch;
+
+import grapevine.common.Json;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Order;
+import grapevine.ordering.OrderPage;
+import grapevine.ordering.Query;
+import grapevine.ordering.ReadWatched;
+import grapevine.ordering.Role;
+import grapevine.ordering.Sight;
+import grapevine.ordering.Timing;
+import grapevine.ordering.Viewer;
+import grapevine.ordering.Watched;
+import grapevine.protocol.FrontEndEffect.Answered;
+import grapevine.protocol.FrontEndEffect.Completion;
+import grapevine.protocol.FrontEndEffect.Refusal;
+import grapevine.protocol.FrontEndEffect.Refused;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Token;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+
+/** Reads watched things from the cluster. Each query goes to two replica managers, as all do. */
+final class Reads {
+  private static final int THINGS_MAX = 1_024;
+
+  /** Before level 6 each thing takes queries of its own. */
+  private static final int SINGLE_THINGS_MAX = 16;
+
+  private static final Viewer ANYBODY = new Viewer("watch", "watch", Role.OPERATOR);
+
+  private final Cluster cluster;
+  private final IntSupplier level;
+  private final LongSupplier nowMillis;
+
+  /** The front end's loop, or a test's state in memory. */
+  interface Cluster {
+    CompletableFuture<Completion> query(Optional<Token> token, Payload query);
+  }
+
+  /**
+   * One thing as it was read.
+   *
+   * @param bodies of the orders that were not known, and perhaps of others, by their versions
+   */
+  record Seen(Sight sight, Map<Long, Sight.Body> bodies, Token token, int durability) {}
+
+  /** The cluster has not answered. */
+  static final class Failed extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final boolean isForItsToken;
+
+    Failed(Refusal refusal) {
+      super(refusal.name(), null, false, false);
+      this.isForItsToken = refusal == Refusal.NOT_COVERED || refusal == Refusal.PAST_LOST;
+    }
+
+    boolean isForItsToken() {
+      return isForItsToken;
+    }
+  }
+
+  Reads(Cluster cluster, IntSupplier level, LongSupplier nowMillis) {
+    this.level = level;
+    this.cluster = cluster;
+    this.nowMillis = nowMillis;
+  }
+
+  /** R26: replica managers of earlier releases neither read batches nor announce lists. */
+  boolean isBatched() {
+    return level.getAsInt() >= ReadWatched.LEVEL;
+  }
+
+  int thingsMax() {
+    return isBatched() ? THINGS_MAX : SINGLE_THINGS_MAX;
+  }
+
+  /** Reads the first of these things, at least one. */
+  CompletableFuture<List<Seen>> read(List<ReadWatched.Asked> asked, Optional<Token> token) {
+    if (isBatched()) {
+      return cluster
+          .query(token, Payload.of(Json.bytes(new ReadWatched(asked, nowMillis.getAsLong()))))
+          .thenApply(Reads::batch);
+    }
+    List<CompletableFuture<Seen>> each =
+        asked.stream().map(it -> alone(it.thing(), token)).toList();
+    return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
+        .thenApply(all -> each.stream().map(CompletableFuture::join).toList());
+  }
+
+  private static List<Seen> batch(Completion completion) {
+    Answered answered = answered(completion);
+    Answer.FoundWatched found = (Answer.FoundWatched) answerIn(answered);
+    Map<Long, Sight.Body> bodies = new HashMap<>();
+    found.bodies().forEach(body -> bodies.put(body.version(), body));
+    return found.sights().stream()
+        .map(sight -> new Seen(sight, bodies, answered.token(), answered.durability()))
+        .toList();
+  }
+
+  private CompletableFuture<Seen> alone(Watched thing, Optional<Token> token) {
+    return ask(queryFor(thing), token)
+        .thenCompose(
+            answered -> {
+              Answer answer = answerIn(answered);
+              if (answer instanceof Answer.FoundOrder found) {
+                Order order = found.order();
+                OrderPage page = new OrderPage(List.of(order), null);
+                return parties(order.restaurantId(), found.customerId(), order.courier(), answered)
+                    .thenApply(parties -> seen(page, parties, answered));
+              }
+              if (answer instanceof Answer.FoundOrders found && thing instanceof Watched.Board of) {
+                // Below level 3 there are no orders for later, and the query asks for the open
+                // ones.
+                boolean isNone =
+                    of.status() == Watched.Status.LATER && level.getAsInt() < Timing.LEVEL;
+                OrderPage page = isNone ? new OrderPage(List.of(), null) : found.page();
+                return parties(of.restaurantId(), null, null, answered)
+                    .thenApply(parties -> seen(page, parties, answered));
+              }
+              return CompletableFuture.completedFuture(
+                  answer instanceof Answer.FoundOrders found
+                      ? seen(found.page(), null, answered)
+                      : new Seen(Sight.of(answer), Map.of(), answered.token(), 0));
+            });
+  }
+
+  private Query<?> queryFor(Watched thing) {
+    long now = nowMillis.getAsLong();
+    if (thing instanceof Watched.OneOrder one) {
+      return new Query.GetOrder(one.orderId(), ANYBODY);
+    }
+    if (thing instanceof Watched.Board board) {
+      int limit = Math.min(board.limit(), Query.MAX_LIMIT);
+      return new Watched.Board(board.restaurantId(), board.status(), limit)
+          .query(ANYBODY, null, now, level.getAsInt());
+    }
+    if (thing instanceof Watched.Offers offers) {
+      return new Query.ListOffers(null, offers.limit(), null, now);
+    }
+    return thing instanceof Watched.Claimed claimed
+        ? new Query.ListClaimed(claimed.courier(), Math.min(claimed.limit(), Query.MAX_LIMIT), null)
+        : ((Watched.AnswerTo) thing).query();
+  }
+
+  private CompletableFuture<Sight.Parties> parties(
+      String restaurantId, String customerId, String courier, Answered after) {
+    return ask(new Query.GetOwner(restaurantId), Optional.of(after.token()))
+        .thenApply(answered -> ((Answer.FoundOwner) answerIn(answered)).accountId())
+        .thenApply(owner -> new Sight.Parties(restaurantId, owner, customerId, courier));
+  }
+
+  private static Seen seen(OrderPage page, Sight.Parties parties, Answered answered) {
+    Map<Long, Sight.Body> bodies = new LinkedHashMap<>();
+    for (Order order : page.items()) {
+      long version = Payload.of(Json.bytes(order)).fingerprint(0);
+      bodies.put(version, new Sight.Body(version, order, null));
+    }
+    Sight sight = new Sight(List.copyOf(bodies.keySet()), page.nextCursor(), false, parties, null);
+    return new Seen(sight, bodies, answered.token(), answered.durability());
+  }
+
+  private CompletableFuture<Answered> ask(Query<?> query, Optional<Token> token) {
+    return cluster.query(token, Payload.of(Json.bytes(query))).thenApply(Reads::answered);
+  }
+
+  private static Answered answered(Completion completion) {
+    if (completion instanceof Refused refused) {
+      throw new Failed(refused.refusal());
+    }
+    return (Answered) completion;
+  }
+
+  private static Answer answerIn(Answered answered) {
+    return Json.readOwn(answered.answer().bytes(), Answer.class);
+  }
+}

@@ -1,0 +1,8 @@
+package grapevine.frontend.watch;
+
+import grapevine.ordering.Order;
+
+/** Makes the JSON of an order as clients get it. */
+public interface Renderer {
+  byte[] render(Order order, int durability);
+}

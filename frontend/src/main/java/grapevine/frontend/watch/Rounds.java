@@ -1,0 +1,167 @@
+package grapevine.frontend.watch;
+
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ReadWatched;
+import grapevine.ordering.Sight;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Watched;
+import grapevine.protocol.Token;
+import grapevine.protocol.VectorTimestamp;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps streams up to date in rounds. A round reads all that has changed with one query, renders
+ * each order once, and lets the streams send. It has no thread and no clock, and only one round
+ * runs at a time.
+ */
+final class Rounds {
+  /** How long tokens are not merged, after no replica manager has covered a merged one. */
+  private static final long APART_NANOS = 10_000_000_000L;
+
+  private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
+
+  private final Subscriptions subscriptions;
+  private final Reads reads;
+  private final Renderer renderer;
+  private long apartUntilNanos;
+
+  /**
+   * @param token what the read has to cover
+   * @param isApart whether that is the token of one client
+   */
+  record Round(List<Subscriptions.Reading> readings, Optional<Token> token, boolean isApart) {}
+
+  private record Rendered(long version, boolean isOffer) {}
+
+  Rounds(Subscriptions subscriptions, Reads reads, Renderer renderer, long nowNanos) {
+    this.subscriptions = subscriptions;
+    this.reads = reads;
+    this.renderer = renderer;
+    this.apartUntilNanos = nowNanos;
+  }
+
+  /** Empty if nothing is to be read now. */
+  Optional<Round> begin(long nowNanos) {
+    List<Subscriptions.Reading> due = subscriptions.takeDue(nowNanos, reads.thingsMax());
+    if (due.isEmpty()) {
+      return Optional.empty();
+    }
+    Stream<Subscription> all = due.stream().map(Subscriptions.Reading::subscription);
+    if (nowNanos - apartUntilNanos >= 0) {
+      VectorTimestamp wanted =
+          all.map(Subscription::wanted).reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
+      return Optional.of(new Round(due, Optional.of(new Token(wanted, List.of(), 0)), false));
+    }
+    // Clients may have seen both sides of a partition, or what only a dead replica manager has.
+    // Then one client's token is read at a time, so that none can hold up all the others.
+    due.forEach(reading -> reading.subscription().wantNothing());
+    return Optional.of(new Round(due, all.flatMap(it -> it.awaited().stream()).findFirst(), true));
+  }
+
+  CompletableFuture<List<Reads.Seen>> read(Round round) {
+    List<ReadWatched.Asked> asked = new ArrayList<>();
+    for (Subscriptions.Reading reading : round.readings) {
+      List<Long> known = List.copyOf(reading.known().keySet());
+      asked.add(new ReadWatched.Asked(reading.subscription().thing(), known));
+    }
+    return reads.read(asked, round.token);
+  }
+
+  void end(Round round, List<Reads.Seen> seen, long nowNanos) {
+    Map<Rendered, byte[]> rendered = new HashMap<>();
+    Set<LiveStream> touched = new LinkedHashSet<>();
+    for (int i = 0; i < seen.size(); i++) {
+      Subscriptions.Reading reading = round.readings.get(i);
+      Subscription subscription = reading.subscription();
+      if (!subscription.watchers().isEmpty()) {
+        take(reading, seen.get(i), rendered, nowNanos);
+        subscription.watchers().forEach(watcher -> touched.add(watcher.stream()));
+      }
+    }
+    subscriptions.putBack(round.readings.subList(seen.size(), round.readings.size()));
+    // Only now, so that a session that has ended in this round gets nothing of it.
+    touched.forEach(stream -> stream.flush(nowNanos));
+    round.readings.forEach(reading -> reading.subscription().forgetSent());
+  }
+
+  void fail(Round round, Throwable failure, long nowNanos) {
+    subscriptions.putBack(round.readings);
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (!(cause instanceof Reads.Failed failed)) {
+      LOG.error("streams could not be brought up to date; this is a bug", cause);
+    } else if (failed.isForItsToken()) {
+      apartUntilNanos = nowNanos + APART_NANOS;
+      round.token.filter(token -> round.isApart).ifPresent(token -> dismiss(round, token));
+    }
+  }
+
+  /** Whoever has seen this is told why when it opens its stream again. */
+  private static void dismiss(Round round, Token uncovered) {
+    for (Subscriptions.Reading reading : round.readings) {
+      Subscription subscription = reading.subscription();
+      subscription.giveUp(uncovered);
+      for (Watcher watcher : List.copyOf(subscription.watchers())) {
+        if (watcher.stream().seen().equals(uncovered)) {
+          watcher.stream().close();
+        }
+      }
+    }
+  }
+
+  private void take(
+      Subscriptions.Reading reading,
+      Reads.Seen seen,
+      Map<Rendered, byte[]> rendered,
+      long nowNanos) {
+    Subscription subscription = reading.subscription();
+    List<Item> items = new ArrayList<>();
+    for (Long version : seen.sight().versions()) {
+      Item item = reading.known().get(version);
+      if (item == null) {
+        Sight.Body body = seen.bodies().get(version);
+        byte[] json =
+            rendered.computeIfAbsent(
+                new Rendered(version, subscription.isOffers()),
+                it ->
+                    renderer.render(
+                        it.isOffer ? body.order().withoutDoor() : body.order(), seen.durability()));
+        item = new Item(body, seen.durability(), json);
+      }
+      items.add(item);
+    }
+    Snapshot before = subscription.snapshot();
+    if (subscription.take(seen.sight(), items, seen.token(), nowNanos)) {
+      subscriptions.readAgain(subscription);
+    }
+    if (before == null || !reads.isBatched()) {
+      listen(subscription, items, seen.sight().parties());
+    }
+  }
+
+  /** Listens to what only a read tells: whose restaurant it is, and before level 6 which orders. */
+  private void listen(Subscription subscription, List<Item> items, Sight.Parties parties) {
+    List<Long> keys = new ArrayList<>(subscription.thing().keys());
+    if (parties != null) {
+      keys.add(Subjects.ofFact(ForcedFacts.ownerKey(parties.restaurantId())).high());
+    }
+    if (!reads.isBatched()) {
+      items.forEach(item -> keys.addAll(new Watched.OneOrder(item.id()).keys()));
+    }
+    boolean isAnyNew = !subscription.keys().containsAll(keys);
+    subscriptions.listen(subscription, keys);
+    if (isAnyNew && !reads.isBatched()) {
+      subscriptions.readAgain(subscription); // A change since the read may have been missed.
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package grapevine.frontend.watch;
+
+import grapevine.common.Json;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Sight;
+import grapevine.ordering.catalogue.Position;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A watched thing as it was last read. It is replaced only when something in it has changed. What
+ * is derived from it is made once, for all its watchers.
+ */
+final class Snapshot {
+  private final List<Item> items;
+  private final String nextCursor;
+  private final boolean hasMore;
+  private final Sight.Parties parties;
+  private final Answer answer;
+  private byte[] page;
+  private Map<Position, List<Item>> byPickUp;
+
+  Snapshot(List<Item> items, Sight sight) {
+    this.items = items;
+    this.nextCursor = sight.nextCursor();
+    this.hasMore = nextCursor != null;
+    this.parties = sight.parties();
+    this.answer = sight.answer();
+  }
+
+  /** A list that was put together here. */
+  Snapshot(List<Item> items, boolean hasMore) {
+    this.items = items;
+    this.nextCursor = null;
+    this.hasMore = hasMore;
+    this.parties = null;
+    this.answer = null;
+  }
+
+  List<Item> items() {
+    return items;
+  }
+
+  boolean hasMore() {
+    return hasMore;
+  }
+
+  /** As in {@link Sight}. */
+  Sight.Parties parties() {
+    return parties;
+  }
+
+  /** As in {@link Sight}. */
+  Answer answer() {
+    return answer;
+  }
+
+  boolean hasAllJson() {
+    return items.stream().allMatch(Item::hasJson);
+  }
+
+  /** Whether clients cannot tell the two apart. */
+  boolean looksLike(Snapshot other) {
+    boolean isAlike =
+        items.size() == other.items.size()
+            && hasMore == other.hasMore
+            && Objects.equals(nextCursor, other.nextCursor)
+            && Objects.equals(answer, other.answer);
+    for (int i = 0; isAlike && i < items.size(); i++) {
+      isAlike = items.get(i).hash() == other.items.get(i).hash();
+    }
+    return isAlike;
+  }
+
+  /** The JSON of the list's first page, as GET returns it. */
+  byte[] page() {
+    if (page == null && answer instanceof Answer.FoundMessages messages) {
+      page = Json.bytes(messages.page());
+    } else if (page == null) {
+      page =
+          new Events()
+              .items(items)
+              .text(",\"nextCursor\":" + Json.text(nextCursor) + "}")
+              .joined("{");
+    }
+    return page;
+  }
+
+  /** The offers of a cell, by where they are picked up. */
+  Map<Position, List<Item>> byPickUp() {
+    if (byPickUp == null) {
+      byPickUp = new LinkedHashMap<>();
+      for (Item item : items) {
+        byPickUp.computeIfAbsent(item.offer().pickUp(), first -> new ArrayList<>()).add(item);
+      }
+    }
+    return byPickUp;
+  }
+
+  /** Roughly how much memory it takes. */
+  long bytes() {
+    return items.stream().mapToLong(Item::bytes).sum() + (page == null ? 0 : page.length);
+  }
+
+  /** Frees the memory of what all watchers have been sent. */
+  void forgetJson() {
+    items.forEach(Item::forgetJson);
+    page = null;
+  }
+}

@@ -1,0 +1,182 @@
+package grapevine.frontend.watch;
+
+import grapevine.ordering.Sight;
+import grapevine.ordering.Watched;
+import grapevine.protocol.Token;
+import grapevine.protocol.VectorTimestamp;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** One watched thing, as this front end knows it, and all who watch it here. */
+final class Subscription {
+  /** Offers go to so many couriers that each change cannot be sent alone. */
+  private static final long OFFERS_PACE_NANOS = 1_000_000_000;
+
+  /** For streams that send the whole page each time. */
+  private static final long PAGE_PACE_NANOS = 250_000_000;
+
+  private final Watched thing;
+  private final Set<Watcher> watchers = new LinkedHashSet<>();
+  private List<Long> keys = List.of();
+  private Snapshot snapshot;
+  private Token readAt = Token.EMPTY;
+
+  /** The orders that reads have brought so far, of a list that is too long for one. */
+  private List<Item> gathered = List.of();
+
+  /** What the next read should cover: announced changes, and what watchers have seen. */
+  private VectorTimestamp wanted = VectorTimestamp.ZERO;
+
+  /** The token of a watcher that waits for a newer read. */
+  private Token awaited;
+
+  private long pausedUntilNanos;
+  private long checkedNanos;
+  private boolean isCheckDue;
+
+  Subscription(Watched thing, long nowNanos) {
+    this.thing = thing;
+    this.pausedUntilNanos = nowNanos;
+    this.checkedNanos = nowNanos;
+  }
+
+  Watched thing() {
+    return thing;
+  }
+
+  Set<Watcher> watchers() {
+    return watchers;
+  }
+
+  /** The keys under which it is listening. */
+  List<Long> keys() {
+    return keys;
+  }
+
+  void keys(List<Long> newKeys) {
+    keys = newKeys;
+  }
+
+  /** Null before the first read. */
+  Snapshot snapshot() {
+    return snapshot;
+  }
+
+  /** The token of the state that the snapshot shows. */
+  Token readAt() {
+    return readAt;
+  }
+
+  boolean covers(Token seen) {
+    return snapshot != null && seen.isCoveredBy(readAt.vector());
+  }
+
+  VectorTimestamp wanted() {
+    return wanted;
+  }
+
+  /** Returns false if the snapshot has this change already. */
+  boolean announce(VectorTimestamp change) {
+    boolean isNews = snapshot == null || !readAt.vector().covers(change);
+    wanted = isNews ? wanted.merge(change) : wanted;
+    return isNews;
+  }
+
+  Optional<Token> awaited() {
+    return Optional.ofNullable(awaited);
+  }
+
+  void await(Token seen) {
+    awaited = seen;
+    wanted = wanted.merge(seen.vector());
+  }
+
+  /** No replica manager covers this token. */
+  void giveUp(Token uncovered) {
+    awaited = uncovered.equals(awaited) ? null : awaited;
+  }
+
+  /** Gives up what cannot be had. The next check finds announced changes, if they ever arrive. */
+  void wantNothing() {
+    wanted = VectorTimestamp.ZERO;
+  }
+
+  /** Returns true once in each period, because announcements can be lost. */
+  boolean beginCheck(long nowNanos, long periodNanos) {
+    boolean isTime = nowNanos - checkedNanos > periodNanos;
+    if (isTime) {
+      checkedNanos = nowNanos;
+      isCheckDue = true;
+    }
+    return isTime;
+  }
+
+  long pausedUntilNanos() {
+    return pausedUntilNanos;
+  }
+
+  /** The orders that the next read need not bring, by their versions. */
+  Map<Long, Item> known() {
+    Map<Long, Item> known = new LinkedHashMap<>();
+    boolean needsJson = needsJson();
+    for (Item item : snapshot == null ? List.<Item>of() : snapshot.items()) {
+      if ((item.hasJson() || !needsJson) && (item.isSettled() || !isCheckDue)) {
+        known.put(item.version(), item);
+      }
+    }
+    gathered.forEach(item -> known.put(item.version(), item));
+    return known;
+  }
+
+  /** Takes the result of a read. Returns whether another one is needed. */
+  boolean take(Sight sight, List<Item> items, Token token, long nowNanos) {
+    if (sight.cut()) {
+      gathered = items.stream().filter(Item::hasJson).toList();
+      return true;
+    }
+    Snapshot read = new Snapshot(items, sight);
+    boolean isSame =
+        snapshot != null
+            && snapshot.items().equals(items)
+            && snapshot.looksLike(read)
+            && Objects.equals(snapshot.parties(), read.parties());
+    snapshot = isSame ? snapshot : read;
+    readAt = token;
+    gathered = List.of();
+    awaited = null;
+    isCheckDue = false;
+    // All with the same pace pause until the same moment, so that they are read together.
+    long pace = paceNanos();
+    pausedUntilNanos = nowNanos - Math.floorMod(nowNanos, pace) + pace;
+    return !token.vector().covers(wanted);
+  }
+
+  /** Keeps only the versions of orders that every watcher has, because there can be very many. */
+  void forgetSent() {
+    if (snapshot != null
+        && !needsJson()
+        && watchers.stream().allMatch(watcher -> watcher.hasSent(snapshot))) {
+      snapshot.forgetJson();
+    }
+  }
+
+  boolean isOffers() {
+    return thing instanceof Watched.Offers || thing instanceof Watched.OffersIn;
+  }
+
+  private boolean needsJson() {
+    return isOffers() || watchers.stream().anyMatch(Watcher::needsWholeList);
+  }
+
+  private long paceNanos() {
+    if (isOffers()) {
+      return OFFERS_PACE_NANOS;
+    }
+    return watchers.stream().anyMatch(Watcher::sendsPages) ? PAGE_PACE_NANOS : 1;
+  }
+}

@@ -1,0 +1,152 @@
+package grapevine.frontend.watch;
+
+import grapevine.common.link.LinkMessage;
+import grapevine.ordering.Watched;
+import grapevine.protocol.Token;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** All subscriptions of a front end: who has which, and which have to be read next. */
+final class Subscriptions {
+  private static final long CHECK_NANOS = 10_000_000_000L;
+
+  /** No further thing joins a read that names so many known orders. */
+  private static final int KNOWN_MAX = 8_192;
+
+  private final Map<Watched, Subscription> byThing = new LinkedHashMap<>();
+  private final Map<Long, Set<Subscription>> byKey = new ConcurrentHashMap<>();
+  private final Set<Subscription> cells = new LinkedHashSet<>();
+
+  // Both in the sequence in which they became due. Changes are read before mere checks.
+  private final Set<Subscription> changed = new LinkedHashSet<>();
+  private final Set<Subscription> toCheck = new LinkedHashSet<>();
+
+  /** A subscription in a read, with the orders that the read need not bring. */
+  record Reading(Subscription subscription, Map<Long, Item> known) {}
+
+  void add(Watcher watcher, long nowNanos) {
+    for (Watched thing : watcher.watch().things()) {
+      Subscription subscription = byThing.get(thing);
+      if (subscription == null) {
+        subscription = new Subscription(thing, nowNanos);
+        byThing.put(thing, subscription);
+        listen(subscription, thing.keys());
+        await(subscription, watcher.stream().seen());
+      }
+      if (thing instanceof Watched.OffersIn) {
+        cells.add(subscription);
+      }
+      subscription.watchers().add(watcher);
+      watcher.subscriptions().add(subscription);
+    }
+  }
+
+  void remove(Watcher watcher) {
+    for (Subscription subscription : watcher.subscriptions()) {
+      if (subscription.watchers().remove(watcher) && subscription.watchers().isEmpty()) {
+        byThing.remove(subscription.thing());
+        cells.remove(subscription);
+        changed.remove(subscription);
+        toCheck.remove(subscription);
+        listen(subscription, List.of());
+      }
+    }
+  }
+
+  /** Any thread. */
+  boolean isListeningTo(Long key) {
+    return byKey.containsKey(key);
+  }
+
+  /** Replaces the keys under which a subscription hears of changes. */
+  void listen(Subscription subscription, List<Long> keys) {
+    for (Long key : keys) {
+      byKey.computeIfAbsent(key, first -> new LinkedHashSet<>(2)).add(subscription);
+    }
+    for (Long key : subscription.keys()) {
+      Set<Subscription> listeners = byKey.get(key);
+      if (!keys.contains(key) && listeners != null && listeners.remove(subscription)) {
+        byKey.compute(key, (same, left) -> left.isEmpty() ? null : left);
+      }
+    }
+    subscription.keys(keys);
+  }
+
+  void announce(LinkMessage.Changes changes) {
+    for (Long key : changes.keys()) {
+      for (Subscription subscription : byKey.getOrDefault(key, Set.of())) {
+        if (subscription.announce(changes.value())) {
+          readAgain(subscription);
+        }
+      }
+    }
+  }
+
+  void await(Subscription subscription, Token seen) {
+    subscription.await(seen);
+    readAgain(subscription);
+  }
+
+  void readAgain(Subscription subscription) {
+    // An area is shown from cells that are all as new as what its courier has seen.
+    if (changed.add(subscription) && cells.contains(subscription)) {
+      changed.addAll(cells);
+    }
+  }
+
+  /** Returns how many bytes the subscriptions hold, roughly. */
+  long check(long nowNanos) {
+    long bytes = 0;
+    for (Subscription subscription : byThing.values()) {
+      if (subscription.beginCheck(nowNanos, CHECK_NANOS)) {
+        toCheck.add(subscription);
+      }
+      bytes += subscription.snapshot() == null ? 0 : subscription.snapshot().bytes();
+    }
+    return bytes;
+  }
+
+  /** Whether something has to be read, now or after its pause. */
+  boolean isAnyDue() {
+    return !changed.isEmpty() || !toCheck.isEmpty();
+  }
+
+  /** Takes out what is to be read now. */
+  List<Reading> takeDue(long nowNanos, int thingsMax) {
+    List<Reading> due = new ArrayList<>();
+    int known = 0;
+    for (Set<Subscription> queue : List.of(changed, toCheck)) {
+      Iterator<Subscription> waiting = queue.iterator();
+      while (waiting.hasNext() && due.size() < thingsMax && known < KNOWN_MAX) {
+        Subscription next = waiting.next();
+        if (nowNanos - next.pausedUntilNanos() >= 0) {
+          waiting.remove();
+          toCheck.remove(next);
+          Reading reading = new Reading(next, next.known());
+          known += reading.known.size();
+          due.add(reading);
+        }
+      }
+    }
+    return due;
+  }
+
+  /** Puts back what was not read, ahead of all that has changed since. */
+  void putBack(List<Reading> unread) {
+    if (!unread.isEmpty()) {
+      List<Subscription> later = List.copyOf(changed);
+      changed.clear();
+      unread.stream()
+          .map(Reading::subscription)
+          .filter(subscription -> !subscription.watchers().isEmpty())
+          .forEach(changed::add);
+      changed.addAll(later);
+    }
+  }
+}

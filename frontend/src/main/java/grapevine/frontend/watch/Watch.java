@@ -1,0 +1,56 @@
+package grapevine.frontend.watch;
+
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.OfferArea;
+import grapevine.ordering.Query;
+import grapevine.ordering.Session;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Watched;
+import java.util.List;
+
+/**
+ * One thing that a client wants to see on its stream, and in which form.
+ *
+ * @param name for {@link Form#WHOLE} the name of the events, else the client's word for the watch
+ * @param things one; or the cells of the area
+ * @param area null unless this is a courier's list of the nearest offers
+ */
+public record Watch(Form form, String name, List<Watched> things, OfferArea area) {
+  /** The most offers that a courier is shown. */
+  public static final int OFFERS_MAX = 50;
+
+  public enum Form {
+    /** Each event has the whole order, or the whole page. */
+    WHOLE,
+    /** The list once, and then single orders as they come, change and go. */
+    CHANGES,
+    /** No events: the stream only ends with the session. */
+    SESSION
+  }
+
+  public Watch {
+    things = List.copyOf(things);
+  }
+
+  public static Watch whole(String event, Watched thing) {
+    return new Watch(Form.WHOLE, event, List.of(thing), null);
+  }
+
+  public static Watch changes(String name, Watched thing) {
+    return new Watch(Form.CHANGES, name, List.of(thing), null);
+  }
+
+  public static Watch nearest(String name, OfferArea area) {
+    List<Watched> cells = area.cells().stream().<Watched>map(Watched.OffersIn::new).toList();
+    return new Watch(Form.CHANGES, name, cells, area);
+  }
+
+  static Watch of(Session session) {
+    List<Long> keys =
+        List.of(
+            Session.endCallId(session.id()).high(),
+            Subjects.ofFact(ForcedFacts.accountKey(session.accountId())).high());
+    Query<?> query = new Query.GetSession(session.id(), session.accountId());
+    return new Watch(Form.SESSION, "", List.of(new Watched.AnswerTo(query, keys)), null);
+  }
+}

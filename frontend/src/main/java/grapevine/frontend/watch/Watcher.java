@@ -1,0 +1,117 @@
+package grapevine.frontend.watch;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Viewer;
+import grapevine.ordering.Watched;
+import grapevine.protocol.Token;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One {@link Watch} of one stream: what its client has been sent, and what it still lacks. */
+final class Watcher {
+  private final LiveStream stream;
+  private final Watch watch;
+  private final ListChanges changes;
+  private final List<Subscription> subscriptions = new ArrayList<>();
+
+  // The snapshots that were looked at last, and the list that the client has made of them.
+  private List<Snapshot> looked = List.of();
+  private Snapshot sent;
+
+  Watcher(LiveStream stream, Watch watch) {
+    this.stream = stream;
+    this.watch = watch;
+    this.changes = watch.form() == Watch.Form.CHANGES ? new ListChanges(watch.name()) : null;
+  }
+
+  LiveStream stream() {
+    return stream;
+  }
+
+  Watch watch() {
+    return watch;
+  }
+
+  /** One for each of the watch's things. */
+  List<Subscription> subscriptions() {
+    return subscriptions;
+  }
+
+  /**
+   * @param admitted what the client had seen when its rights were checked. An older state must not
+   *     take them away
+   */
+  boolean isAllowed(Viewer viewer, Token admitted) {
+    Subscription first = subscriptions.get(0);
+    if (!first.covers(admitted)) {
+      return true;
+    }
+    Snapshot now = first.snapshot();
+    if (now.answer() instanceof Answer.FoundSession session) {
+      return !session.ended() && session.role() == viewer.role();
+    }
+    return now.parties() == null ? !isOneOrder() : now.parties().admit(viewer);
+  }
+
+  boolean sendsPages() {
+    return watch.form() == Watch.Form.WHOLE && !isOneOrder();
+  }
+
+  /** Whether its next events can hold orders that have not changed. */
+  boolean needsWholeList() {
+    return sendsPages() || sent == null;
+  }
+
+  boolean hasSent(Snapshot snapshot) {
+    return snapshot.equals(sent);
+  }
+
+  /**
+   * Writes what the client lacks, but nothing from a state that is older than what it has seen.
+   *
+   * @param wait gets the subscriptions that have to be read again first
+   * @return what the client has seen afterwards
+   */
+  Token writeNews(Events events, Token seen, Consumer<Subscription> wait) {
+    List<Snapshot> snapshots = new ArrayList<>();
+    subscriptions.forEach(subscription -> snapshots.add(subscription.snapshot()));
+    if (watch.form() == Watch.Form.SESSION || snapshots.equals(looked)) {
+      return seen;
+    }
+    List<Subscription> unready = subscriptions.stream().filter(it -> !isReady(it, seen)).toList();
+    if (!unready.isEmpty()) {
+      unready.forEach(wait);
+      return seen;
+    }
+    int sizeBefore = events.size();
+    Snapshot now = watch.area() == null ? snapshots.get(0) : Nearest.of(watch.area(), snapshots);
+    if (sent == null || !now.looksLike(sent)) {
+      write(now, events);
+    }
+    looked = snapshots;
+    sent = now;
+    return events.size() == sizeBefore
+        ? seen
+        : subscriptions.stream().map(Subscription::readAt).reduce(seen, Token::merge);
+  }
+
+  private boolean isReady(Subscription subscription, Token seen) {
+    return subscription.covers(seen) && (!needsWholeList() || subscription.snapshot().hasAllJson());
+  }
+
+  private void write(Snapshot now, Events events) {
+    if (changes != null) {
+      changes.write(sent, now, events);
+    } else if (isOneOrder()) {
+      now.items().get(0).writeTo(events.begin(watch.name()));
+      events.end();
+    } else {
+      events.begin(watch.name()).bytes(now.page()).end();
+    }
+  }
+
+  private boolean isOneOrder() {
+    return watch.things().get(0) instanceof Watched.OneOrder;
+  }
+}

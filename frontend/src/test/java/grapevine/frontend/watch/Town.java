@@ -1,0 +1,242 @@
+package grapevine.frontend.watch;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.link.LinkMessage;
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Order;
+import grapevine.ordering.OrderMove;
+import grapevine.ordering.Query;
+import grapevine.ordering.QuotedLine;
+import grapevine.ordering.ReadWatched;
+import grapevine.ordering.Role;
+import grapevine.ordering.Service;
+import grapevine.ordering.Viewer;
+import grapevine.ordering.answer.RowsInMemory;
+import grapevine.ordering.catalogue.Position;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Dot;
+import grapevine.protocol.DurableState.Timestamps;
+import grapevine.protocol.FrontEndEffect.Answered;
+import grapevine.protocol.FrontEndEffect.CallTrace;
+import grapevine.protocol.FrontEndEffect.Completion;
+import grapevine.protocol.FrontEndEffect.Refusal;
+import grapevine.protocol.FrontEndEffect.Refused;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Token;
+import grapevine.protocol.Update;
+import grapevine.protocol.VectorTimestamp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Streams on a state in memory, in virtual time. Rounds run only when a test asks for them. Every
+ * change is announced for all lists, unless the test loses the announcements.
+ */
+final class Town implements LiveStream.Host {
+  static final Viewer OPERATOR = new Viewer("op", "op", Role.OPERATOR);
+  static final Position MIDDLE = new Position(54.7999, -1.6001); // at the corner of four cells
+  static final long NOW = 1_800_000_000_000L;
+
+  private static final MemberId ME = new MemberId("rm1", 1);
+  private static final long ROUND_NANOS = 1_000_000_000;
+
+  private final RowsInMemory rows = new RowsInMemory();
+  private final Subscriptions subscriptions = new Subscriptions();
+  private final Rounds rounds;
+  private final Set<Long> keys = new TreeSet<>();
+  private final List<Runnable> tasks = new ArrayList<>();
+  private VectorTimestamp executed = VectorTimestamp.ZERO;
+  private long made;
+  private long nanos;
+  private boolean areAnnouncementsLost;
+  private int queries;
+  private int rendered;
+
+  Town() {
+    Reads reads = new Reads(this::query, () -> ReadWatched.LEVEL, () -> NOW + made);
+    rounds = new Rounds(subscriptions, reads, this::render, nanos);
+  }
+
+  /** A client that has seen everything so far. */
+  Screen open(Watch... watches) {
+    return open(new Token(executed, List.of(), 0), watches);
+  }
+
+  Screen open(Token seen, Watch... watches) {
+    Screen screen = new Screen();
+    Client client = new Client(OPERATOR, Optional.empty(), seen);
+    LiveStream stream = new LiveStream(this, client, List.of(watches), screen, nanos);
+    screen.own(stream);
+    for (Watcher watcher : stream.watchers()) {
+      subscriptions.add(watcher, nanos);
+      watcher.watch().things().forEach(thing -> keys.addAll(thing.keys()));
+    }
+    stream.flush(nanos);
+    return screen;
+  }
+
+  /** Runs rounds until nothing is left to read. */
+  void settle() {
+    for (int left = 100; !tasks.isEmpty() || subscriptions.isAnyDue(); left--) {
+      if (left == 0) {
+        throw new AssertionError("the rounds do not end");
+      }
+      round();
+    }
+  }
+
+  void round() {
+    nanos += ROUND_NANOS;
+    List<Runnable> due = List.copyOf(tasks);
+    tasks.clear();
+    due.forEach(Runnable::run);
+    Optional<Rounds.Round> round = rounds.begin(nanos);
+    try {
+      round.ifPresent(begun -> rounds.end(begun, rounds.read(begun).join(), nanos));
+    } catch (CompletionException e) {
+      rounds.fail(round.orElseThrow(), e, nanos);
+    }
+  }
+
+  void passElevenSeconds() {
+    nanos += 11 * ROUND_NANOS;
+    subscriptions.check(nanos);
+  }
+
+  long bytesHeld() {
+    return subscriptions.check(nanos);
+  }
+
+  void loseAnnouncements() {
+    areAnnouncementsLost = true;
+  }
+
+  int queries() {
+    return queries;
+  }
+
+  int rendered() {
+    return rendered;
+  }
+
+  String place(String restaurantId, Position pickUp, String note) {
+    Hash128 hash = CanonicalHash.callId("g-ann", "k" + made);
+    String id = CanonicalHash.orderId(hash);
+    QuotedLine line = new QuotedLine("i1", "Soup", 1, 500, 500, List.of());
+    execute(
+        hash,
+        new Operation.PlaceOrder(
+            id,
+            "g-ann",
+            hash,
+            NOW + made,
+            restaurantId,
+            "Soups",
+            Service.DELIVERY,
+            null,
+            List.of(line),
+            500,
+            0,
+            0,
+            0,
+            0,
+            500,
+            null,
+            null,
+            note,
+            null,
+            null,
+            pickUp));
+    return id;
+  }
+
+  void move(String orderId, OrderMove move) {
+    execute(
+        CanonicalHash.callId("a-any", "k" + made),
+        new Operation.OrderCommand(
+            orderId, "g-ann", move.actor(), move.command(), null, NOW + made));
+  }
+
+  /**
+   * @param courier null to give the delivery back
+   */
+  void claim(String orderId, String courier) {
+    executed = executed.withForced(executed.forced() + 1);
+    Update update = new Update(new CallId(0, 0), Token.EMPTY, 1, 0, Payload.EMPTY);
+    rows.putFact(
+        ForcedFacts.claimKey(orderId),
+        Json.bytes(new ForcedFacts.ClaimFact(courier)),
+        new LogRecord(new Dot(MemberId.FORCED, executed.forced()), update));
+    announce();
+  }
+
+  /** What a GET would be answered with. */
+  <A extends Answer> A ask(Query<A> query, Class<A> type) {
+    return type.cast(Json.read(answer(Payload.of(Json.bytes(query))).bytes(), Answer.class));
+  }
+
+  @Override
+  public String sign(Token token) {
+    return token.vector().toString();
+  }
+
+  @Override
+  public void await(Subscription subscription, Token token) {
+    subscriptions.await(subscription, token);
+  }
+
+  @Override
+  public void wake(LiveStream stream) {
+    tasks.add(() -> stream.flush(nanos));
+  }
+
+  @Override
+  public void ended(LiveStream stream) {
+    tasks.add(() -> stream.watchers().forEach(subscriptions::remove));
+  }
+
+  private void execute(Hash128 hash, Operation operation) {
+    CallId callId = new CallId(hash.high(), hash.low());
+    Update update = new Update(callId, Token.EMPTY, ++made, 0, Payload.of(Json.bytes(operation)));
+    rows.put(new LogRecord(new Dot(ME, made), update));
+    executed = executed.with(ME, made);
+    announce();
+  }
+
+  private void announce() {
+    if (!areAnnouncementsLost) {
+      subscriptions.announce(new LinkMessage.Changes(List.copyOf(keys), executed));
+    }
+  }
+
+  private byte[] render(Order order, int durability) {
+    rendered++;
+    return Json.bytes(order);
+  }
+
+  private CompletableFuture<Completion> query(Optional<Token> token, Payload query) {
+    queries++;
+    VectorTimestamp zero = VectorTimestamp.ZERO;
+    CallTrace trace = new CallTrace(List.of(), List.of(), zero, zero, 0);
+    return CompletableFuture.completedFuture(
+        token.orElse(Token.EMPTY).isCoveredBy(executed)
+            ? new Answered(answer(query), new Token(executed, List.of(), made), 2, trace)
+            : new Refused(Refusal.NOT_COVERED, trace));
+  }
+
+  private Payload answer(Payload query) {
+    Timestamps all = new Timestamps(executed, VectorTimestamp.ZERO, executed, made, made, made);
+    return rows.answer(query, ME, all).answer();
+  }
+}

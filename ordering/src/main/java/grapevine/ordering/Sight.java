@@ -1,0 +1,50 @@
+package grapevine.ordering;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.catalogue.Position;
+import java.util.List;
+
+/**
+ * One watched thing as it is now.
+ *
+ * @param versions of its orders, in the order of the list
+ * @param nextCursor null if the list has no more
+ * @param cut whether the answer was full before the list's end. It has to be asked for again
+ * @param parties null for what all of a role may see, and for an order that does not exist
+ * @param answer only for {@link Watched.AnswerTo}
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Sight(
+    List<Long> versions, String nextCursor, boolean cut, Parties parties, Answer answer) {
+  public Sight {
+    versions = List.copyOf(versions);
+  }
+
+  public static Sight of(Answer answer) {
+    return new Sight(List.of(), null, false, null, answer);
+  }
+
+  /**
+   * Who has a part in an order or a restaurant. Those that there are not are null.
+   *
+   * @param owner the account that owns the restaurant
+   */
+  public record Parties(String restaurantId, String owner, String customerId, String courier) {
+    public boolean admit(Viewer viewer) {
+      return customerId == null
+          ? OrderRights.isRunBy(viewer, owner)
+          : OrderRights.isSeenBy(viewer, OrderRights.of(viewer, customerId, owner, courier));
+    }
+  }
+
+  /**
+   * An order that the front end did not have.
+   *
+   * @param offer null unless it stands in the list of a cell
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Body(long version, Order order, Offer offer) {}
+
+  /** Where an offer is picked up, and since when it is offered. */
+  public record Offer(Position pickUp, long atMillis) {}
+}

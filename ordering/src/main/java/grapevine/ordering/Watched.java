@@ -1,0 +1,84 @@
+package grapevine.ordering;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import grapevine.common.Hash128;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
+import java.util.List;
+
+/**
+ * Something that event streams show. It does not say who watches, so all who watch the same thing
+ * share one read. The front end checks their rights, by the {@link Sight.Parties} in the answer.
+ */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "w")
+public sealed interface Watched {
+  /** The longest list of a kitchen or a courier. */
+  int LIST_MAX = 1_000;
+
+  /** The {@link Subjects} under which replica managers announce its changes. */
+  List<Long> keys();
+
+  record OneOrder(String orderId) implements Watched {
+    @Override
+    public List<Long> keys() {
+      Hash128 id = CanonicalHash.parseOrderId(orderId).orElseThrow();
+      return List.of(
+          Subjects.ofOrder(new CallId(id.high(), id.low())),
+          Subjects.ofFact(ForcedFacts.claimKey(orderId)).high());
+    }
+  }
+
+  /** Which orders of a restaurant. */
+  enum Status {
+    OPEN,
+    LATER,
+    ALL
+  }
+
+  record Board(String restaurantId, Status status, int limit) implements Watched {
+    @Override
+    public List<Long> keys() {
+      return List.of(Subjects.ofRestaurant(restaurantId));
+    }
+
+    /** The query for one page of it. A cluster of a lower feature level has no orders for later. */
+    public Query.ListInbox query(Viewer viewer, String cursor, long nowMillis, int level) {
+      boolean isOpenOnly = status != Status.ALL;
+      if (level < Timing.LEVEL) {
+        return new Query.ListInbox(restaurantId, viewer, isOpenOnly, limit, cursor);
+      }
+      Boolean later = status == Status.LATER ? Boolean.TRUE : null;
+      Long atMillis = isOpenOnly ? Long.valueOf(nowMillis) : null;
+      return new Query.ListInbox(restaurantId, viewer, isOpenOnly, limit, cursor, later, atMillis);
+    }
+  }
+
+  /** The newest offers of all restaurants. */
+  record Offers(int limit) implements Watched {
+    @Override
+    public List<Long> keys() {
+      return List.of(Subjects.ofDeliveries(), Listing.forLater(Subjects.ofDeliveries()));
+    }
+  }
+
+  record OffersIn(OfferCell cell) implements Watched {
+    @Override
+    public List<Long> keys() {
+      return List.of(cell.key(), Listing.forLater(cell.key()));
+    }
+  }
+
+  record Claimed(String courier, int limit) implements Watched {
+    @Override
+    public List<Long> keys() {
+      return List.of(Subjects.ofCourier(courier));
+    }
+  }
+
+  /** The answer to a query that is not about orders: an inbox, or whether a session has ended. */
+  record AnswerTo(Query<?> query, List<Long> keys) implements Watched {
+    public AnswerTo {
+      keys = List.copyOf(keys);
+    }
+  }
+}

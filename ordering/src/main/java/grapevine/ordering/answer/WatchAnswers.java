@@ -1,0 +1,168 @@
+package grapevine.ordering.answer;
+
+import grapevine.common.Json;
+import grapevine.ordering.Answer;
+import grapevine.ordering.OfferCell;
+import grapevine.ordering.Order;
+import grapevine.ordering.Query;
+import grapevine.ordering.ReadWatched;
+import grapevine.ordering.Sight;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Watched;
+import grapevine.ordering.answer.OrderReader.Found;
+import grapevine.ordering.catalogue.Position;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.Listing;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Answers one {@link ReadWatched} from one committed state. */
+final class WatchAnswers {
+  /** A larger answer would keep a reader from customers' queries for too long. */
+  private static final int BYTES_MAX = 512 << 10;
+
+  private static final int VERSION_BYTES = 21;
+
+  private final WorkLists lists;
+  private final OrderAnswers orders;
+  private final AreaAnswers areas;
+  private final FactReader facts;
+  private final Others others;
+  private final Map<Long, Sight.Body> bodies = new LinkedHashMap<>();
+  private int bytes;
+
+  /** Answers any other query, from the same state. */
+  interface Others {
+    Answer answer(Query<?> query) throws CommittedState.Outdated;
+  }
+
+  WatchAnswers(
+      WorkLists lists, OrderAnswers orders, AreaAnswers areas, FactReader facts, Others others) {
+    this.lists = lists;
+    this.orders = orders;
+    this.areas = areas;
+    this.facts = facts;
+    this.others = others;
+  }
+
+  Answer answer(ReadWatched read) throws CommittedState.Outdated {
+    List<Sight> sights = new ArrayList<>();
+    for (int i = 0; i < read.asked().size() && bytes < BYTES_MAX; i++) {
+      Sight sight = sight(read.asked().get(i), read.atMillis());
+      bytes += VERSION_BYTES * sight.versions().size();
+      sights.add(sight);
+    }
+    return new Answer.FoundWatched(sights, List.copyOf(bodies.values()));
+  }
+
+  private Sight sight(ReadWatched.Asked asked, long now) throws CommittedState.Outdated {
+    Watched thing = asked.thing();
+    ListCursor start = ListCursor.START;
+    if (thing instanceof Watched.OneOrder one) {
+      return order(one.orderId(), asked.known());
+    }
+    if (thing instanceof Watched.Board board) {
+      String id = board.restaurantId();
+      Sight.Parties parties = new Sight.Parties(id, facts.ownerOf(id).orElse(null), null, null);
+      int limit = board.limit();
+      return list(asked, lists.board(id, board.status(), now, start, limit + 1), limit, parties);
+    }
+    if (thing instanceof Watched.Offers offers) {
+      int limit = offers.limit();
+      return list(asked, lists.offers(Subjects.ofDeliveries(), now, start, limit + 1), limit, null);
+    }
+    if (thing instanceof Watched.OffersIn in) {
+      int limit = OfferCell.OFFERS_MAX;
+      return list(asked, lists.offers(in.cell().key(), now, start, limit + 1), limit, null);
+    }
+    if (thing instanceof Watched.Claimed claimed) {
+      int limit = claimed.limit();
+      return list(asked, lists.claimed(claimed.courier(), start, limit + 1), limit, null);
+    }
+    Answer answer = others.answer(((Watched.AnswerTo) thing).query());
+    bytes += Json.bytes(answer).length;
+    return Sight.of(answer);
+  }
+
+  private Sight order(String orderId, List<Long> known) throws CommittedState.Outdated {
+    Optional<Found> found = orders.find(orderId);
+    if (found.isEmpty()) {
+      return new Sight(List.of(), null, false, null, null);
+    }
+    if (!known.contains(found.get().version())) {
+      send(found.get());
+    }
+    Order order = found.get().order();
+    String owner = facts.ownerOf(order.restaurantId()).orElse(null);
+    Sight.Parties parties =
+        new Sight.Parties(order.restaurantId(), owner, found.get().customerId(), order.courier());
+    return new Sight(List.of(found.get().version()), null, false, parties, null);
+  }
+
+  /**
+   * @param listed one more than the limit, if the list has more
+   */
+  private Sight list(
+      ReadWatched.Asked asked, List<Listing> listed, int limit, Sight.Parties parties)
+      throws CommittedState.Outdated {
+    Set<Long> known = new HashSet<>(asked.known());
+    List<Long> versions = new ArrayList<>();
+    for (Listing listing : listed.subList(0, Math.min(limit, listed.size()))) {
+      if (known.contains(listing.version())) {
+        versions.add(listing.version());
+      } else if (bytes >= BYTES_MAX) {
+        return new Sight(versions, null, true, parties, null);
+      } else {
+        body(asked.thing(), listing, known).ifPresent(versions::add);
+      }
+    }
+    return new Sight(versions, WorkLists.nextCursor(listed, limit), false, parties, null);
+  }
+
+  /** Sees to it that the front end has the order. Returns its version, unless it is left out. */
+  private Optional<Long> body(Watched list, Listing listing, Set<Long> known)
+      throws CommittedState.Outdated {
+    Sight.Body body = bodies.get(listing.version());
+    if (body == null) {
+      Optional<Found> found = orders.find(listing.orderId());
+      if (found.isEmpty()) {
+        return Optional.empty();
+      }
+      // The list of all orders has no versions of its own.
+      if (known.contains(found.get().version())) {
+        return Optional.of(found.get().version());
+      }
+      body = send(found.get());
+    }
+    if (list instanceof Watched.OffersIn) {
+      Optional<Position> pickUp = areas.pickUp(listing);
+      if (pickUp.isEmpty()) {
+        return Optional.empty();
+      }
+      Sight.Offer offer = new Sight.Offer(pickUp.get(), listing.atMillis());
+      bodies.put(body.version(), new Sight.Body(body.version(), body.order(), offer));
+    }
+    return Optional.of(body.version())
+        .filter(version -> belongs(bodies.get(version).order(), list));
+  }
+
+  /** Checked because two restaurants, or two couriers, can have the same fingerprint. */
+  private static boolean belongs(Order order, Watched list) {
+    if (list instanceof Watched.Board board) {
+      return board.restaurantId().equals(order.restaurantId());
+    }
+    return !(list instanceof Watched.Claimed claimed) || claimed.courier().equals(order.courier());
+  }
+
+  private Sight.Body send(Found found) {
+    bytes += found.bytes();
+    return bodies.computeIfAbsent(
+        found.version(), version -> new Sight.Body(version, found.order(), null));
+  }
+}

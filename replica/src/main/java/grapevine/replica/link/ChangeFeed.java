@@ -1,25 +1,73 @@
 package grapevine.replica.link;
 
+import grapevine.common.codec.WireLimits;
 import grapevine.common.link.LinkMessage;
 import grapevine.ordering.state.ChangeListener;
 import grapevine.protocol.VectorTimestamp;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
-/** Sends changes to front ends that have open streams, after the changes are on the disk. */
+/**
+ * Tells front ends that have open streams what has changed, after it is on the disk. The first
+ * change goes at once. Those that follow within a pause go together, because a frame costs more
+ * than its keys. Thread-safe.
+ */
 public final class ChangeFeed implements ChangeListener {
-  private final IncomingLinks connections;
+  private static final long PAUSE_MILLIS = 40;
+
+  private final BooleanSupplier isAnyWatching;
+  private final Consumer<LinkMessage> watchers;
+  private final Executor afterPause;
+  private final Set<Long> gathered = new LinkedHashSet<>();
+  private VectorTimestamp newest;
+  private boolean isPaused;
 
   public ChangeFeed(IncomingLinks connections) {
-    this.connections = connections;
+    this(
+        connections::isAnyWatching,
+        connections::sendToWatchers,
+        CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+  }
+
+  ChangeFeed(BooleanSupplier isAnyWatching, Consumer<LinkMessage> watchers, Executor afterPause) {
+    this.isAnyWatching = isAnyWatching;
+    this.watchers = watchers;
+    this.afterPause = afterPause;
   }
 
   @Override
   public boolean isListening() {
-    return connections.isAnyWatching();
+    return isAnyWatching.getAsBoolean();
   }
 
   @Override
-  public void changed(List<Long> keys, VectorTimestamp value) {
-    connections.sendToWatchers(new LinkMessage.Changes(keys, value));
+  public synchronized void changed(List<Long> keys, VectorTimestamp value) {
+    if (gathered.size() + keys.size() > WireLimits.CHANGES_MAX) {
+      send();
+    }
+    gathered.addAll(keys);
+    newest = value;
+    if (!isPaused) {
+      sendAndPause();
+    }
+  }
+
+  private synchronized void sendAndPause() {
+    isPaused = !gathered.isEmpty();
+    if (isPaused) {
+      afterPause.execute(this::sendAndPause);
+      send();
+    }
+  }
+
+  private void send() {
+    watchers.accept(new LinkMessage.Changes(List.copyOf(gathered), newest));
+    gathered.clear();
   }
 }

@@ -10,6 +10,7 @@ import grapevine.api.internal.FrontEnds;
 import grapevine.api.internal.LiveStream;
 import grapevine.api.internal.RequestFailed;
 import grapevine.api.internal.SessionFile;
+import grapevine.api.internal.Watch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -54,7 +56,7 @@ import okhttp3.HttpUrl;
  * change of front end, is logged by the {@link System.Logger} {@code grapevine.api}.
  */
 public final class Grapevine implements AutoCloseable {
-  private static final System.Logger LOGGER = System.getLogger("grapevine.api");
+  static final System.Logger LOGGER = System.getLogger("grapevine.api");
 
   private final FrontEnds frontEnds;
   private final List<LiveStream> streams = new ArrayList<>();
@@ -188,7 +190,7 @@ public final class Grapevine implements AutoCloseable {
 
   /** Calls the watcher with an order now and after every change. */
   public Subscription follow(String orderId, Watcher<Order> watcher) {
-    return follow(Call.get(path(orderId) + "/events"), Order::new, watcher);
+    return watch(Watch.order(orderId, now -> watcher.changed(new Order(now))), watcher);
   }
 
   /**
@@ -261,7 +263,9 @@ public final class Grapevine implements AutoCloseable {
    * /v1/messages/events}.
    */
   public Subscription follow(Request request, Watcher<String> watcher) {
-    return follow(request.toCall(false), JsonNode::toString, watcher);
+    Call call = request.toCall(false);
+    return subscribe(
+        () -> frontEnds.follow(call, event -> watcher.changed(event.toString()), endOf(watcher)));
   }
 
   /** Gives up the calls that are under way, and ends all subscriptions. The session stays valid. */
@@ -327,21 +331,26 @@ public final class Grapevine implements AutoCloseable {
     return Call.relative(HttpUrl.get("http://x" + path).newBuilder(), parameter, value);
   }
 
-  <T> Subscription follow(Call call, Function<JsonNode, T> read, Watcher<T> watcher) {
+  /** Opens the stream of a watch, and tells the watcher if it ends. */
+  Subscription watch(Watch watch, Watcher<?> watcher) {
+    return subscribe(() -> frontEnds.watchWithReason(List.of(watch), endOf(watcher)));
+  }
+
+  private Subscription subscribe(Supplier<LiveStream> opening) {
     synchronized (streams) {
       requireOpen();
       streams.removeIf(LiveStream::isOver);
-      LiveStream stream =
-          frontEnds.followWithReason(
-              call,
-              event -> watcher.changed(read.apply(event)),
-              reason ->
-                  watcher.ended(
-                      reason instanceof RequestFailed refused
-                          ? new GrapevineException(refused.problem())
-                          : reason));
+      LiveStream stream = opening.get();
       streams.add(stream);
       return new Subscription(stream);
     }
+  }
+
+  private static Consumer<RuntimeException> endOf(Watcher<?> watcher) {
+    return reason ->
+        watcher.ended(
+            reason instanceof RequestFailed refused
+                ? new GrapevineException(refused.problem())
+                : reason);
   }
 }

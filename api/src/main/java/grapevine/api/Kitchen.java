@@ -1,11 +1,15 @@
 package grapevine.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.Call;
+import grapevine.api.internal.Watch;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -14,10 +18,12 @@ import java.util.stream.Stream;
  */
 public final class Kitchen {
   private final Grapevine grapevine;
+  private final String restaurantId;
   private final String orders;
 
   Kitchen(Grapevine grapevine, String restaurantId) {
     this.grapevine = grapevine;
+    this.restaurantId = restaurantId;
     this.orders = "/v1/restaurants/" + Call.segment(restaurantId) + "/orders";
   }
 
@@ -27,14 +33,21 @@ public final class Kitchen {
   }
 
   /**
-   * Calls the watcher with the open orders, of which it gets 100 at most, now and after every
-   * change.
+   * Calls the watcher with the open orders, the newest first, now and after every change. It gets
+   * 1,000 at most, and 100 from a front end of an earlier release. {@link Watcher#cut} tells when
+   * that leaves some out.
    */
   public Subscription follow(Watcher<List<Order>> watcher) {
-    return grapevine.follow(
-        Call.get(orders + "/events?limit=100"),
-        page -> Document.list(page.path("items"), Order::new),
-        watcher);
+    AtomicBoolean wasCut = new AtomicBoolean();
+    Consumer<JsonNode> pages =
+        page -> {
+          boolean isCut = Watch.isCut(page);
+          if (wasCut.getAndSet(isCut) != isCut) {
+            watcher.cut(isCut);
+          }
+          watcher.changed(Document.list(page.path("items"), Order::new));
+        };
+    return grapevine.watch(Watch.orders(restaurantId, pages), watcher);
   }
 
   /** Tells the customer that the kitchen will cook the order. */

@@ -12,6 +12,19 @@ public interface Watcher<T> {
   void changed(T now);
 
   /**
+   * Called before {@link #changed} when a list has become too long to be sent whole, and when it is
+   * whole again. If this method is not overridden, it logs a warning.
+   *
+   * @param isCut whether the lists that follow lack their end
+   */
+  default void cut(boolean isCut) {
+    if (isCut) {
+      Grapevine.LOGGER.log(
+          System.Logger.Level.WARNING, "A followed list is too long; its end is left out.");
+    }
+  }
+
+  /**
    * Called when no more changes will come, unless that is because the subscription was closed. Lost
    * connections do not end it. If this method is not overridden, it throws the reason, which Java
    * prints.

@@ -3,6 +3,7 @@ package grapevine.api;
 import static grapevine.api.TwoFrontEnds.ORDER;
 import static grapevine.api.TwoFrontEnds.PATIENCE;
 import static grapevine.api.TwoFrontEnds.events;
+import static grapevine.api.TwoFrontEnds.followed;
 import static grapevine.api.TwoFrontEnds.json;
 import static grapevine.api.TwoFrontEnds.next;
 import static grapevine.api.TwoFrontEnds.url;
@@ -13,7 +14,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -90,6 +94,74 @@ class GrapevineTest {
   }
 
   @Test
+  void a_kitchen_gets_its_whole_list_after_each_change_and_hears_when_it_is_cut() throws Exception {
+    cluster.first.enqueue(
+        events(
+            """
+            event: list
+            data: {"watch":"orders:vine","items":[{"id":"a"}],"more":false}
+
+            event: order
+            data: {"watch":"orders:vine","after":null,"order":{"id":"b"}}
+
+            event: more
+            data: {"watch":"orders:vine","more":true}
+
+            event: gone
+            data: {"watch":"orders:vine","id":"a"}
+
+            event: more
+            data: {"watch":"orders:vine","more":false}
+
+            """));
+    assertKitchenHears("[a]", "[b, a]", "cut true", "[b, a]", "[b]", "cut false", "[b]");
+    assertThat(next(cluster.first).getTarget()).isEqualTo("/v1/events?watch=orders%3Avine");
+  }
+
+  @Test
+  void a_kitchen_gets_its_list_from_a_front_end_of_an_earlier_release() throws Exception {
+    cluster.first.enqueue(json(404, "{\"code\":\"NOT_FOUND\"}").build());
+    cluster.first.enqueue(
+        events("event: orders\ndata: {\"items\":[{\"id\":\"a\"}],\"nextCursor\":\"c\"}\n\n"));
+    assertKitchenHears("cut true", "[a]");
+    next(cluster.first);
+    assertThat(next(cluster.first).getTarget())
+        .isEqualTo("/v1/restaurants/vine/orders/events?limit=100");
+  }
+
+  private void assertKitchenHears(String... expected) throws InterruptedException {
+    BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    Watcher<List<Order>> watcher =
+        new Watcher<>() {
+          @Override
+          public void changed(List<Order> now) {
+            heard.add(now.stream().map(Order::id).toList().toString());
+          }
+
+          @Override
+          public void cut(boolean isCut) {
+            heard.add("cut " + isCut);
+          }
+        };
+    Subscription subscription = cluster.user.kitchen("vine").follow(watcher);
+    for (String next : expected) {
+      assertThat(heard.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(next);
+    }
+    subscription.close();
+  }
+
+  @Test
+  void an_order_is_followed_at_a_front_end_of_an_earlier_release() throws Exception {
+    cluster.first.enqueue(json(404, "{\"code\":\"NOT_FOUND\"}").build());
+    cluster.first.enqueue(events("event: order\ndata: " + ORDER + "\n\n"));
+    assertThat(cluster.user.waitFor("o-77", now -> true, PATIENCE))
+        .map(Order::number)
+        .hasValue("KD 471");
+    next(cluster.first);
+    assertThat(next(cluster.first).getTarget()).isEqualTo("/v1/orders/o-77/events");
+  }
+
+  @Test
   void a_subscription_that_is_refused_tells_why() throws Exception {
     cluster.first.enqueue(json(401, "{\"code\":\"SESSION_EXPIRED\"}").build());
     GrapevineException reason =
@@ -100,13 +172,13 @@ class GrapevineTest {
 
   @Test
   void waiting_ends_when_the_time_is_over() throws Exception {
-    cluster.first.enqueue(events("data: {\"status\":\"PLACED\"}\n\n"));
+    cluster.first.enqueue(followed("event-1", "PLACED"));
     assertThat(cluster.user.waitFor("o-77", now -> false, Duration.ofMillis(1))).isEmpty();
   }
 
   @Test
   void the_exception_of_a_watcher_ends_its_subscription() throws Exception {
-    cluster.first.enqueue(events("data: {\"status\":\"PLACED\"}\n\n"));
+    cluster.first.enqueue(followed("event-1", "PLACED"));
     CompletableFuture<RuntimeException> ended = new CompletableFuture<>();
     IllegalStateException bug = new IllegalStateException("bug");
     Watcher<Order> watcher =

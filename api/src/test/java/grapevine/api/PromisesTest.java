@@ -1,7 +1,7 @@
 package grapevine.api;
 
 import static grapevine.api.TwoFrontEnds.ORDER;
-import static grapevine.api.TwoFrontEnds.events;
+import static grapevine.api.TwoFrontEnds.followed;
 import static grapevine.api.TwoFrontEnds.json;
 import static grapevine.api.TwoFrontEnds.lost;
 import static grapevine.api.TwoFrontEnds.next;
@@ -92,8 +92,8 @@ class PromisesTest {
 
   @Test
   void a_stream_goes_on_at_the_next_front_end_after_the_last_event() throws Exception {
-    cluster.first.enqueue(events("id: event-1\ndata: {\"status\":\"PLACED\"}\n\n"));
-    cluster.second.enqueue(events("id: event-2\ndata: {\"status\":\"ACCEPTED\"}\n\n"));
+    cluster.first.enqueue(followed("event-1", "PLACED"));
+    cluster.second.enqueue(followed("event-2", "ACCEPTED"));
     LinkedBlockingQueue<OrderStatus> seen = new LinkedBlockingQueue<>();
     Subscription subscription = cluster.user.follow("o-77", now -> seen.add(now.status()));
     assertThat(poll(seen)).isEqualTo(OrderStatus.PLACED);
@@ -104,7 +104,7 @@ class PromisesTest {
 
   @Test
   void after_an_event_no_front_end_answers_with_older_data() throws Exception {
-    cluster.first.enqueue(events("id: event-1\ndata: {\"status\":\"ACCEPTED\"}\n\n"));
+    cluster.first.enqueue(followed("event-1", "ACCEPTED"));
     cluster.user.waitFor("o-77", now -> true, TwoFrontEnds.PATIENCE);
     next(cluster.first);
     cluster.first.enqueue(json(200, ORDER).build());

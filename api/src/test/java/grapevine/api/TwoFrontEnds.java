@@ -73,6 +73,12 @@ final class TwoFrontEnds implements BeforeEachCallback, AfterEachCallback {
         .build();
   }
 
+  /** A stream that has the order o-77 in this status, and ends. */
+  static MockResponse followed(String eventId, String status) {
+    String list = "{\"watch\":\"order:o-77\",\"items\":[" + ORDER.replace("PLACED", status) + "]}";
+    return events("id: " + eventId + "\nevent: list\ndata: " + list + "\n\n");
+  }
+
   static RecordedRequest next(MockWebServer server) throws InterruptedException {
     RecordedRequest request = server.takeRequest(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     if (request == null) {

@@ -55,4 +55,10 @@ final class ApiBodies {
       "heldUpdates":0,"heldQueries":0,"lastHeardMillis":5,"stateDigest":"abcdef"}]}""";
 
   private ApiBodies() {}
+
+  /** The event of {@code /v1/events} that has the whole list of a watch. */
+  static String listEvent(String watch, String order) {
+    return "event: list\ndata: {\"watch\":\"%s\",\"items\":[%s],\"more\":false}\n\n"
+        .formatted(watch, order);
+  }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A live view whose streams are refused while the user types nothing. */
+/** A live view whose stream is refused while the user types nothing. */
 class DeskEndTest {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -63,9 +63,9 @@ class DeskEndTest {
         .containsOnlyOnce("Live updates have stopped")
         .doesNotContain("We do not know");
     assertThat(asked)
-        .as("each list and stream asks for the largest page")
-        .isNotEmpty()
-        .allMatch(target -> target.contains("limit=100"));
+        .as("a desk holds one stream")
+        .filteredOn(target -> target.contains("/events"))
+        .containsExactly("/v1/events?watch=offers&watch=claimed");
   }
 
   @Test
@@ -79,7 +79,8 @@ class DeskEndTest {
     PrintStream out = new PrintStream(shown, true, StandardCharsets.UTF_8);
     Screen screen = new Screen(out, out, 200, false, "\u00a3");
     Prompt prompt = new Prompt(new Typed(new ArrayDeque<>(List.of(words))), screen);
-    return new CourierDesk(client.api(PATIENCE, client.first), prompt, screen).run();
+    return new CourierDesk(client.api(PATIENCE, client.first), prompt, screen, Optional.empty())
+        .run();
   }
 
   private String text() {

@@ -24,6 +24,9 @@ class DeskTest {
       {"items":[{"id":"i-1","name":"Onion bhaji","category":"Starters","pricePence":425},\
       {"id":"i-2","name":"Samosa","category":"Starters","pricePence":395}],"added":0,"addedMax":9}""";
 
+  private static final String FIRST_PAGE =
+      "{\"items\":[{\"id\":\"o-78\",\"number\":\"LM 902\"}],\"nextCursor\":\"c\"}";
+
   @TempDir Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
   private final List<String> written = new ArrayList<>();
@@ -56,14 +59,17 @@ class DeskTest {
       }
     }
     if (target.contains("/events")) {
-      // The same page once; then the stream ends and the client opens it again.
+      // The same list once; then the stream ends and the client opens it again.
       return new MockResponse.Builder()
           .addHeader("Content-Type", "text/event-stream")
-          .body("data: " + orders() + "\n\n")
+          .body(ApiBodies.listEvent(request.getUrl().queryParameter("watch"), order))
           .build();
     }
     String body = order.replaceFirst("PLACED", "ACCEPTED");
-    if (target.startsWith("/v1/deliveries") || target.startsWith("/v1/restaurants/r-1/orders")) {
+    if (target.startsWith("/v1/restaurants/r-2/orders")) {
+      body = target.contains("cursor=c") ? orders() : FIRST_PAGE;
+    } else if (target.startsWith("/v1/deliveries")
+        || target.startsWith("/v1/restaurants/r-1/orders")) {
       body = orders();
     } else if (target.endsWith("/menu/items")) {
       body = DISHES;
@@ -129,6 +135,12 @@ class DeskTest {
     String[] nowhere = {"kitchen", "r-1", "--print", folder.resolve("no/where").toString()};
     assertThat(client.run(url(client.first), words, nowhere)).isEqualTo(2);
     assertThat(client.err).contains("name the printer's device");
+  }
+
+  @Test
+  void a_kitchen_begins_with_the_orders_of_all_pages() {
+    assertThat(client.run(url(client.first), "q\n", "kitchen", "r-2")).isZero();
+    assertThat(client.out).contains("LM 902", "2 x Tikka masala").doesNotContain("OLDER", "older");
   }
 
   @Test

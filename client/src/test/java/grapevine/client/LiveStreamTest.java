@@ -8,9 +8,11 @@ import grapevine.api.internal.LiveStream;
 import grapevine.client.api.GrapevineApi;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
@@ -26,15 +28,15 @@ class LiveStreamTest {
 
   @Test
   void a_stream_that_ends_goes_on_at_the_next_front_end_after_the_last_event() throws Exception {
-    client.first.enqueue(events("id: t-1\nevent: order\ndata: {\"status\":\"PLACED\"}\n\n"));
-    client.second.enqueue(events(": still here\n\nid: t-2\ndata: {\"status\":\"ACCEPTED\"}\n\n"));
+    client.first.enqueue(events("id: t-1\n" + order("PLACED")));
+    client.second.enqueue(events(": still here\n\nid: t-2\n" + order("ACCEPTED")));
     try (LiveStream stream = follow()) {
       assertThat(next()).isEqualTo("PLACED");
       assertThat(next()).isEqualTo("ACCEPTED");
       assertThat(stream.isOver()).isFalse();
     }
     RecordedRequest asked = client.first.takeRequest();
-    assertThat(asked.getTarget()).isEqualTo("/v1/orders/o-7/events");
+    assertThat(asked.getTarget()).isEqualTo("/v1/events?watch=order%3Ao-7");
     assertThat(asked.getHeaders().get("Accept")).isEqualTo("text/event-stream");
     assertThat(asked.getHeaders().get("Last-Event-ID")).isNull();
     assertThat(client.second.takeRequest().getHeaders().get("Last-Event-ID")).isEqualTo("t-1");
@@ -42,7 +44,7 @@ class LiveStreamTest {
 
   @Test
   void a_refused_stream_is_not_retried() throws Exception {
-    client.first.enqueue(new MockResponse.Builder().code(404).body("{}").build());
+    client.first.enqueue(new MockResponse.Builder().code(403).body("{}").build());
     try (LiveStream stream = follow()) {
       await().atMost(PATIENCE).until(stream::isOver);
     }
@@ -54,41 +56,38 @@ class LiveStreamTest {
   void the_end_is_reported_unless_the_stream_was_closed() throws Exception {
     client.first.enqueue(new MockResponse.Builder().code(403).body("{}").build());
     CountDownLatch ended = new CountDownLatch(1);
-    try (LiveStream stream = api().followDeliveries(true, seen::add, ended::countDown)) {
+    try (LiveStream stream = api().followInbox("r-1", seen::add, ended::countDown)) {
       assertThat(ended.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
       await().atMost(PATIENCE).until(stream::isOver);
     }
-    client.first.enqueue(events("data: {\"status\":\"PLACED\"}\n\n"));
+    client.first.enqueue(events(ApiBodies.listEvent("orders:r-1", ApiBodies.ORDER)));
     CountDownLatch closed = new CountDownLatch(1);
-    LiveStream stream = api().followDeliveries(true, seen::add, closed::countDown);
-    assertThat(next()).isEqualTo("PLACED");
+    LiveStream stream = api().followInbox("r-1", seen::add, closed::countDown);
+    await().atMost(PATIENCE).until(() -> !seen.isEmpty());
     stream.close();
     await().atMost(PATIENCE).until(stream::isOver);
     assertThat(closed.getCount()).isEqualTo(1);
   }
 
   @Test
-  void an_event_may_be_as_long_as_a_page_of_a_hundred_orders() throws Exception {
-    String note = "n".repeat(1024 * 1024);
-    client.first.enqueue(events("data: {\"status\":\"PLACED\",\"note\":\"" + note + "\"}\n\n"));
-    try (LiveStream stream = follow()) {
-      assertThat(next()).isEqualTo("PLACED");
-      assertThat(stream.isOver()).isFalse();
-    }
-  }
-
-  @Test
   void no_events_arrive_after_the_stream_was_closed() throws Exception {
-    client.first.enqueue(
-        events("data: {\"status\":\"PLACED\"}\n\n".repeat(1_000))
-            .newBuilder()
-            .throttleBody(256, 50, TimeUnit.MILLISECONDS)
-            .build());
-    LiveStream stream = follow();
+    client.first.enqueue(events(order("PLACED") + order("ACCEPTED").repeat(10)));
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    Consumer<JsonNode> watcher =
+        order -> {
+          seen.add(order);
+          closed.join(); // the other events wait in the client's buffer meanwhile
+        };
+    LiveStream stream = api().follow("o-7", watcher);
     assertThat(next()).isEqualTo("PLACED");
     stream.close();
+    closed.complete(null);
     await().atMost(PATIENCE).until(stream::isOver);
-    assertThat(seen.size()).isLessThan(999);
+    assertThat(seen).isEmpty();
+  }
+
+  private static String order(String status) {
+    return ApiBodies.listEvent("order:o-7", "{\"status\":\"" + status + "\"}");
   }
 
   private LiveStream follow() {

@@ -254,7 +254,7 @@ class OrderDialogueTest {
   private static MockResponse events(String... orders) {
     StringBuilder text = new StringBuilder();
     for (String order : orders) {
-      text.append("id: t-1\ndata: ").append(order).append("\n\n");
+      text.append("id: t-1\n").append(ApiBodies.listEvent("order:o-77", order));
     }
     return new MockResponse.Builder()
         .addHeader("Content-Type", "text/event-stream")

@@ -261,7 +261,8 @@ final class FrontEndConnection {
     }
   }
 
-  private static Duration retryAfter(Response response) {
+  /** Null if the response does not say. */
+  static Duration retryAfter(Response response) {
     String seconds = response.header("Retry-After", "");
     return seconds.matches("\\d{1,4}") ? Duration.ofSeconds(Long.parseLong(seconds)) : null;
   }

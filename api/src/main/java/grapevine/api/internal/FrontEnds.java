@@ -98,14 +98,14 @@ public final class FrontEnds implements AutoCloseable {
   }
 
   /**
-   * Opens a stream of events. It moves to another front end if one fails, until it is closed.
+   * Opens one stream for all these watches. It moves to another front end if one fails, until it is
+   * closed.
    *
    * @param onEnd run if the stream ends for good although it was not closed
    */
-  public LiveStream follow(Call call, Consumer<JsonNode> watcher, Runnable onEnd) {
-    return followWithReason(
-        call,
-        watcher,
+  public LiveStream watch(List<Watch> watches, Runnable onEnd) {
+    return watchWithReason(
+        watches,
         reason -> {
           onEnd.run();
           if (!(reason instanceof RequestFailed)) {
@@ -117,18 +117,38 @@ public final class FrontEnds implements AutoCloseable {
   /**
    * The same, for callers that want to know why the stream has ended.
    *
-   * @param onEnd gets a {@link RequestFailed} if a front end refuses to continue, or else what the
+   * @param onEnd gets a {@link RequestFailed} if a front end refuses to continue, or else what a
    *     watcher has thrown
    */
-  public LiveStream followWithReason(
+  public LiveStream watchWithReason(List<Watch> watches, Consumer<RuntimeException> onEnd) {
+    List<Watch> traced =
+        watches.stream()
+            .map(watch -> new Watch(watch.name(), watch.earlier(), traced(watch.watcher())))
+            .toList();
+    return open(Feed.of(traced), onEnd);
+  }
+
+  /** The same for any stream. The watcher gets the data of each event as it is. */
+  public LiveStream follow(
       Call call, Consumer<JsonNode> watcher, Consumer<RuntimeException> onEnd) {
+    return open(Feed.of(call, traced(watcher)), onEnd);
+  }
+
+  private Consumer<JsonNode> traced(Consumer<JsonNode> watcher) {
+    return now -> {
+      connection.reportStorage(now);
+      watcher.accept(now);
+    };
+  }
+
+  private LiveStream open(Feed feed, Consumer<RuntimeException> onEnd) {
     return new LiveStream(
         urls,
         connection,
         session,
-        call,
+        feed,
         refusal -> session.session().causalToken() != null && dropToken(refusal),
-        watcher,
+        Pause.SLEEPING, // a stream tries for ever, so it must never do without its pauses
         onEnd);
   }
 

@@ -1,11 +1,15 @@
 package grapevine.api.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import okhttp3.HttpUrl;
@@ -13,29 +17,19 @@ import okhttp3.Response;
 import okio.BufferedSource;
 
 /**
- * Receives the server-sent events of one call. If the front end fails, the stream continues at the
- * next one after the last event received, so older events are not repeated. It ends when it is
- * closed, or when a front end refuses it for good.
+ * Receives the server-sent events of one {@link Feed}. If the front end fails, the stream continues
+ * at the next one after the last event received, so older events are not repeated. It ends when it
+ * is closed, or when a front end refuses it for good.
  */
 public final class LiveStream implements AutoCloseable {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
-  private static final long PAUSE_MILLIS = 250;
-
-  /** An event can hold a page of a hundred orders, so it has the same limit as a body. */
-  private static final long LINE_LIMIT = FrontEndConnection.BODY_LIMIT_BYTES;
-
   private final List<HttpUrl> urls;
   private final FrontEndConnection connection;
   private final CurrentSession session;
-  private final Call call;
   private final Predicate<Problem> mends;
-  private final Consumer<JsonNode> watcher;
-  private final Consumer<RuntimeException> onEnd;
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final Thread thread = new Thread(this::run, "live-stream");
-  private okhttp3.Call open;
-  private String lastEventId;
-  private Problem refusal;
+  private final FrontEnds.Pause pause;
+  private final Thread thread;
+  private volatile boolean isClosed;
+  private List<okhttp3.Call> open = List.of();
 
   /**
    * @param mends changes the session if that is why the stream was refused, and tells whether it
@@ -47,38 +41,17 @@ public final class LiveStream implements AutoCloseable {
       List<HttpUrl> urls,
       FrontEndConnection connection,
       CurrentSession session,
-      Call call,
+      Feed feed,
       Predicate<Problem> mends,
-      Consumer<JsonNode> watcher,
+      FrontEnds.Pause pause,
       Consumer<RuntimeException> onEnd) {
     this.urls = urls;
     this.connection = connection;
     this.session = session;
-    this.call = call;
     this.mends = mends;
-    this.watcher = watcher;
-    this.onEnd = onEnd;
-    thread.setDaemon(true);
+    this.pause = pause;
+    this.thread = daemon(() -> run(feed, onEnd));
     thread.start();
-  }
-
-  private void run() {
-    RuntimeException reason;
-    try {
-      boolean goesOn = true;
-      for (int i = 0; goesOn && !isClosed(); i = (i + 1) % urls.size()) {
-        goesOn = follow(urls.get(i)) && !closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-      }
-      reason = refusal == null ? null : new RequestFailed(refusal, null);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      reason = new IllegalStateException("the stream's thread was interrupted", e);
-    } catch (RuntimeException e) {
-      reason = e;
-    }
-    if (!isClosed()) {
-      onEnd.accept(reason);
-    }
   }
 
   /** Whether the stream has ended, so that no more events will come. */
@@ -86,71 +59,126 @@ public final class LiveStream implements AutoCloseable {
     return !thread.isAlive();
   }
 
-  private boolean isClosed() {
-    return closed.getCount() == 0;
-  }
-
-  /** Reads one front end's stream to its end. Returns false if it is useless to ask again. */
-  private boolean follow(HttpUrl frontEnd) {
-    try (Response response = opened(frontEnd).execute()) {
-      if (response.code() == 200) {
-        read(response.body().source());
-        return true;
-      }
-      return response.code() == 429
-          || response.code() >= 500
-          || isMended(FrontEndConnection.refusal(frontEnd, response));
-    } catch (IOException e) {
-      // Try another front end, or this one again later.
-      return !isClosed();
-    }
-  }
-
-  private boolean isMended(Problem problem) {
-    if (problem.status() == 400 && lastEventId != null) {
-      session.forgetEvent(lastEventId); // the id is a causal token, which may have been refused
-      lastEventId = null;
-      return true;
-    }
-    refusal = problem;
-    return mends.test(problem);
-  }
-
-  private synchronized okhttp3.Call opened(HttpUrl frontEnd) throws IOException {
-    open = connection.stream(frontEnd, call, lastEventId);
-    if (isClosed()) {
-      open.cancel();
-    }
-    return open;
-  }
-
-  private void read(BufferedSource lines) throws IOException {
-    while (true) {
-      String line = lines.readUtf8LineStrict(LINE_LIMIT);
-      if (line.startsWith("id:")) {
-        // Whoever reads after an event must not get older data than it had.
-        String id = line.substring(3).strip();
-        if (!id.isEmpty()) {
-          session.learnEvent(lastEventId, id);
-          lastEventId = id;
-        }
-      } else if (line.startsWith("data:") && !isClosed()) {
-        JsonNode event = MAPPER.readTree(line.substring(5));
-        connection.reportStorage(event);
-        watcher.accept(event);
-      }
-    }
-  }
-
   /** Closes the stream; the watcher gets no more events. */
   @Override
   public void close() {
-    closed.countDown();
-    synchronized (this) {
-      if (open != null) {
-        open.cancel();
+    isClosed = true;
+    cancel();
+    thread.interrupt();
+  }
+
+  private static Thread daemon(Runnable work) {
+    Thread daemon = new Thread(work, "live-stream");
+    daemon.setDaemon(true);
+    return daemon;
+  }
+
+  private void run(Feed feed, Consumer<RuntimeException> onEnd) {
+    RuntimeException reason = null;
+    try {
+      Backoff backoff = new Backoff(urls.size(), new Random());
+      for (int i = 0; !isClosed; i = (i + 1) % urls.size()) {
+        long startNanos = System.nanoTime();
+        Duration retryAfter = follow(urls.get(i), List.of(feed));
+        if (!isClosed) { // the watcher may have swallowed the interrupt
+          pause.of(backoff.next(Duration.ofNanos(System.nanoTime() - startNanos), retryAfter));
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      reason = new IllegalStateException("the stream's thread was interrupted", e);
+    } catch (RuntimeException e) {
+      reason = e;
+    }
+    if (!isClosed) {
+      onEnd.accept(reason);
+    }
+  }
+
+  /**
+   * Reads feeds from one front end, the last of them on this thread. When one ends, all do, so that
+   * they move on together. Returns how long the front end wants to be left alone.
+   */
+  private Duration follow(HttpUrl frontEnd, List<Feed> feeds) {
+    List<okhttp3.Call> calls = prepare(frontEnd, feeds);
+    List<CompletableFuture<Duration>> ends = new ArrayList<>();
+    for (int i = 0; i < calls.size(); i++) {
+      Feed feed = feeds.get(i);
+      okhttp3.Call call = calls.get(i);
+      Executor where = i == calls.size() - 1 ? Runnable::run : work -> daemon(work).start();
+      ends.add(CompletableFuture.supplyAsync(() -> follow(frontEnd, feed, call), where));
+    }
+    try {
+      CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new)).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException reason ? reason : e;
+    }
+    return ends.stream()
+        .map(CompletableFuture::join)
+        .max(Duration::compareTo)
+        .orElse(Duration.ZERO);
+  }
+
+  private Duration follow(HttpUrl frontEnd, Feed feed, okhttp3.Call call) {
+    try (Response response = call.execute()) {
+      if (response.code() == 200) {
+        read(response.body().source(), feed);
+      } else if (response.code() == 429 || response.code() >= 500) {
+        return Objects.requireNonNullElse(FrontEndConnection.retryAfter(response), Duration.ZERO);
+      } else {
+        Problem problem = FrontEndConnection.refusal(frontEnd, response);
+        // The refusal of a watch names it. Any other 404 is about the path.
+        if (response.code() == 404 && feed.earlier != null && !problem.json().has("watch")) {
+          return follow(frontEnd, feed.earlier);
+        }
+        mend(problem, feed);
+      }
+    } catch (IOException e) {
+      // Try another front end, or this one again later.
+    } finally {
+      cancel();
+    }
+    return Duration.ZERO;
+  }
+
+  private synchronized List<okhttp3.Call> prepare(HttpUrl frontEnd, List<Feed> feeds) {
+    List<okhttp3.Call> calls = new ArrayList<>();
+    try {
+      for (Feed feed : feeds) {
+        calls.add(connection.stream(frontEnd, feed.call, feed.lastEventId));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    open = isClosed ? List.of() : calls;
+    return open;
+  }
+
+  private synchronized void cancel() {
+    open.forEach(okhttp3.Call::cancel);
+  }
+
+  private void read(BufferedSource lines, Feed feed) throws IOException {
+    while (!isClosed) {
+      ServerEvent event = ServerEvent.read(lines);
+      if (!event.id().isEmpty()) {
+        // Whoever reads after an event must not get older data than it had.
+        session.learnEvent(feed.lastEventId, event.id());
+        feed.lastEventId = event.id();
+      }
+      if (event.data() != null && !isClosed) {
+        feed.reader.accept(event);
       }
     }
-    thread.interrupt();
+  }
+
+  /** Removes the reason for a refusal, or throws {@link RequestFailed}. */
+  private void mend(Problem problem, Feed feed) {
+    if (problem.status() == 400 && feed.lastEventId != null) {
+      session.forgetEvent(feed.lastEventId); // the id is a causal token, which may be what is wrong
+      feed.lastEventId = null;
+    } else if (!mends.test(problem)) {
+      throw new RequestFailed(problem, null);
+    }
   }
 }

@@ -7,8 +7,10 @@ import grapevine.api.internal.Answer;
 import grapevine.api.internal.Call;
 import grapevine.api.internal.FrontEnds;
 import grapevine.api.internal.LiveStream;
+import grapevine.api.internal.Watch;
 import grapevine.ordering.OrderRequest;
 import grapevine.ordering.QuoteRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import okhttp3.HttpUrl;
@@ -78,8 +80,7 @@ public final class GrapevineApi {
 
   /** Sends the order to the watcher now and after every change. */
   public LiveStream follow(String orderId, Consumer<JsonNode> watcher) {
-    String relative = "/v1/orders/" + Call.segment(orderId) + "/events";
-    return frontEnds.follow(Call.get(relative), watcher, () -> {});
+    return frontEnds.watch(List.of(Watch.order(orderId, watcher)), () -> {});
   }
 
   public Answer orders(Integer limit, String cursor) {
@@ -120,14 +121,12 @@ public final class GrapevineApi {
   }
 
   /**
-   * Sends the first page of the restaurant's open orders to the watcher now and after every change.
-   * Like all followed lists, it uses the largest page size.
+   * Sends the restaurant's open orders to the watcher now and after every change.
    *
    * @param onEnd run if the front end refuses to continue
    */
   public LiveStream followInbox(String restaurantId, Consumer<JsonNode> watcher, Runnable onEnd) {
-    HttpUrl.Builder url = inboxOf(restaurantId).addPathSegment("events");
-    return frontEnds.follow(Call.get(Call.relative(url, "limit", PAGE_MAX)), watcher, onEnd);
+    return frontEnds.watch(List.of(Watch.orders(restaurantId, watcher)), onEnd);
   }
 
   private static HttpUrl.Builder inboxOf(String restaurantId) {
@@ -157,14 +156,34 @@ public final class GrapevineApi {
                 cursor)));
   }
 
+  /** The deliveries in an area that nobody has claimed, the nearest first. */
+  public Answer deliveries(Area area, String limit, String cursor) {
+    return frontEnds.send(
+        Call.get(
+            Call.relative(
+                new HttpUrl.Builder().scheme("http").host("x").addPathSegments("v1/deliveries"),
+                "postcode",
+                area.postcode(),
+                "withinMetres",
+                String.valueOf(area.withinMetres()),
+                "limit",
+                limit,
+                "cursor",
+                cursor)));
+  }
+
   /**
-   * Follows the deliveries that nobody has claimed, or with {@code mine} the courier's own.
+   * Follows the deliveries that nobody has claimed and the courier's own, in one stream.
    *
+   * @param area empty for the offers of all places
    * @param onEnd run if the front end refuses to continue
    */
-  public LiveStream followDeliveries(boolean mine, Consumer<JsonNode> watcher, Runnable onEnd) {
-    String relative = "/v1/deliveries/events?mine=" + mine + "&limit=" + PAGE_MAX;
-    return frontEnds.follow(Call.get(relative), watcher, onEnd);
+  public LiveStream followDeliveries(
+      Optional<Area> area, Consumer<JsonNode> offers, Consumer<JsonNode> claimed, Runnable onEnd) {
+    Watch offered =
+        area.map(near -> Watch.offers(near.postcode(), near.withinMetres(), offers))
+            .orElseGet(() -> Watch.offers(offers));
+    return frontEnds.watch(List.of(offered, Watch.claimed(claimed)), onEnd);
   }
 
   /**

@@ -7,6 +7,7 @@ import grapevine.api.internal.Answer;
 import grapevine.api.internal.Call;
 import grapevine.api.internal.FrontEnds;
 import grapevine.api.internal.LiveStream;
+import grapevine.api.internal.Watch;
 import java.util.List;
 import java.util.function.Consumer;
 import okhttp3.HttpUrl;
@@ -60,7 +61,7 @@ public final class TalkApi {
 
   /** Sends the first page of the inbox to the watcher now and after every change. */
   public LiveStream followMessages(boolean unread, Consumer<JsonNode> watcher) {
-    return frontEnds.follow(Call.get("/v1/messages/events?unread=" + unread), watcher, () -> {});
+    return frontEnds.watch(List.of(Watch.messages(unread, watcher)), () -> {});
   }
 
   public Answer orderMessages(String orderId, Page page) {

@@ -6,6 +6,7 @@ import grapevine.client.desk.CourierDesk;
 import grapevine.client.dialogue.Prompt;
 import grapevine.client.text.Screen;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code grapevine courier}: shows deliveries live, and lets a courier claim and deliver them. */
 @Command(
@@ -14,15 +15,17 @@ import picocli.CommandLine.Command;
     footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine courier",
+      "  grapevine courier --postcode \"DH1 3LE\" --within 3km",
       "  grapevine courier --session courier.json",
       "",
       "Type ? for the list of commands, q to quit."
     })
 public final class CourierCommand extends DialogueCommand {
+  @Mixin private AreaOptions near;
 
   @Override
   ExitCode talk(GrapevineApi api, Prompt prompt, Screen screen) {
-    return new CourierDesk(api, prompt, screen).run();
+    return new CourierDesk(api, prompt, screen, near.area()).run();
   }
 
   @Override

@@ -1,6 +1,8 @@
 package grapevine.client.desk;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.api.internal.Watch;
+import grapevine.client.text.AreaText;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.Printable;
 import grapevine.client.text.Screen;
@@ -9,6 +11,7 @@ import grapevine.client.text.Table.Column;
 import grapevine.ordering.OrderNumber;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +27,12 @@ final class Board {
   private static final int REMEMBERED_MAX = 1_000;
   private static final String MORE =
       "There are older orders too. They appear when these are finished.";
+  private static final String MORE_FURTHER =
+      "There are more deliveries further away. They appear when these are taken.";
 
   private enum Place {
     HERE,
-    /** Too old for the first page of its list. */
+    /** Too old, or too far away, for the first page of its list. */
     BEYOND,
     GONE
   }
@@ -45,19 +50,22 @@ final class Board {
   private int highest;
 
   /**
-   * Stores the current page of a list and returns messages about the changes, oldest order first.
+   * Stores the current page of a list and returns messages about the changes. The oldest order
+   * comes first, or in an area the nearest.
    */
   synchronized List<String> update(Screen screen, String list, JsonNode page) {
     Optional<JsonNode> before = Optional.ofNullable(lists.put(list, page));
     Map<String, JsonNode> items = items(page);
     List<String> news = new ArrayList<>(gone(list, before));
     List<String> ids = new ArrayList<>(items.keySet());
-    Collections.reverse(ids); // lists have the newest first
+    if (!AreaText.hasDistances(page)) {
+      Collections.reverse(ids); // such lists have the newest first
+    }
     for (String id : ids) {
       change(screen, list, items.get(id), before).ifPresent(news::add);
     }
-    if (before.isPresent() && hasMore(page) && !hasMore(before.get())) {
-      news.add(MORE);
+    if (before.isPresent() && Watch.isCut(page) && !Watch.isCut(before.get())) {
+      news.add(more(page));
     }
     forget();
     return news;
@@ -80,7 +88,7 @@ final class Board {
       }
       JsonNode page = lists.get(entry.list());
       Optional<JsonNode> then = entry.list().equals(list) ? before : Optional.of(page);
-      if (hasMore(page) && then.map(it -> isOldest(each.getKey(), it, page)).orElse(true)) {
+      if (Watch.isCut(page) && then.map(it -> isOldest(each.getKey(), it, page)).orElse(true)) {
         each.setValue(entry.at(Place.BEYOND));
       } else {
         each.setValue(entry.at(Place.GONE));
@@ -93,8 +101,8 @@ final class Board {
     return news;
   }
 
-  private static boolean hasMore(JsonNode page) {
-    return page.path("nextCursor").isTextual();
+  private static String more(JsonNode page) {
+    return AreaText.hasDistances(page) ? MORE_FURTHER : MORE;
   }
 
   /** Whether all older orders have left the page too. Then this one may be on the next page. */
@@ -108,7 +116,8 @@ final class Board {
   /** Whether an old order moved up from the next page. New orders come before all known ones. */
   private static boolean cameUp(String id, JsonNode before, JsonNode page) {
     List<String> ids = List.copyOf(items(page).keySet());
-    return hasMore(before)
+    return Watch.isCut(before)
+        && !AreaText.hasDistances(page)
         && ids.subList(0, ids.indexOf(id)).stream().anyMatch(items(before)::containsKey);
   }
 
@@ -136,13 +145,16 @@ final class Board {
   private static String told(Screen screen, JsonNode order) {
     List<String> parts = new ArrayList<>();
     parts.add(OrderText.number(order) + ", " + OrderText.brief(screen, order));
+    if (AreaText.hasDistance(order)) {
+      parts.add(Printable.of(order, "restaurantName") + ", " + AreaText.distance(order) + " away");
+    }
     parts.addAll(OrderText.people(order));
     return String.join(". ", parts);
   }
 
   /** Removes the oldest of the orders that are not on a page. */
   private void forget() {
-    int tooMany = entries.size() - REMEMBERED_MAX;
+    int tooMany = entries.size() - here().size() - REMEMBERED_MAX;
     if (tooMany > 0) {
       List<String> ids =
           entries.entrySet().stream()
@@ -183,8 +195,14 @@ final class Board {
         : Optional.empty();
   }
 
+  /** The offers of an area, the nearest first, and then all other orders by their numbers. */
   private List<Entry> here() {
-    return entries.values().stream().filter(entry -> entry.place() == Place.HERE).toList();
+    return entries.values().stream()
+        .filter(entry -> entry.place() == Place.HERE)
+        .sorted(
+            Comparator.comparingLong(
+                entry -> entry.order().path("distanceMetres").asLong(Long.MAX_VALUE)))
+        .toList();
   }
 
   synchronized List<String> numbers() {
@@ -193,8 +211,14 @@ final class Board {
 
   synchronized List<String> lines(Screen screen) {
     List<String> more =
-        lists.values().stream().anyMatch(Board::hasMore) ? screen.wrap(MORE) : List.of();
-    if (here().isEmpty()) {
+        lists.values().stream()
+            .filter(Watch::isCut)
+            .map(Board::more)
+            .distinct()
+            .flatMap(text -> screen.wrap(text).stream())
+            .toList();
+    List<Entry> here = here();
+    if (here.isEmpty()) {
       return more.isEmpty() ? List.of("No orders yet. New ones appear by themselves.") : more;
     }
     Table table =
@@ -202,25 +226,28 @@ final class Board {
             Column.right("#"),
             Column.left("Number"),
             Column.left("Status"),
+            Column.right("Away"),
             Column.flexible("What"),
             Column.right("Total"),
             Column.left("When").optional());
-    for (Entry entry : here()) {
+    for (Entry entry : here) {
       JsonNode order = entry.order();
       table.row(
           String.valueOf(entry.number()),
           Printable.of(order, "number"),
           Printable.of(order, "status"),
+          AreaText.distance(order),
           OrderText.dishes(order),
           screen.money(order.path("totalPence").asLong()),
           OrderText.when(order));
     }
+    table.omitIfEmpty("Away");
     List<String> rows = table.lines(screen.width());
     List<String> lines = new ArrayList<>();
     lines.add(screen.bold(rows.get(0)));
-    for (int i = 0; i < here().size(); i++) {
+    for (int i = 0; i < here.size(); i++) {
       lines.add(rows.get(i + 1));
-      for (String line : OrderText.people(here().get(i).order())) {
+      for (String line : OrderText.people(here.get(i).order())) {
         lines.addAll(screen.indented(MARGIN, line));
       }
     }

@@ -1,15 +1,27 @@
 package grapevine.client.desk;
 
+import grapevine.api.internal.Answer;
 import grapevine.api.internal.LiveStream;
+import grapevine.client.api.Area;
 import grapevine.client.api.GrapevineApi;
 import grapevine.client.dialogue.Prompt;
+import grapevine.client.text.AreaText;
 import grapevine.client.text.Screen;
-import java.util.List;
+import java.util.Optional;
 
 /** The live view of a courier: unclaimed deliveries and the courier's own. */
 public final class CourierDesk extends Desk {
-  public CourierDesk(GrapevineApi api, Prompt prompt, Screen screen) {
+  /** As many as the stream sends. */
+  private static final String OFFERS_MAX = "50";
+
+  private final Optional<Area> area;
+
+  /**
+   * @param area empty for the offers of all places
+   */
+  public CourierDesk(GrapevineApi api, Prompt prompt, Screen screen, Optional<Area> area) {
     super(api, prompt, screen);
+    this.area = area;
     add(moves().plain("claim", "claim a delivery"));
     add(moves().plain("release", "give a claimed delivery back"));
     add(moves().plain("pick-up", "mark it as on its way"));
@@ -24,19 +36,22 @@ public final class CourierDesk extends Desk {
 
   @Override
   String title() {
-    return "Deliveries: available ones and yours";
+    return area.map(near -> "Deliveries: available ones " + AreaText.of(near) + ", and yours")
+        .orElse("Deliveries: available ones and yours");
   }
 
   @Override
   void open() {
-    into("offered").accept(api().deliveries(false, null, GrapevineApi.PAGE_MAX, null).json());
-    into("yours").accept(api().deliveries(true, null, GrapevineApi.PAGE_MAX, null).json());
+    Answer offers =
+        area.map(near -> api().deliveries(near, OFFERS_MAX, null))
+            .orElseGet(() -> api().deliveries(false, null, OFFERS_MAX, null));
+    into("offered").accept(offers.json());
+    into("yours")
+        .accept(whole(cursor -> api().deliveries(true, null, GrapevineApi.PAGE_MAX, cursor)));
   }
 
   @Override
-  List<LiveStream> follow() {
-    return List.of(
-        api().followDeliveries(false, into("offered"), this::ended),
-        api().followDeliveries(true, into("yours"), this::ended));
+  LiveStream follow() {
+    return api().followDeliveries(area, into("offered"), into("yours"), this::ended);
   }
 }

@@ -1,6 +1,10 @@
 package grapevine.client.desk;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.api.internal.Answer;
 import grapevine.api.internal.LiveStream;
 import grapevine.api.internal.RequestFailed;
 import grapevine.client.api.ExitCode;
@@ -15,12 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The live view of a kitchen or courier: orders appear by themselves, and the user types commands
  * to change them. It stays open after a failed command.
  */
 public abstract class Desk {
+  /** A stream sends 1,000 orders of a list at most, and a page has 100. */
+  private static final int PAGES_MAX = 10;
+
   private final GrapevineApi api;
   private final Prompt prompt;
   private final Screen screen;
@@ -47,8 +55,8 @@ public abstract class Desk {
   /** Loads the first pages. Fails if the user has no access. */
   abstract void open();
 
-  /** Opens the streams that keep the board up to date. */
-  abstract List<LiveStream> follow();
+  /** Opens the stream that keeps the board up to date. */
+  abstract LiveStream follow();
 
   /** The names of dishes, to complete arguments. */
   List<String> dishes() {
@@ -76,11 +84,29 @@ public abstract class Desk {
     return page -> board.update(screen, list, page).forEach(this::print);
   }
 
-  /** Warns once, at once: without new orders, the user would see no reason to type anything. */
+  /**
+   * Reads as much of a list as its stream will send. Otherwise the rest would come as news, and its
+   * tickets would be printed again.
+   *
+   * @param pageAfter reads the page after a cursor, which is null for the first
+   */
+  static JsonNode whole(Function<String, Answer> pageAfter) {
+    ObjectNode list = JsonNodeFactory.instance.objectNode();
+    ArrayNode items = list.putArray("items");
+    String cursor = null;
+    int pages = 0;
+    do {
+      JsonNode page = pageAfter.apply(cursor).json();
+      page.path("items").forEach(items::add);
+      cursor = page.path("nextCursor").textValue();
+    } while (cursor != null && ++pages < PAGES_MAX);
+    return list.put("nextCursor", cursor);
+  }
+
+  /** Warns at once: without new orders, the user would see no reason to type anything. */
   final void ended() {
-    if (isOver.compareAndSet(false, true)) {
-      print("Live updates have stopped. Are you still logged in? Press Enter, then start again.");
-    }
+    isOver.set(true);
+    print("Live updates have stopped. Are you still logged in? Press Enter, then start again.");
   }
 
   private void print(String news) {
@@ -95,13 +121,13 @@ public abstract class Desk {
     screen.line(screen.bold(title()));
     screen.paragraph("New orders appear by themselves. Type ? for help, q to quit. Tab completes.");
     board.lines(screen).forEach(screen::line);
-    List<LiveStream> streams = follow();
+    LiveStream stream = follow();
     try {
       return talk();
     } catch (Interrupted e) {
       return end(ExitCode.INTERRUPTED);
     } finally {
-      streams.forEach(LiveStream::close);
+      stream.close();
     }
   }
 

@@ -89,7 +89,8 @@ public final class KitchenDesk extends Desk {
 
   @Override
   void open() {
-    orders().accept(api().inbox(restaurant, "open", GrapevineApi.PAGE_MAX, null).json());
+    orders()
+        .accept(whole(cursor -> api().inbox(restaurant, "open", GrapevineApi.PAGE_MAX, cursor)));
     api().kitchen().dishes(restaurant).json().path("items").forEach(dishes::add);
   }
 
@@ -99,8 +100,8 @@ public final class KitchenDesk extends Desk {
   }
 
   @Override
-  List<LiveStream> follow() {
-    return List.of(api().followInbox(restaurant, orders(), this::ended));
+  LiveStream follow() {
+    return api().followInbox(restaurant, orders(), this::ended);
   }
 
   @Override

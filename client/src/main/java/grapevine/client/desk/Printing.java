@@ -14,14 +14,16 @@ import java.util.Set;
  */
 final class Printing {
   private static final Set<String> COOKED = Set.of("ACCEPTED", "PREPARING");
-  private static final int REMEMBERED_MAX = 1_000;
+
+  /** Twice the longest list, so that no order is forgotten while it is listed. */
+  private static final int REMEMBERED_MAX = 2_000;
 
   private final TicketPrinter printer;
   private boolean isOpen;
 
-  /** The orders as they were printed, by id. */
+  /** The orders as they were printed, by id. The one that was not seen for longest goes first. */
   private final Map<String, JsonNode> printed =
-      new LinkedHashMap<>() {
+      new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override

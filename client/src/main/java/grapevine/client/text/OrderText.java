@@ -183,6 +183,7 @@ public final class OrderText {
             Column.left("Number"),
             Column.left("Order"),
             Column.left("Status"),
+            Column.right("Away"),
             Column.flexible("Restaurant").optional(),
             Column.right("Total").optional(),
             Column.left("Placed, UTC").optional());
@@ -191,10 +192,12 @@ public final class OrderText {
           Printable.of(order, "number"),
           Printable.of(order, "id"),
           Printable.of(order, "status"),
+          AreaText.distance(order),
           Printable.of(order, "restaurantName"),
           screen.money(order.path("totalPence").asLong()),
           order.hasNonNull("wantedAt") ? when(order) : minute(Printable.of(order, "placedAt")));
     }
+    table.omitIfEmpty("Away");
     List<String> lines = table.lines(screen.width());
     lines.set(0, screen.bold(lines.get(0)));
     return lines;

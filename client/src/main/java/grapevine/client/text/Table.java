@@ -38,6 +38,7 @@ public final class Table {
 
   private final List<Column> columns;
   private final List<List<String>> rows = new ArrayList<>();
+  private final List<Integer> omitted = new ArrayList<>();
 
   public Table(Column... columns) {
     this.columns = List.of(columns);
@@ -45,6 +46,14 @@ public final class Table {
 
   public void row(String... cells) {
     rows.add(List.of(cells));
+  }
+
+  /** Leaves out the column with this heading if no row has anything in it. */
+  public void omitIfEmpty(String heading) {
+    int column = columns.stream().map(Column::heading).toList().indexOf(heading);
+    if (rows.stream().allMatch(row -> row.get(column).isEmpty())) {
+      omitted.add(column);
+    }
   }
 
   /**
@@ -55,6 +64,7 @@ public final class Table {
     for (int c = 0; c < columns.size(); c++) {
       shown.add(c);
     }
+    shown.removeAll(omitted);
     int last = columns.size() - 1;
     while (last >= 0 && excess(narrowest(shown), width) > 0) {
       if (columns.get(last).isOptional()) {

@@ -73,6 +73,43 @@ class BoardTest {
     assertThat(board.numbers()).hasSize(100);
   }
 
+  @Test
+  void the_offers_of_an_area_are_shown_nearest_first_and_keep_their_numbers() {
+    board.update(SCREEN, "offered", area(false, 300, 2_500));
+    board.update(SCREEN, "yours", page(false, 7));
+    assertThat(board.update(SCREEN, "offered", area(false, 300, 900, 2_500)))
+        .singleElement()
+        .asString()
+        .startsWith("NEW 4: ")
+        .endsWith("Saffron House, 900 m away");
+    assertThat(board.numbers()).containsExactly("1", "4", "2", "3");
+    assertThat(String.join("\n", board.lines(SCREEN)))
+        .containsSubsequence("Away", "300 m", "900 m", "2.5 km");
+  }
+
+  @Test
+  void a_cut_area_says_that_there_is_more_further_away() {
+    board.update(SCREEN, "offered", area(false, 300, 900));
+    assertThat(board.update(SCREEN, "offered", area(true, 300, 900)))
+        .singleElement()
+        .asString()
+        .startsWith("There are more deliveries further away.");
+    assertThat(board.update(SCREEN, "offered", area(true, 300, 500)))
+        .singleElement()
+        .asString()
+        .startsWith("NEW 3: ");
+    assertThat(String.join(" ", board.lines(SCREEN))).contains("further away");
+  }
+
+  /** A list as a stream gives it, with one order for each distance. */
+  private static JsonNode area(boolean hasMore, int... metres) {
+    ObjectNode page = (ObjectNode) page(false, metres);
+    for (int i = 0; i < metres.length; i++) {
+      ((ObjectNode) page.path("items").get(i)).put("distanceMetres", metres[i]);
+    }
+    return page.put("more", hasMore);
+  }
+
   /** A page with one order for each minute. */
   private static JsonNode page(boolean hasMore, int... minutes) {
     ObjectNode page = JsonNodeFactory.instance.objectNode();

@@ -10,6 +10,7 @@ import grapevine.ordering.OrderRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -48,9 +49,14 @@ class InboxesTest {
     Inbox claimed = new Inbox();
     try (LiveStream one =
             owner.through(fe2).followInbox(basket.restaurantId(), orders.seen::add, () -> {});
-        LiveStream two = rival.through(fe2).followDeliveries(false, offers.seen::add, () -> {});
+        LiveStream two =
+            rival
+                .through(fe2)
+                .followDeliveries(Optional.empty(), offers.seen::add, own -> {}, () -> {});
         LiveStream three =
-            courier.through(fe2).followDeliveries(true, claimed.seen::add, () -> {})) {
+            courier
+                .through(fe2)
+                .followDeliveries(Optional.empty(), offered -> {}, claimed.seen::add, () -> {})) {
       orders.awaitEmpty();
       offers.awaitEmpty();
       claimed.awaitEmpty();

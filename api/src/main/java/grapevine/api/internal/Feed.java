@@ -1,0 +1,59 @@
+package grapevine.api.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import okhttp3.HttpUrl;
+
+/**
+ * A request for events, and what to do with them. Used by one thread at a time, for one connection
+ * after the other.
+ */
+final class Feed {
+  /** Gets the events that have data. An {@link IOException} leads to a new connection. */
+  interface Reader {
+    void accept(ServerEvent event) throws IOException;
+  }
+
+  final Call call;
+  final Reader reader;
+
+  /**
+   * What to ask of a front end that is too old for the call. Empty if it has no substitute, and
+   * null if all releases know the call.
+   */
+  final List<Feed> earlier;
+
+  /** Null before the first event that has an id. */
+  String lastEventId;
+
+  private Feed(Call call, Reader reader, List<Feed> earlier) {
+    this.call = call;
+    this.reader = reader;
+    this.earlier = earlier;
+  }
+
+  /** Gives the watcher the data of each event as it is. */
+  static Feed of(Call call, Consumer<JsonNode> watcher) {
+    return new Feed(call, event -> watcher.accept(event.data()), null);
+  }
+
+  /** One stream for all these watches; at a front end of an earlier release, one for each. */
+  static Feed of(List<Watch> watches) {
+    HttpUrl.Builder url = HttpUrl.get("http://x/v1/events").newBuilder();
+    watches.forEach(watch -> url.addQueryParameter("watch", watch.name()));
+    List<WatchedList> lists = watches.stream().map(WatchedList::new).toList();
+    Reader reader =
+        event -> {
+          for (WatchedList list : lists) {
+            list.apply(event);
+          }
+        };
+    List<Feed> earlier =
+        watches.stream().anyMatch(watch -> watch.earlier() == null)
+            ? List.of()
+            : watches.stream().map(watch -> of(watch.earlier(), watch.watcher())).toList();
+    return new Feed(Call.get(Call.relative(url.build())), reader, earlier);
+  }
+}

@@ -1,0 +1,58 @@
+package grapevine.api.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.function.Consumer;
+
+/**
+ * One thing to follow in {@code /v1/events}. The watcher gets all of it, now and after every
+ * change: an order, or a page with {@code items}. Ask {@link #isCut} whether a page is complete.
+ *
+ * @param name the value of the parameter {@code watch}
+ * @param earlier the stream that has the same at a front end of an earlier release; null if there
+ *     is none
+ */
+public record Watch(String name, Call earlier, Consumer<JsonNode> watcher) {
+  private static final String ORDER = "order:";
+
+  public static Watch order(String orderId, Consumer<JsonNode> watcher) {
+    Call earlier = Call.get("/v1/orders/" + Call.segment(orderId) + "/events");
+    return new Watch(ORDER + orderId, earlier, watcher);
+  }
+
+  /** The open orders of a restaurant, the newest first. */
+  public static Watch orders(String restaurantId, Consumer<JsonNode> watcher) {
+    String earlier = "/v1/restaurants/" + Call.segment(restaurantId) + "/orders/events?limit=100";
+    return new Watch("orders:" + restaurantId, Call.get(earlier), watcher);
+  }
+
+  /** The deliveries that nobody has claimed, the newest first. */
+  public static Watch offers(Consumer<JsonNode> watcher) {
+    return new Watch("offers", Call.get("/v1/deliveries/events?mine=false&limit=100"), watcher);
+  }
+
+  /** The same near a postcode, the nearest first. */
+  public static Watch offers(String postcode, int withinMetres, Consumer<JsonNode> watcher) {
+    return new Watch("offers:" + postcode + ":" + withinMetres, null, watcher);
+  }
+
+  /** The courier's own deliveries. */
+  public static Watch claimed(Consumer<JsonNode> watcher) {
+    return new Watch("claimed", Call.get("/v1/deliveries/events?mine=true&limit=100"), watcher);
+  }
+
+  /** The first page of the account's inbox. */
+  public static Watch messages(boolean unread, Consumer<JsonNode> watcher) {
+    Call earlier = Call.get("/v1/messages/events?unread=" + unread);
+    return new Watch(unread ? "messages:unread" : "messages", earlier, watcher);
+  }
+
+  /** Whether the list goes on after this page. A watch says so in one way, a GET in another. */
+  public static boolean isCut(JsonNode page) {
+    return page.path("more").asBoolean() || page.path("nextCursor").isTextual();
+  }
+
+  /** Whether the watcher wants the only order of the list, and not a page. */
+  boolean isOfOneOrder() {
+    return name.startsWith(ORDER);
+  }
+}

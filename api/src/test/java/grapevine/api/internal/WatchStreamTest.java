@@ -1,0 +1,200 @@
+package grapevine.api.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import mockwebserver3.Dispatcher;
+import mockwebserver3.MockResponse;
+import mockwebserver3.MockWebServer;
+import mockwebserver3.RecordedRequest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A stream of watches and two fake front ends. The test decides when each pause ends. */
+class WatchStreamTest {
+  private static final Duration PATIENCE =
+      Duration.ofSeconds(20); // less than the silence that ends a stream
+  private static final String BOTH = "/v1/events?watch=offers&watch=claimed";
+  private static final String EARLIER_OFFERS = "/v1/deliveries/events?mine=false&limit=100";
+  private static final String EARLIER_CLAIMED = "/v1/deliveries/events?mine=true&limit=100";
+
+  private final MockWebServer first = new MockWebServer();
+  private final MockWebServer second = new MockWebServer();
+  private final BlockingQueue<JsonNode> offers = new LinkedBlockingQueue<>();
+  private final BlockingQueue<JsonNode> claimed = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Duration> pauses = new LinkedBlockingQueue<>();
+  private final BlockingQueue<RuntimeException> ends = new LinkedBlockingQueue<>();
+  private final Semaphore goOn = new Semaphore(0);
+  private final Map<String, MockResponse> atFirst = new ConcurrentHashMap<>();
+  private LiveStream stream;
+
+  @BeforeEach
+  void start() throws IOException {
+    first.setDispatcher(
+        new Dispatcher() {
+          @Override
+          public MockResponse dispatch(RecordedRequest request) {
+            return atFirst.getOrDefault(request.getTarget(), problem(404, "NOT_FOUND").build());
+          }
+        });
+    first.start();
+    second.start();
+  }
+
+  @AfterEach
+  void stop() {
+    stream.close();
+    first.close();
+    second.close();
+  }
+
+  @Test
+  void several_watches_share_one_stream() throws Exception {
+    atFirst.put(BOTH, staysOpen(list("offers", "a") + list("claimed", "b")));
+    watchBoth();
+    assertThat(firstId(offers)).isEqualTo("a");
+    assertThat(firstId(claimed)).isEqualTo("b");
+    assertThat(first.getRequestCount()).isEqualTo(1);
+  }
+
+  @Test
+  void a_front_end_of_an_earlier_release_is_asked_for_its_own_streams() throws Exception {
+    atFirst.put(EARLIER_OFFERS, staysOpen("data: {\"items\":[{\"id\":\"a\"}]}\n\n"));
+    atFirst.put(EARLIER_CLAIMED, staysOpen("data: {\"items\":[{\"id\":\"b\"}]}\n\n"));
+    watchBoth();
+    assertThat(firstId(offers)).isEqualTo("a");
+    assertThat(firstId(claimed)).isEqualTo("b");
+    assertThat(pauses).isEmpty();
+  }
+
+  @Test
+  void when_one_earlier_stream_ends_all_move_to_one_stream_at_a_newer_front_end() throws Exception {
+    atFirst.put(EARLIER_OFFERS, events("data: {\"items\":[{\"id\":\"a\"}]}\n\n").build());
+    atFirst.put(EARLIER_CLAIMED, staysOpen(""));
+    second.enqueue(staysOpen(list("offers", "c")));
+    watchBoth();
+    assertThat(firstId(offers)).isEqualTo("a");
+    goOn.release();
+    assertThat(firstId(offers)).isEqualTo("c");
+    assertThat(second.takeRequest().getTarget()).isEqualTo(BOTH);
+  }
+
+  @Test
+  void the_refusal_of_one_earlier_stream_ends_all() throws Exception {
+    atFirst.put(EARLIER_OFFERS, problem(401, "SESSION_EXPIRED").build());
+    atFirst.put(EARLIER_CLAIMED, staysOpen(""));
+    watchBoth();
+    assertThat(next(ends)).hasMessageStartingWith("SESSION_EXPIRED");
+  }
+
+  @Test
+  void an_area_passes_over_a_front_end_of_an_earlier_release() throws Exception {
+    second.enqueue(staysOpen(list("offers:DH1 3LE:800", "a")));
+    goOn.release();
+    watch(Watch.offers("DH1 3LE", 800, offers::add), Watch.claimed(claimed::add));
+    assertThat(firstId(offers)).isEqualTo("a");
+    assertThat(first.getRequestCount()).isEqualTo(1);
+  }
+
+  @Test
+  void an_unknown_order_is_not_taken_for_an_earlier_release() throws Exception {
+    String body = "{\"code\":\"ORDER_UNKNOWN\",\"watch\":\"order:x\"}";
+    atFirst.put("/v1/events?watch=order%3Ax", problem(404, "").body(body).build());
+    watch(Watch.order("x", offers::add));
+    assertThat(next(ends)).hasMessageStartingWith("ORDER_UNKNOWN");
+    assertThat(first.getRequestCount()).isEqualTo(1);
+  }
+
+  @Test
+  void a_busy_front_end_is_left_alone_for_as_long_as_it_asks() throws Exception {
+    atFirst.put(BOTH, problem(503, "OVERLOADED").addHeader("Retry-After", "7").build());
+    watchBoth();
+    assertThat(next(pauses)).isBetween(Duration.ofSeconds(7), Duration.ofSeconds(8));
+  }
+
+  @Test
+  void a_change_that_does_not_fit_leads_to_a_new_connection_and_the_whole_list() throws Exception {
+    String change = "event: order\ndata: {\"watch\":\"offers\",\"after\":\"x\",\"order\":{}}\n\n";
+    atFirst.put(BOTH, staysOpen(list("offers", "a") + change));
+    second.enqueue(staysOpen(list("offers", "b")));
+    goOn.release();
+    watchBoth();
+    assertThat(firstId(offers)).isEqualTo("a");
+    assertThat(firstId(offers)).isEqualTo("b");
+  }
+
+  @Test
+  void an_event_may_hold_a_thousand_long_orders() throws Exception {
+    String order = "{\"note\":\"" + "n".repeat(10_000) + "\"}";
+    String items = (order + ",").repeat(999) + order;
+    String event = "event: list\ndata: {\"watch\":\"offers\",\"items\":[" + items + "]}\n\n";
+    atFirst.put(BOTH, events(event).build());
+    watchBoth();
+    assertThat(next(offers).path("items").size()).isEqualTo(1_000);
+  }
+
+  @Test
+  void a_line_without_end_is_reported_and_not_read_again_and_again() throws Exception {
+    atFirst.put(BOTH, events("n".repeat((int) ServerEvent.LINE_BYTES_MAX + 2)).build());
+    watchBoth();
+    assertThat(next(ends)).hasMessageContaining("An event is longer than");
+  }
+
+  private void watchBoth() {
+    watch(Watch.offers(offers::add), Watch.claimed(claimed::add));
+  }
+
+  private void watch(Watch... watches) {
+    CurrentSession session = new CurrentSession();
+    stream =
+        new LiveStream(
+            List.of(first.url("/"), second.url("/")),
+            new FrontEndConnection(session, PATIENCE, FrontEnds.SILENT),
+            session,
+            Feed.of(List.of(watches)),
+            refusal -> false,
+            duration -> {
+              pauses.add(duration);
+              goOn.acquire();
+            },
+            ends::add);
+  }
+
+  private static String list(String watch, String id) {
+    return "event: list\ndata: {\"watch\":\"%s\",\"items\":[{\"id\":\"%s\"}],\"more\":false}\n\n"
+        .formatted(watch, id);
+  }
+
+  private static MockResponse.Builder events(String text) {
+    return new MockResponse.Builder().addHeader("Content-Type", "text/event-stream").body(text);
+  }
+
+  /** Announces more than it sends, so that the client goes on waiting. */
+  private static MockResponse staysOpen(String text) {
+    return events(text).setHeader("Content-Length", text.length() + 1).build();
+  }
+
+  private static MockResponse.Builder problem(int status, String code) {
+    return new MockResponse.Builder().code(status).body("{\"code\":\"" + code + "\"}");
+  }
+
+  private static String firstId(BlockingQueue<JsonNode> pages) throws InterruptedException {
+    return next(pages).at("/items/0/id").asText();
+  }
+
+  private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
+    T next = queue.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    assertThat(next).isNotNull();
+    return next;
+  }
+}

@@ -1,0 +1,67 @@
+package grapevine.client.command;
+
+import grapevine.client.api.Area;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options with which a courier chooses an area. */
+final class AreaOptions {
+  private static final int METRES_MIN = 100;
+  private static final int METRES_MAX = 30_000;
+  private static final int METRES_DEFAULT = 5_000;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Option(
+      names = "--postcode",
+      paramLabel = "POSTCODE",
+      description = "Only deliveries from restaurants near here, the nearest first.")
+  private String postcode;
+
+  /** Two words, so that 2 miles needs no quotes. */
+  @Option(
+      names = "--within",
+      paramLabel = "DISTANCE",
+      arity = "1..2",
+      hideParamSyntax = true,
+      completionCandidates = Distances.class,
+      description = "How near, such as 3km, 2 miles or 800m. Default: 5km.")
+  private List<String> within;
+
+  /** What a shell offers. */
+  static final class Distances implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of("800m", "3km", "5km", "10km", "2miles").iterator();
+    }
+  }
+
+  /** Empty if none was chosen. */
+  Optional<Area> area() {
+    if (postcode == null && within != null) {
+      throw usage("--within needs --postcode, the place to measure from");
+    }
+    return Optional.ofNullable(postcode).map(centre -> new Area(centre.strip(), metres()));
+  }
+
+  private int metres() {
+    if (within == null) {
+      return METRES_DEFAULT;
+    }
+    int metres = TypedAmount.metres(String.join(" ", within)).orElse(0);
+    if (metres < METRES_MIN || metres > METRES_MAX) {
+      throw usage("--within must be a distance from 100m to 30km, such as 3km, 2 miles or 800m");
+    }
+    return metres;
+  }
+
+  private ParameterException usage(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+}

@@ -77,6 +77,17 @@ class AreaCommandsTest {
   }
 
   @Test
+  void a_front_end_of_an_earlier_release_has_no_areas() {
+    String refusal =
+        """
+        {"code":"PARAMETER_INVALID",\
+        "detail":"The parameters of this path are: mine, restaurantId, limit, cursor."}""";
+    client.first.enqueue(json(400, refusal).build());
+    assertThat(deliveries("--postcode|DH1 3LE")).isEqualTo(2);
+    assertThat(client.errText).contains("earlier release, which has no areas");
+  }
+
+  @Test
   void the_shell_completes_distances() {
     assertThat(client.runBare("completion", "bash")).isZero();
     assertThat(client.out).contains("--within", "2miles");

@@ -7,6 +7,7 @@ import grapevine.api.internal.Answer;
 import grapevine.api.internal.Call;
 import grapevine.api.internal.FrontEnds;
 import grapevine.api.internal.LiveStream;
+import grapevine.api.internal.RequestFailed;
 import grapevine.api.internal.Watch;
 import grapevine.ordering.OrderRequest;
 import grapevine.ordering.QuoteRequest;
@@ -19,6 +20,9 @@ import okhttp3.HttpUrl;
 public final class GrapevineApi {
   /** The largest page size of a list. */
   public static final String PAGE_MAX = "100";
+
+  /** How front ends of earlier releases refuse a parameter that they do not know. */
+  private static final String UNKNOWN_PARAMETER = "The parameters of this path are";
 
   private final FrontEnds frontEnds;
 
@@ -158,18 +162,27 @@ public final class GrapevineApi {
 
   /** The deliveries in an area that nobody has claimed, the nearest first. */
   public Answer deliveries(Area area, String limit, String cursor) {
-    return frontEnds.send(
-        Call.get(
-            Call.relative(
-                new HttpUrl.Builder().scheme("http").host("x").addPathSegments("v1/deliveries"),
-                "postcode",
-                area.postcode(),
-                "withinMetres",
-                String.valueOf(area.withinMetres()),
-                "limit",
-                limit,
-                "cursor",
-                cursor)));
+    String relative =
+        Call.relative(
+            new HttpUrl.Builder().scheme("http").host("x").addPathSegments("v1/deliveries"),
+            "postcode",
+            area.postcode(),
+            "withinMetres",
+            String.valueOf(area.withinMetres()),
+            "limit",
+            limit,
+            "cursor",
+            cursor);
+    try {
+      return frontEnds.send(Call.get(relative));
+    } catch (RequestFailed e) {
+      if (!e.problem().detail().startsWith(UNKNOWN_PARAMETER)) {
+        throw e;
+      }
+      String why =
+          "This server is of an earlier release, which has no areas. Leave out --postcode.";
+      throw new RequestFailed(e.problem().withDetail(why), null);
+    }
   }
 
   /**

@@ -63,11 +63,15 @@ final class Customer {
 
   /** One dish, in the quantity that reaches the restaurant's minimum order. */
   OrderRequest basket(String frontEnd) {
+    return basket(frontEnd, POSTCODE);
+  }
+
+  OrderRequest basket(String frontEnd, String postcode) {
     GrapevineApi api = through(frontEnd);
     RestaurantSearch search =
-        new RestaurantSearch(POSTCODE, OPEN_24_HOURS, null, true, null, 1, null);
+        new RestaurantSearch(postcode, OPEN_24_HOURS, null, true, null, 1, null);
     JsonNode restaurant = api.restaurants(search).json().at("/items/0");
-    return basket(frontEnd, restaurant, POSTCODE);
+    return basket(frontEnd, restaurant, postcode);
   }
 
   /**

@@ -1,0 +1,155 @@
+package grapevine.client.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import grapevine.client.api.AccountCalls;
+import grapevine.ordering.OrderRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the terminal shows kitchens and couriers of a real cluster. */
+class DesksTest {
+  private static final String PASSWORD = "correct horse";
+  private static final String DURHAM = "DH1 3LE";
+  private static final String NEWCASTLE = "NE1 7RU";
+  private static final String PLYMOUTH = "PL4 8AA";
+
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+
+  private static Customer owner;
+  private static Customer courier;
+
+  private final String fe1 = cluster.frontEnd(1);
+  private final Customer customer = new Customer(folder.resolve("customer.json"));
+
+  @BeforeAll
+  static void signUp() {
+    owner = account("Olga", "RESTAURANT");
+    courier = account("Cora", "COURIER");
+    account("Rita", "COURIER");
+  }
+
+  @Test
+  void a_delivery_that_waits_while_250_others_are_completed_stays_at_both_desks() throws Exception {
+    OrderRequest basket = basketIn(PLYMOUTH);
+    JsonNode buried = offer(basket);
+    move(owner, buried, "prepare", "ready");
+    try (PipedClient kitchen = run("Olga", "kitchen", basket.restaurantId());
+        PipedClient rival = run("Rita", "courier")) {
+      assertIsReadyIn(kitchen.awaitText("kitchen > "), buried);
+      assertIsReadyIn(rival.awaitText("courier > "), buried);
+      for (int i = 0; i < 250; i++) {
+        JsonNode order = offer(basket);
+        move(owner, order, "prepare", "ready");
+        move(courier, order, "claim", "pick-up", "deliver");
+      }
+      // A desk that shows a later order has caught up. Its price tells it from all the others.
+      String last = total(offer(Customer.oneMoreOf(basket)));
+      kitchen.awaitText(last);
+      rival.awaitText(last);
+      assertIsReadyIn(kitchen.answerTo("list"), buried);
+      assertIsReadyIn(rival.answerTo("list"), buried);
+    }
+    try (PipedClient kitchen = run("Olga", "kitchen", basket.restaurantId());
+        PipedClient rival = run("Rita", "courier")) {
+      assertIsReadyIn(kitchen.awaitText("kitchen > "), buried);
+      assertIsReadyIn(rival.awaitText("courier > "), buried);
+    }
+  }
+
+  @Test
+  void a_courier_sees_the_offers_of_an_area_nearest_first_with_their_distances() throws Exception {
+    String plymouth = number(offer(basketIn(PLYMOUTH)));
+    String newcastle = number(offer(basketIn(NEWCASTLE)));
+    String durham;
+    try (PipedClient desk = run("Rita", "courier", "--postcode", DURHAM, "--within", "18 miles")) {
+      assertThat(desk.awaitText("courier > "))
+          .contains("within 29.0 km of DH1 3LE")
+          .containsPattern(newcastle + " +ACCEPTED +2\\d\\.\\d km");
+      durham = number(offer(basketIn(DURHAM)));
+      assertThat(desk.awaitText("away")).contains("NEW 2: " + durham);
+      assertThat(desk.answerTo("list"))
+          .containsSubsequence("Away", durham, newcastle)
+          .doesNotContain(plymouth);
+    }
+    assertThat(deliveries("--postcode", NEWCASTLE, "--within", "30km"))
+        .containsSubsequence("Away", newcastle, durham)
+        .doesNotContain(plymouth);
+    assertThat(deliveries("--postcode", DURHAM)).contains(durham).doesNotContain(newcastle);
+    assertThat(deliveries())
+        .containsSubsequence(durham, newcastle, plymouth)
+        .doesNotContain("Away");
+  }
+
+  private static void assertIsReadyIn(String list, JsonNode order) {
+    assertThat(list).containsPattern(number(order) + " +READY");
+  }
+
+  private String deliveries(String... options) throws IOException {
+    String[] command =
+        Stream.concat(Stream.of("deliveries"), Stream.of(options)).toArray(String[]::new);
+    PipedClient client = run("Rita", command);
+    client.close();
+    return client.awaitText("Number");
+  }
+
+  private PipedClient run(String name, String... command) throws IOException {
+    return new PipedClient(fe1, folder.resolve(name + ".json"), command);
+  }
+
+  /** A basket at a restaurant near this postcode, which then belongs to Olga. */
+  private OrderRequest basketIn(String postcode) {
+    OrderRequest basket = customer.basket(fe1, postcode);
+    owner
+        .through(fe1)
+        .accounts()
+        .own(basket.restaurantId(), "Olga", key(), RunningCluster.KEY.linkCredential());
+    return basket;
+  }
+
+  /** Places an order and accepts it, which offers it to couriers. */
+  private JsonNode offer(OrderRequest basket) {
+    JsonNode order = customer.through(fe1).place(basket, key()).json();
+    move(owner, order, "accept");
+    return order;
+  }
+
+  private void move(Customer who, JsonNode order, String... words) {
+    for (String word : words) {
+      who.through(fe1)
+          .move(order.path("id").asText(), word, JsonNodeFactory.instance.objectNode(), key());
+    }
+  }
+
+  private static String number(JsonNode order) {
+    return order.path("number").asText();
+  }
+
+  private static String total(JsonNode order) {
+    long pence = order.path("totalPence").asLong();
+    return "\u00a3%d.%02d".formatted(pence / 100, pence % 100);
+  }
+
+  private static String key() {
+    return UUID.randomUUID().toString();
+  }
+
+  private static Customer account(String name, String role) {
+    Customer person = new Customer(folder.resolve(name + ".json"));
+    AccountCalls calls = person.through(cluster.frontEnd(1)).accounts();
+    calls.create(name, PASSWORD, role, "create", RunningCluster.KEY.linkCredential());
+    calls.logIn(name, PASSWORD);
+    return person;
+  }
+}

@@ -1,0 +1,73 @@
+package grapevine.client.endtoend;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import grapevine.api.internal.FrontEnds;
+import grapevine.api.internal.WaitListener;
+import grapevine.client.ClientMain;
+import grapevine.client.command.UserTerminal;
+import grapevine.client.dialogue.LineSource;
+import grapevine.client.text.Screen;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * A command that runs in this JVM while the test goes on. Unlike {@link Tmux}, it keeps all output,
+ * however long. Closing it ends its input, and expects the exit code 0.
+ */
+final class PipedClient implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
+  private final PipedOutputStream keys = new PipedOutputStream();
+  private final CompletableFuture<Integer> exitCode;
+
+  PipedClient(String frontEnd, Path session, String... command) throws IOException {
+    PipedInputStream input = new PipedInputStream(keys);
+    PrintStream out = new PrintStream(shown, true, UTF_8);
+    UserTerminal terminal =
+        new UserTerminal(
+            () -> LineSource.of(input),
+            true,
+            new Screen(out, out, 160, false, "\u00a3"),
+            Map.of("GRAPEVINE_FRONT_ENDS", frontEnd),
+            FrontEnds.Pause.SLEEPING,
+            WaitListener.NONE);
+    String[] words =
+        Stream.concat(Stream.of(command), Stream.of("--session", session.toString()))
+            .toArray(String[]::new);
+    exitCode =
+        CompletableFuture.supplyAsync(
+            () -> ClientMain.run(terminal, words), work -> new Thread(work, "client").start());
+  }
+
+  /** Waits for this text, and returns all that was shown. */
+  String awaitText(String text) {
+    await().atMost(PATIENCE).untilAsserted(() -> assertThat(shown.toString(UTF_8)).contains(text));
+    return shown.toString(UTF_8);
+  }
+
+  /** Types a command at a desk, and returns what is shown from then until the next prompt. */
+  String answerTo(String line) throws IOException {
+    shown.reset();
+    keys.write((line + "\n").getBytes(UTF_8));
+    keys.flush();
+    return awaitText(" > ");
+  }
+
+  @Override
+  public void close() throws IOException {
+    keys.close();
+    assertThat(exitCode).succeedsWithin(PATIENCE).as(shown.toString(UTF_8)).isEqualTo(0);
+  }
+}

@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  */
 final class Evening {
   private static final int OPENING_AT_ONCE = 32;
-  private static final long OPENING_MILLIS_MAX = 120_000;
+  private static final long OPENING_MILLIS_MAX = 300_000;
   private static final long NO_ROOM_MILLIS = 20_000;
   private static final long DRAIN_MILLIS_MAX = 60_000;
   private static final long LAST_NEWS_MILLIS = 500;
@@ -123,6 +123,7 @@ final class Evening {
     Map<String, Double> cores = new LinkedHashMap<>();
     cpuMillis()
         .forEach((name, used) -> cores.put(name, (used - before.get(name)) / measuredMillis));
+    tally.streamsOpen = countLive();
     drain();
     return StepResult.of(rate, isWarmUp, tally, cores);
   }

@@ -81,11 +81,11 @@ final class Report {
             .collect(Collectors.joining(", "));
     line("     cores (ms/order): %s", processes);
     line(
-        "     seen: %,d orders by kitchens, %,d offers by couriers, %,d steps by customers; generator late %s",
-        step.kitchensSee().count(),
-        step.couriersSee().count(),
-        step.customersSee().count(),
-        times(step.generatorLate()));
+        "     seen: %,d orders by kitchens, %,d offers by couriers, %,d steps by customers",
+        step.kitchensSee().count(), step.couriersSee().count(), step.customersSee().count());
+    line(
+        "     %,d streams stayed open; the generator was late by %s",
+        step.streamsOpen(), times(step.generatorLate()));
     if (!step.failures().isEmpty()) {
       line("     failed: %s", step.failures());
     }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 /**
  * What one rate has shown. Each wait for a screen counts from the moment when the step was sent.
  *
+ * @param streamsOpen how many of the streams that stay all evening were open at the end
  * @param failures why orders were not delivered
  * @param refusals why requests were repeated and streams opened again
  * @param generatorLate how long after their time orders began
@@ -20,6 +21,7 @@ record StepResult(
     boolean held,
     int orders,
     int delivered,
+    long streamsOpen,
     Map<String, Integer> failures,
     Map<String, Integer> refusals,
     Latency calls,
@@ -41,6 +43,7 @@ record StepResult(
         tally.holds(),
         tally.orders,
         tally.done,
+        tally.streamsOpen,
         new TreeMap<>(tally.failures),
         new TreeMap<>(tally.refusals),
         Latency.of(tally.calls),

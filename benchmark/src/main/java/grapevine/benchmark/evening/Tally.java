@@ -16,6 +16,7 @@ final class Tally {
   int orders;
   int done;
   int running;
+  long streamsOpen;
 
   static void since(long nanos, Histogram micros) {
     micros.recordValue(Math.max(0, System.nanoTime() - nanos) / 1000);

@@ -18,6 +18,7 @@ import grapevine.protocol.Token;
 import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.simulator.check.Probe;
+import grapevine.simulator.check.ScannedOrder;
 import grapevine.simulator.client.Business;
 import java.util.EnumMap;
 import java.util.Map;
@@ -56,6 +57,23 @@ public final class Marks implements Probe {
     reached(Mark.KITCHEN_EDITED, seen.kitchenEdits());
     reached(Mark.QUARTER_FULL, seen.quartersFull());
     reached(Mark.ORDER_SHORTENED, seen.ordersShortened());
+  }
+
+  /** Adds the marks of an order that a replica manager has changed. */
+  void changed(ScannedOrder before, ScannedOrder after) {
+    if (after.isOffered() && !before.isOffered()) {
+      reached(
+          after.facts().pickUp() == null ? Mark.OFFERED_WITHOUT_A_CELL : Mark.OFFERED_IN_A_CELL);
+      reachedIf(after.isForLater(), Mark.OFFERED_FOR_LATER);
+      reachedIf(before.claim() != null, Mark.OFFERED_AGAIN);
+    }
+    reachedIf(before.isOffered() && after.claim() != null, Mark.OFFER_CLAIMED);
+    reachedIf(!after.placed().equals(before.placed()), Mark.ORDER_ROW_REPLACED);
+    boolean isEventReplaced = !after.events().containsAll(before.events());
+    reachedIf(isEventReplaced, Mark.EVENT_REPLACED);
+    if (before.status().isFinal() && !after.status().isFinal()) {
+      reached(isEventReplaced ? Mark.FINISH_TAKEN_BACK : Mark.ORDER_REOPENED);
+    }
   }
 
   long count(Mark mark) {

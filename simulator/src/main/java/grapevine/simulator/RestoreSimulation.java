@@ -9,6 +9,7 @@ import grapevine.protocol.VectorTimestamp;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.Probes;
+import grapevine.simulator.check.SameAsScan;
 import grapevine.simulator.client.ReturningClient;
 import grapevine.simulator.disk.SqliteDisk;
 import grapevine.simulator.world.Dice;
@@ -38,6 +39,9 @@ final class RestoreSimulation {
   private static final int CLIENTS = 4;
   private static final int INCARNATIONS_LATER = 5000;
 
+  /** To {@link SameAsScan}, the backup is a member that joins and is the donor of all new ones. */
+  private static final MemberId BACKUP = new MemberId("backup", 1);
+
   /** A starting replica manager accepts updates after at most 2 s. Then a call takes some ms. */
   private static final long GO_ON_MICROS = 4 * Timeline.SECOND;
 
@@ -57,6 +61,7 @@ final class RestoreSimulation {
   private final List<ReturningClient> clients;
   private final TreeMap<MemberId, SqliteDisk> disks = new TreeMap<>();
   private final List<Payload> backedUp = new ArrayList<>();
+  private final SameAsScan openWork = SameAsScan.afterStartsOnly();
   private VectorTimestamp begun;
 
   private RestoreSimulation(long seed, Path directory, Trace trace) {
@@ -129,6 +134,7 @@ final class RestoreSimulation {
     }
     Map.Entry<String, ReplicaReport> donor = fate.pick(able);
     disks.get(donor.getValue().member()).backUp(backup);
+    openWork.backedUp(donor.getValue().member(), BACKUP);
     for (ReturningClient client : clients) {
       client.placed().stream()
           .filter(order -> isShown(world, donor.getKey(), order))
@@ -140,7 +146,8 @@ final class RestoreSimulation {
   private void goOn(NewCluster cluster) {
     Probes probes =
         new Probes(
-            List.of(Probes.sinceRestore(settings.replicas(), settings.tolerated()), first()));
+            List.of(
+                Probes.sinceRestore(settings.replicas(), settings.tolerated()), openWork, first()));
     World world =
         new World(settings, me -> restored(me, cluster), probes, trace, dice.fork("next"));
     try (world) {
@@ -183,6 +190,7 @@ final class RestoreSimulation {
 
   private SqliteDisk restored(MemberId founder, NewCluster cluster) {
     MemberId member = new MemberId(founder.name(), founder.incarnation() + INCARNATIONS_LATER);
+    openWork.joined(BACKUP, member);
     return SqliteDisk.restored(directory, member, cluster);
   }
 
@@ -197,7 +205,7 @@ final class RestoreSimulation {
   }
 
   private Probes all() {
-    return Probes.all(settings.replicas(), settings.tolerated());
+    return new Probes(List.of(Probes.all(settings.replicas(), settings.tolerated()), openWork));
   }
 
   private static boolean isShown(World world, String replica, Payload order) {

@@ -4,6 +4,7 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Probes;
+import grapevine.simulator.check.SameAsScan;
 import grapevine.simulator.client.Business;
 import grapevine.simulator.client.Racers;
 import grapevine.simulator.client.SteadyClient;
@@ -112,7 +113,7 @@ public final class Simulation {
     Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
     boolean isMixed = kinds.contains(FaultKind.OTHER_RELEASE);
     this.releases = new Releases(checkers, dice.fork("releases"), isMixed);
-    Probes probes = new Probes(List.of(checkers, marks, releases));
+    Probes probes = new Probes(List.of(checkers, new SameAsScan(marks::changed), marks, releases));
     this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
     releases.begin(world);
     new LinkObserver(world, probes).begin();

@@ -10,6 +10,7 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
+import grapevine.simulator.disk.OpenLists;
 
 /**
  * Observes the events of all replica managers as they happen. A checker implements it, keeps its
@@ -21,6 +22,9 @@ public interface Probe {
    * A process has opened its disk. The core has not carried out the effects of {@code start} yet.
    */
   default void opened(MemberId replica, DurableState recovered) {}
+
+  /** The process that opened the disk shows these lists of open work, until it dies. */
+  default void shows(MemberId replica, OpenLists lists) {}
 
   /** The process that opened the disk has a release that knows this feature level. */
   default void reads(MemberId replica, int level) {}

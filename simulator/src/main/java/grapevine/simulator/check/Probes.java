@@ -10,6 +10,7 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
+import grapevine.simulator.disk.OpenLists;
 import java.util.List;
 
 /** Passes every event on to several probes, until one of them reports a violation. */
@@ -19,7 +20,7 @@ public record Probes(List<Probe> probes) implements Probe {
   }
 
   /**
-   * Creates all checkers for one run.
+   * Creates all checkers for one run but {@link SameAsScan}, which outlives a restore.
    *
    * @param members number of founders
    * @param tolerated how many disks may be lost at once
@@ -74,6 +75,11 @@ public record Probes(List<Probe> probes) implements Probe {
   @Override
   public void opened(MemberId replica, DurableState recovered) {
     probes.forEach(probe -> probe.opened(replica, recovered));
+  }
+
+  @Override
+  public void shows(MemberId replica, OpenLists lists) {
+    probes.forEach(probe -> probe.shows(replica, lists));
   }
 
   @Override

@@ -7,11 +7,14 @@ import java.util.List;
 
 /**
  * Everything that people do besides placing and moving orders: writing messages, managing accounts,
- * running restaurants, and letting orders expire. Each group checks its answers during the run, and
- * once more at the end.
+ * running restaurants, delivering, and letting orders expire. Each group checks its answers during
+ * the run, and once more at the end.
  */
 public final class Business {
   private static final double PRESENT = 0.5;
+
+  /** A crew waits for each answer, so under faults it gets only a few orders to the door. */
+  private static final int DELIVERY_CREWS = 3;
 
   private final World world;
   private final Talkers talkers;
@@ -49,7 +52,11 @@ public final class Business {
     this.owners = new Owners(world, dice.fork("owners"), isOneDiskEnough);
     this.diners = new Diners(world, dice.fork("diners"), isOneDiskEnough);
     this.parties = new ArrayList<>();
-    for (Party party : List.of(talkers, registrar, kitchen, owners, diners)) {
+    List<Party> all = new ArrayList<>(List.of(talkers, registrar, kitchen, owners, diners));
+    for (int i = 1; i <= DELIVERY_CREWS; i++) {
+      all.add(new Deliveries("crew " + i, world, dice.fork("crew " + i), isOneDiskEnough));
+    }
+    for (Party party : all) {
       // Only some take part in a run: each costs time, and many together may hide a bug.
       if (dice.chance(PRESENT)) {
         parties.add(party);

@@ -13,6 +13,7 @@ import grapevine.protocol.DiskFullException;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.ExecutedOperations;
+import grapevine.protocol.ExecutedOperations.Execution;
 import grapevine.protocol.Journal;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
@@ -262,6 +263,11 @@ public final class MemoryDisk implements Disk {
     public Optional<Unanswered> unanswered(CallId order) {
       requireOpen();
       return rows.unanswered(order, saved.timestamps);
+    }
+
+    @Override
+    public OpenLists lists() {
+      return OpenLists.inMemory(() -> rows.stateAt(saved.timestamps));
     }
 
     @Override

@@ -4,6 +4,7 @@ import grapevine.database.NewCluster;
 import grapevine.database.QueryReader;
 import grapevine.database.ReplicaDatabase;
 import grapevine.database.SnapshotInstall;
+import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.answer.UnansweredOrders;
 import grapevine.ordering.answer.UnansweredOrders.Unanswered;
@@ -127,6 +128,21 @@ public final class SqliteDisk implements Disk {
     @Override
     public Optional<Unanswered> unanswered(CallId order) {
       return unansweredOrders.find(order);
+    }
+
+    @Override
+    public OpenLists lists() {
+      return new OpenLists() {
+        @Override
+        public <T> T read(CommittedStates.Reading<T> reading) {
+          return reader.newest(reading);
+        }
+
+        @Override
+        public int unwrittenRows() {
+          return database.recentRows();
+        }
+      };
     }
 
     @Override

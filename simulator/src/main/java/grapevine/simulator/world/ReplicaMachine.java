@@ -137,6 +137,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     openDisk = disk.open();
     me = openDisk.recovered().me();
     probe.opened(me, openDisk.recovered());
+    probe.shows(me, openDisk.lists());
     WatchedDisk watched = new WatchedDisk(openDisk, probe, crashPoint);
     core =
         new ReplicaManager(

@@ -1,0 +1,133 @@
+package grapevine.simulator.check;
+
+import grapevine.ordering.Operation;
+import grapevine.ordering.ShortenOrder;
+import grapevine.ordering.state.ListCursor;
+import grapevine.protocol.CallId;
+import grapevine.protocol.LogRecord;
+import grapevine.simulator.check.ScannedOrder.Claim;
+import grapevine.simulator.check.ScannedOrder.Entry;
+import grapevine.simulator.check.ScannedOrder.Row;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * The orders, their events and their claims that one replica manager has committed, and the lists
+ * of open work that follow from them. When a row of an order changes, the order is put together
+ * again from a scan of all rows.
+ */
+final class ExecutedOrders {
+  private static final Comparator<Row> SMALLER =
+      Comparator.comparingLong(Row::lamport).thenComparingLong(Row::contentHash);
+
+  private static final Comparator<Entry> NEWEST_FIRST =
+      Comparator.comparing(Entry::place, ListCursor.OLDEST_FIRST).reversed();
+
+  private final Map<CallId, Row> rows = new LinkedHashMap<>();
+  // By order id.
+  private final Map<String, Claim> claims = new LinkedHashMap<>();
+  private final Set<CallId> decided = new LinkedHashSet<>();
+
+  private final Map<String, ScannedOrder> orders = new LinkedHashMap<>();
+  private final Map<Long, List<Entry>> lists = new LinkedHashMap<>();
+  private final BiConsumer<ScannedOrder, ScannedOrder> changes;
+
+  /**
+   * @param changes gets each order that changes, as it was and as it is
+   */
+  ExecutedOrders(BiConsumer<ScannedOrder, ScannedOrder> changes) {
+    this.changes = changes;
+  }
+
+  ExecutedOrders copy() {
+    ExecutedOrders copy = new ExecutedOrders(changes);
+    copy.rows.putAll(rows);
+    copy.claims.putAll(claims);
+    copy.decided.addAll(decided);
+    orders.keySet().forEach(copy::scan);
+    return copy;
+  }
+
+  /** The newest first. */
+  List<Entry> list(long list) {
+    return lists.getOrDefault(list, List.of());
+  }
+
+  /** Whether the operation can change a list. */
+  static boolean isOfAnOrder(Operation operation) {
+    return operation instanceof Operation.PlaceOrder
+        || operation instanceof Operation.OrderCommand
+        || operation instanceof ShortenOrder
+        || operation instanceof Operation.ClaimDelivery
+        || operation instanceof Operation.ReleaseDelivery;
+  }
+
+  /** R10: of two variants of a call id the smaller one is kept. */
+  void execute(LogRecord record, Operation operation) {
+    Row row = new Row(record.callId(), record.update().lamport(), record.contentHash(), operation);
+    Row other = rows.get(row.callId());
+    if (other == null || SMALLER.compare(row, other) < 0) {
+      rows.put(row.callId(), row);
+      scan(operation.orderId());
+      if (other != null) {
+        scan(other.operation().orderId());
+      }
+    }
+  }
+
+  /** For a forced update that was not refused. Only the first of a call id has an effect. */
+  void grant(LogRecord record, Operation operation) {
+    if (!decided.add(record.callId())) {
+      return;
+    }
+    if (operation instanceof Operation.ClaimDelivery claim) {
+      claims.putIfAbsent(claim.orderId(), new Claim(claim.courier(), record.dot().n()));
+      scan(claim.orderId());
+    } else if (operation instanceof Operation.ReleaseDelivery release) {
+      claims.remove(release.orderId());
+      scan(release.orderId());
+    } else {
+      execute(record, operation);
+    }
+  }
+
+  private void scan(String orderId) {
+    Row placed = null;
+    List<Row> events = new ArrayList<>();
+    for (Row row : rows.values()) {
+      if (!row.operation().orderId().equals(orderId)) {
+        continue;
+      }
+      if (row.operation() instanceof Operation.PlaceOrder) {
+        placed = row;
+      } else {
+        events.add(row);
+      }
+    }
+    if (placed != null) {
+      relist(new ScannedOrder(placed, events, claims.get(orderId)));
+    }
+  }
+
+  private void relist(ScannedOrder order) {
+    ScannedOrder before = orders.put(order.facts().orderId(), order);
+    if (before != null) {
+      changes.accept(before, order);
+      for (Entry entry : before.entries()) {
+        List<Entry> list = lists.get(entry.list());
+        list.remove(Collections.binarySearch(list, entry, NEWEST_FIRST));
+      }
+    }
+    for (Entry entry : order.entries()) {
+      List<Entry> list = lists.computeIfAbsent(entry.list(), any -> new ArrayList<>());
+      list.add(-1 - Collections.binarySearch(list, entry, NEWEST_FIRST), entry);
+    }
+  }
+}

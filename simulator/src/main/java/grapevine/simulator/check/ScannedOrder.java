@@ -1,0 +1,159 @@
+package grapevine.simulator.check;
+
+import grapevine.ordering.OfferCell;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OrderCommandKind;
+import grapevine.ordering.OrderStatus;
+import grapevine.ordering.Service;
+import grapevine.ordering.ShortenOrder;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.catalogue.Position;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Payload;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * An order as a scan of all executed operations finds it. It follows the contract but does not use
+ * the code that keeps the real lists, so that the two can be compared.
+ *
+ * @param events its commands and {@link ShortenOrder}s
+ * @param claim null while no courier has it
+ */
+public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
+  private static final long HASH_FACTOR = 0x9e3779b97f4a7c15L;
+
+  /** The variant of a call id that counts (R10). */
+  public record Row(CallId callId, long lamport, long contentHash, Operation operation) {}
+
+  /**
+   * @param decision its number among all forced decisions
+   */
+  public record Claim(String courier, long decision) {}
+
+  /**
+   * A place at which the order must stand.
+   *
+   * @param content a hash of what the order's version stands for: its rows and its claim
+   */
+  record Entry(String listName, long list, ListCursor place, Position pickUp, long content) {}
+
+  public Operation.PlaceOrder facts() {
+    return (Operation.PlaceOrder) placed.operation;
+  }
+
+  public OrderStatus status() {
+    OrderStatus status = OrderStatus.PLACED;
+    for (Row event : events) {
+      if (event.operation instanceof Operation.OrderCommand command) {
+        status = status.join(command.target());
+      }
+    }
+    return status;
+  }
+
+  public boolean isForLater() {
+    return facts().timing() != null && facts().timing().dueAtMillis() != null;
+  }
+
+  public boolean isOffered() {
+    return facts().service() == Service.DELIVERY
+        && claim == null
+        && List.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY)
+            .contains(status());
+  }
+
+  List<Entry> entries() {
+    List<Entry> entries = new ArrayList<>();
+    if (status().isFinal()) {
+      return entries;
+    }
+    String restaurant = facts().restaurantId();
+    entries.add(
+        whenDue(
+            "the kitchen of " + restaurant,
+            Subjects.ofRestaurant(restaurant),
+            dueAtMillis(),
+            null));
+    if (status() == OrderStatus.PLACED) {
+      entries.add(entry("the unanswered orders", Subjects.ofUnanswered(), dueAtMillis(), null));
+    }
+    if (claim != null) {
+      entries.add(
+          entry(
+              "the claims of " + claim.courier,
+              Subjects.ofCourier(claim.courier),
+              claim.decision,
+              null));
+    }
+    if (isOffered()) {
+      OfferCell cell = OfferCell.of(facts().pickUp());
+      entries.add(whenDue("all offers", Subjects.ofDeliveries(), offeredAtMillis(), null));
+      entries.add(
+          whenDue("the offers in " + cell, cell.key(), offeredAtMillis(), facts().pickUp()));
+      entries.add(
+          whenDue(
+              "the offers of " + restaurant, Subjects.ofOffers(restaurant), dueAtMillis(), null));
+    }
+    return entries;
+  }
+
+  /** The keys of all lists in which this operation could make an order stand, rightly or not. */
+  static List<Long> listsOf(Operation operation) {
+    if (operation instanceof Operation.ClaimDelivery claimed) {
+      return List.of(Subjects.ofCourier(claimed.courier()));
+    }
+    List<Long> lists = new ArrayList<>();
+    if (operation instanceof Operation.PlaceOrder order) {
+      lists.add(Subjects.ofUnanswered());
+      for (long list :
+          List.of(
+              Subjects.ofRestaurant(order.restaurantId()),
+              Subjects.ofDeliveries(),
+              OfferCell.of(order.pickUp()).key(),
+              Subjects.ofOffers(order.restaurantId()))) {
+        lists.add(list);
+        lists.add(Listing.forLater(list));
+      }
+    }
+    return lists;
+  }
+
+  private long dueAtMillis() {
+    return isForLater() ? facts().timing().dueAtMillis() : facts().placedAtMillis();
+  }
+
+  /** Since its first acceptance. An order that is accepted early is offered when it is due. */
+  private long offeredAtMillis() {
+    List<Long> times = new ArrayList<>();
+    for (Row event : events) {
+      if (event.operation instanceof Operation.OrderCommand command
+          && command.kind() == OrderCommandKind.ACCEPT) {
+        times.add(command.dueAtMillis() == null ? command.atMillis() : command.dueAtMillis());
+      }
+    }
+    return times.isEmpty() ? dueAtMillis() : Collections.min(times);
+  }
+
+  private Entry whenDue(String name, long list, long atMillis, Position pickUp) {
+    return isForLater()
+        ? entry(name + " for later", Listing.forLater(list), atMillis, pickUp)
+        : entry(name, list, atMillis, pickUp);
+  }
+
+  private Entry entry(String name, long list, long atMillis, Position pickUp) {
+    return new Entry(name, list, new ListCursor(atMillis, placed.callId), pickUp, content());
+  }
+
+  private long content() {
+    long hash = claim == null ? 0 : Payload.of(claim.courier).fingerprint(claim.decision);
+    hash = HASH_FACTOR * hash + placed.contentHash;
+    for (long event : events.stream().mapToLong(Row::contentHash).sorted().toArray()) {
+      hash = HASH_FACTOR * hash + event;
+    }
+    return hash;
+  }
+}

@@ -1,0 +1,266 @@
+package grapevine.simulator.client;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OrderMove;
+import grapevine.ordering.OrderStatus;
+import grapevine.ordering.Quarter;
+import grapevine.ordering.Query;
+import grapevine.ordering.QuoteRequest;
+import grapevine.ordering.QuotedLine;
+import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
+import grapevine.ordering.catalogue.Position;
+import grapevine.simulator.client.TokenHolder.Request;
+import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.World;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongFunction;
+
+/**
+ * Takes deliveries from the kitchen to the door, so that every list of open work has orders that
+ * come, change and go. A rival sometimes acts at the same moment, even under the same key. The
+ * lists are checked by {@link grapevine.simulator.check.SameAsScan}.
+ */
+final class Deliveries implements Party {
+  private static final long PAUSE_MICROS = 40 * Timeline.MILLI;
+  private static final int AT_ONCE = 2;
+  private static final List<String> RESTAURANTS = List.of("north", "south");
+  private static final List<String> COURIERS = List.of("bike", "van");
+  private static final List<Position> PICK_UPS =
+      List.of(new Position(54.77, -1.57), new Position(50.37, -4.14));
+
+  /** Without those that earlier releases do not know (R26). */
+  private static final Set<OrderMove> MOVES =
+      EnumSet.complementOf(EnumSet.of(OrderMove.CUSTOMER_DECLINES, OrderMove.OPERATOR_CANCELS));
+
+  private final TokenHolder dispatcher;
+  private final TokenHolder rival;
+  private final Dice dice;
+  private final List<Delivery> open = new ArrayList<>();
+  private boolean isRaised;
+  private int keys;
+  private int underWay;
+
+  /**
+   * What the dispatcher believes. It never hears of the rival, and goes on after a cancellation.
+   */
+  private static final class Delivery {
+    private final Hash128 key;
+    private final String orderId;
+    private final Long dueAtMillis;
+    private OrderStatus status = OrderStatus.PLACED;
+    private String courier;
+
+    Delivery(Hash128 key, Long dueAtMillis) {
+      this.key = key;
+      this.orderId = CanonicalHash.orderId(key);
+      this.dueAtMillis = dueAtMillis;
+    }
+  }
+
+  Deliveries(String name, World world, Dice dice, boolean isOneDiskEnough) {
+    this.dispatcher = new TokenHolder(name, world, dice.fork("dispatcher"), isOneDiskEnough);
+    this.rival = new TokenHolder("rival of " + name, world, dice.fork("rival"), isOneDiskEnough);
+    this.dice = dice;
+  }
+
+  @Override
+  public void begin() {
+    dispatcher.after(PAUSE_MICROS, this::act);
+  }
+
+  private void act() {
+    if (dispatcher.isOver()) {
+      return;
+    }
+    dispatcher.shareToken(rival);
+    underWay++;
+    if (open.size() < AT_ONCE) {
+      askLevel(this::place);
+      return;
+    }
+    Delivery delivery = dice.pick(open);
+    boolean isForCouriers = delivery.status != OrderStatus.PLACED;
+    if (isForCouriers && dice.chance(0.45)) {
+      claimOrRelease(dispatcher, delivery);
+    } else {
+      move(delivery);
+    }
+    // Some are forgotten, and stay in their lists.
+    if (delivery.status.isFinal() || dice.chance(0.1)) {
+      open.remove(delivery);
+    }
+    ended();
+  }
+
+  /** As for a front end, an answer says whether orders may say where they are picked up (R26). */
+  private void askLevel(Runnable then) {
+    if (isRaised) {
+      then.run();
+      return;
+    }
+    QuoteRequest nothing =
+        new QuoteRequest("dh1-3le-burger", Service.DELIVERY, "DH1 3LE", List.of(), null, 0);
+    dispatcher.ask(
+        new Query.PrepareOrder(
+            CanonicalHash.orderId(newKey()),
+            dispatcher.name,
+            nothing,
+            dispatcher.nowMillis(),
+            false),
+        answer -> {
+          isRaised = answer.isPresent() && ((Answer.Prepared) answer.get()).pickUp() != null;
+          dispatcher.shareToken(rival);
+          then.run();
+        });
+  }
+
+  private void place() {
+    boolean isForLater = isRaised && dice.chance(0.5);
+    Delivery delivery =
+        new Delivery(
+            newKey(),
+            isForLater ? dispatcher.nowMillis() + dice.between(1, 4) * Quarter.MILLIS : null);
+    open.add(delivery);
+    update(dispatcher, delivery.key, order(delivery));
+    // The last two may be executed before their order, as after a restore.
+    if (dice.chance(0.3)) {
+      update(rival, delivery.key, order(delivery));
+    } else if (dice.chance(0.1)) {
+      update(rival, newKey(), command(delivery, anyMove(delivery)));
+    } else if (dice.chance(0.1)) {
+      claimOrRelease(rival, delivery);
+    }
+    ended();
+  }
+
+  private void move(Delivery delivery) {
+    Hash128 key = newKey();
+    OrderMove move =
+        legalMoves(delivery).stream()
+            .filter(each -> each.to() == OrderStatus.COMPLETED || !each.to().isFinal())
+            .findFirst()
+            .orElseThrow();
+    update(dispatcher, key, command(delivery, move));
+    if (dice.chance(0.6)) {
+      Delivery other = dice.chance(0.7) ? delivery : dice.pick(open);
+      update(rival, dice.chance(0.7) ? key : newKey(), command(other, anyMove(other)));
+    }
+    delivery.status = move.to();
+  }
+
+  private void claimOrRelease(TokenHolder by, Delivery delivery) {
+    String before = delivery.courier;
+    delivery.courier = before == null ? dice.pick(COURIERS) : null;
+    Operation operation =
+        before == null
+            ? new Operation.ClaimDelivery(delivery.orderId, delivery.courier)
+            : new Operation.ReleaseDelivery(delivery.orderId, before);
+    underWay++;
+    by.force(new Request(newKey(), atMillis -> operation), result -> ended());
+  }
+
+  private void update(TokenHolder by, Hash128 key, LongFunction<Operation> facts) {
+    underWay++;
+    by.update(new Request(key, facts), isDone -> ended());
+  }
+
+  private void ended() {
+    if (--underWay == 0) {
+      begin();
+    }
+  }
+
+  private Hash128 newKey() {
+    return CanonicalHash.callId(dispatcher.name, "key " + ++keys);
+  }
+
+  private OrderMove anyMove(Delivery delivery) {
+    return dice.pick(legalMoves(delivery));
+  }
+
+  private static List<OrderMove> legalMoves(Delivery delivery) {
+    return MOVES.stream()
+        .filter(
+            move ->
+                OrderMove.isLegal(delivery.status, Service.DELIVERY, move.command(), move.actor()))
+        .toList();
+  }
+
+  private LongFunction<Operation> command(Delivery delivery, OrderMove move) {
+    Long dueAtMillis = move == OrderMove.RESTAURANT_ACCEPTS ? delivery.dueAtMillis : null;
+    return atMillis ->
+        new Operation.OrderCommand(
+            delivery.orderId,
+            dispatcher.name,
+            move.actor(),
+            move.command(),
+            null,
+            atMillis,
+            null,
+            dueAtMillis);
+  }
+
+  /** Each call may choose another restaurant and another cell. */
+  private LongFunction<Operation> order(Delivery delivery) {
+    String restaurant = dice.pick(RESTAURANTS);
+    Position pickUp = isRaised && dice.chance(0.9) ? dice.pick(PICK_UPS) : null;
+    Long due = delivery.dueAtMillis;
+    Timing timing = due == null ? null : new Timing(20, 10, due + 3 * Quarter.MILLIS, due);
+    List<QuotedLine> lines = List.of(new QuotedLine("soup", "Soup", 1, 500, 500, List.of()));
+    return atMillis ->
+        new Operation.PlaceOrder(
+            delivery.orderId,
+            dispatcher.name,
+            delivery.key,
+            atMillis,
+            restaurant,
+            restaurant,
+            Service.DELIVERY,
+            null,
+            lines,
+            500,
+            0,
+            0,
+            0,
+            0,
+            500,
+            null,
+            null,
+            null,
+            null,
+            timing,
+            pickUp);
+  }
+
+  @Override
+  public void end() {
+    dispatcher.end();
+    rival.end();
+  }
+
+  @Override
+  public boolean isIdle() {
+    return underWay == 0;
+  }
+
+  /** Nobody here relies on an answer. */
+  @Override
+  public void settle(Runnable whenDone) {
+    whenDone.run();
+  }
+
+  @Override
+  public void inspect(Witnesses witnesses) {
+    for (String courier : COURIERS) {
+      witnesses.all(new Query.ListClaimed(courier, Query.MAX_LIMIT, null));
+    }
+  }
+}

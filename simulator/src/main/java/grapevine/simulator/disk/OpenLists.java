@@ -1,0 +1,31 @@
+package grapevine.simulator.disk;
+
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.state.CommittedState;
+import java.util.function.Supplier;
+
+/** The lists of open work in the committed state of an opened disk, read by the real code. */
+public interface OpenLists {
+  <T> T read(CommittedStates.Reading<T> reading);
+
+  /** How many rows wait to be written to the tables. Always 0 on a disk that has no tables. */
+  int unwrittenRows();
+
+  static OpenLists inMemory(Supplier<CommittedState> newest) {
+    return new OpenLists() {
+      @Override
+      public <T> T read(CommittedStates.Reading<T> reading) {
+        try {
+          return reading.of(newest.get());
+        } catch (CommittedState.Outdated impossible) {
+          throw new IllegalStateException("there are no tables to be outdated", impossible);
+        }
+      }
+
+      @Override
+      public int unwrittenRows() {
+        return 0;
+      }
+    };
+  }
+}

@@ -11,7 +11,7 @@ Examples:
   faults/nth-write.sh 1..12     about twelve minutes
   faults/nth-write.sh 200..210'
 default_cycles=1..12 most_cycles=5000
-readonly ways=(pwrite64:signal=KILL pwrite64:error=EIO pwrite64:error=ENOSPC fsync:signal=KILL fsync:error=EIO)
+readonly ways=(pwrite64:signal=KILL pwrite64:error=EIO pwrite64:error=ENOSPC 'fsync,fdatasync:signal=KILL' 'fsync,fdatasync:error=EIO')
 readonly victim=rm1 start_tenths=300 life_tenths=30
 from=1 injection='' struck=0 stopped=0
 

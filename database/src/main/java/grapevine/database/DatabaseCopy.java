@@ -5,7 +5,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 
 /**
@@ -18,9 +17,10 @@ public final class DatabaseCopy {
   /**
    * Copies the log and the tables as of one commit, while the database is in use.
    *
+   * @param tail the rows that the database lacked before this call
    * @param target must not exist
    */
-  static void make(Path database, Path target) {
+  static void make(Path database, List<LogTable.Stored> tail, Path target) {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + database);
         PreparedStatement vacuum = connection.prepareStatement("VACUUM INTO ?")) {
       vacuum.setString(1, target.toString());
@@ -29,17 +29,14 @@ public final class DatabaseCopy {
       throw new StorageFailedException(
           "cannot copy the database to " + target + ": " + e.getMessage(), e);
     }
-    dropIdentity(target);
+    complete(target, tail);
   }
 
-  private static void dropIdentity(Path copy) {
-    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
-        Statement statement = connection.createStatement()) {
-      statement.execute("PRAGMA secure_delete = ON");
-      statement.executeUpdate("DELETE FROM identity");
-    } catch (SQLException e) {
-      throw new StorageFailedException(
-          "cannot take the identity out of " + copy + ": " + e.getMessage(), e);
+  private static void complete(Path copy, List<LogTable.Stored> tail) {
+    try (SqliteConnection connection = SqliteConnection.openCopy(copy)) {
+      LogTable.insertAfter(connection, LogTable.lastIn(connection), tail);
+      connection.update("DELETE FROM identity");
+      connection.commit();
     }
   }
 

@@ -4,12 +4,18 @@ import grapevine.protocol.MemberId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** The database file in its locked directory, and the member that owns it. */
-record DatabaseFile(Path path, DirectoryLock lock, SqliteConnection writer, MemberId owner)
+/**
+ * The database file in its locked directory, and the member that owns it.
+ *
+ * @param reader for the event loop, because another thread may be using the writer
+ */
+record DatabaseFile(
+    Path path, DirectoryLock lock, SqliteConnection writer, SqliteConnection reader, MemberId owner)
     implements AutoCloseable {
   static final String NAME = "replica.db";
 
@@ -23,14 +29,19 @@ record DatabaseFile(Path path, DirectoryLock lock, SqliteConnection writer, Memb
     Path path = directory.resolve(NAME);
     DirectoryLock lock = lock(directory);
     SqliteConnection writer = null;
+    SqliteConnection reader = null;
     try {
       SnapshotInstall.finish(directory);
       syncWhatIsThere(path);
       writer = SqliteConnection.openWriter(path);
       MemberId owner = identity(writer, name, newIncarnation, schema);
       writer.commit();
-      return opener.apply(new DatabaseFile(path, lock, writer, owner));
+      reader = SqliteConnection.openReader(path);
+      return opener.apply(new DatabaseFile(path, lock, writer, reader, owner));
     } catch (RuntimeException e) {
+      if (reader != null) {
+        reader.close();
+      }
       if (writer != null) {
         writer.close();
       }
@@ -46,7 +57,9 @@ record DatabaseFile(Path path, DirectoryLock lock, SqliteConnection writer, Memb
    * end SQLite's locks.
    */
   private static void syncWhatIsThere(Path path) {
-    for (Path file : List.of(path, beside(path, "-wal"))) {
+    List<Path> files = new ArrayList<>(List.of(path, beside(path, "-wal")));
+    files.addAll(LogTail.filesOf(path));
+    for (Path file : files) {
       try {
         if (Files.exists(file)) {
           DurableFiles.sync(file);
@@ -91,10 +104,9 @@ record DatabaseFile(Path path, DirectoryLock lock, SqliteConnection writer, Memb
 
   @Override
   public void close() {
-    try {
-      writer.close();
-    } finally {
-      lock.close();
+    try (lock;
+        writer) {
+      reader.close();
     }
   }
 

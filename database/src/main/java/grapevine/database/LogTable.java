@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The update log on disk. Each commit adds one row, and the rows are numbered without gaps. The
@@ -60,6 +61,10 @@ final class LogTable {
 
   /** A row as it stands in the table. */
   record Stored(long id, Payload body, long crc) {
+    boolean isWhole() {
+      return checksum(id, body.bytes()).value() == crc;
+    }
+
     LogBatch verified() {
       checksum(id, body.bytes()).verify(crc, TABLE, id);
       try {
@@ -77,6 +82,30 @@ final class LogTable {
         "SELECT id, body, crc FROM log WHERE id > ? ORDER BY id LIMIT ?",
         after,
         (long) rowsMax);
+  }
+
+  /** Inserts those of the rows whose number is above {@code after}. */
+  static void insertAfter(SqliteConnection connection, long after, List<Stored> rows) {
+    for (Stored row : rows) {
+      if (row.id > after) {
+        insert(connection, row);
+      }
+    }
+  }
+
+  private static void insert(SqliteConnection connection, Stored row) {
+    connection.update(
+        "INSERT INTO log (id, body, crc) VALUES (?, ?, ?)", row.id, row.body.bytes(), row.crc);
+  }
+
+  static void deleteBefore(SqliteConnection connection, long first) {
+    connection.update("DELETE FROM log WHERE id < ?", first);
+  }
+
+  /** The number of the last row that the database has, or has had. */
+  static long lastIn(SqliteConnection connection) {
+    return connection.number(
+        "SELECT coalesce((SELECT max(id) FROM log), log_first - 1) FROM state");
   }
 
   /** Reads the columns id, body and crc. */
@@ -106,8 +135,8 @@ final class LogTable {
     return last + unsynced.size();
   }
 
-  /** Adds the open transaction's row. Call this at most once for each transaction. */
-  void append(Timestamps timestamps, List<LogRecord> appended, List<LogRecord> executed) {
+  /** Makes the row of the next commit, which the caller stores. Call this once for each commit. */
+  Stored next(Timestamps timestamps, List<LogRecord> appended, List<LogRecord> executed) {
     Noting noting = new Noting(last() + 1);
     List<LogBatch.Entry> entries = new ArrayList<>(appended.size());
     for (LogRecord record : appended) {
@@ -120,7 +149,7 @@ final class LogTable {
     List<LogRecord> forced =
         executed.stream().filter(record -> record.origin().equals(MemberId.FORCED)).toList();
     List<Dot> dots = executed.stream().map(LogRecord::dot).toList();
-    insert(new LogBatch(timestamps, entries, forced, dots), noting);
+    return numbered(new LogBatch(timestamps, entries, forced, dots), noting);
   }
 
   /**
@@ -137,19 +166,15 @@ final class LogTable {
       part.forEach(record -> noting.note(record, null));
       List<LogBatch.Entry> entries = new ArrayList<>(part.size());
       part.forEach(record -> entries.add(new LogBatch.Full(record)));
-      insert(new LogBatch(timestamps, entries, List.of(), List.of()), noting);
+      insert(connection, numbered(new LogBatch(timestamps, entries, List.of(), List.of()), noting));
       from += part.size();
     } while (from < records.size());
   }
 
-  private void insert(LogBatch batch, Noting noting) {
+  private Stored numbered(LogBatch batch, Noting noting) {
     byte[] body = batch.encode();
-    connection.update(
-        "INSERT INTO log (id, body, crc) VALUES (?, ?, ?)",
-        noting.id,
-        body,
-        checksum(noting.id, body).value());
     unsynced.add(noting);
+    return new Stored(noting.id, Payload.of(body), checksum(noting.id, body).value());
   }
 
   /** Call this when the open transaction is on the disk. */
@@ -177,14 +202,17 @@ final class LogTable {
    * @param written the tables contain everything that was executed up to this row
    */
   List<Recovered> recover(long written) {
+    return recover(written, List.of());
+  }
+
+  /** The same, if the table's rows are followed by those of a {@link LogTail}. */
+  List<Recovered> recover(long written, List<Stored> tail) {
     List<Recovered> batches = new ArrayList<>();
     Map<Dot, LogRecord> records = new HashMap<>();
-    connection.each(
-        row -> {
-          Stored stored = stored(row);
-          batches.add(recovered(stored.id, stored.verified(), stored.id > written, records));
-        },
-        "SELECT id, body, crc FROM log ORDER BY id");
+    Consumer<Stored> add =
+        row -> batches.add(recovered(row.id, row.verified(), row.id > written, records));
+    connection.each(row -> add.accept(stored(row)), "SELECT id, body, crc FROM log ORDER BY id");
+    tail.forEach(add);
     return batches;
   }
 
@@ -192,8 +220,8 @@ final class LogTable {
   record Recovered(Timestamps timestamps, List<LogRecord> appended, List<LogRecord> executed) {}
 
   /**
-   * Deletes the oldest rows, in the open transaction. A row can go if it has no record above the
-   * floor and no stub in a remaining row needs it.
+   * Gives up the oldest rows, so that {@link #first} rises; the caller deletes them. A row can go
+   * if it has no record above the floor and no stub in a remaining row needs it.
    */
   void discard(VectorTimestamp floor) {
     ArrayDeque<Kept> rows = new ArrayDeque<>(kept);
@@ -212,7 +240,6 @@ final class LogTable {
       }
     }
     if (end >= first) {
-      connection.update("DELETE FROM log WHERE id <= ?", end);
       unsyncedFirst = end + 1;
     }
   }

@@ -117,8 +117,7 @@ public final class NewCluster {
   private static NewCluster executeAll(SqliteConnection connection, Path prepared) {
     StateRow state = StateRow.read(connection);
     LogTable log = new LogTable(connection, state.logFirst());
-    ValueTable table =
-        new ValueTable(new OperationTable(connection, new MemberDictionary(connection)), state);
+    ValueTable table = new ValueTable(connection, connection, state);
     OrderingState value = new OrderingState(table, state.sequence(), state.digest(), row -> {});
     Timestamps before = state.timestamps();
     // By origin and number.

@@ -51,11 +51,11 @@ final class OpenWorkWriter {
     return hasOrphans;
   }
 
-  /** As {@link grapevine.ordering.state.RowsOnDisk#rowsOfOrder}. */
-  List<OperationRow> rowsOfOrder(CallId order, CallId claim) {
+  /** As {@link grapevine.ordering.state.RowsOnDisk#rowsOfOrder}. Any thread. */
+  List<OperationRow> rowsOfOrder(OperationTable from, CallId order, CallId claim) {
     try {
-      List<OperationRow> rows = operations.orderAndEvents(order);
-      operations.find(claim).ifPresent(rows::add);
+      List<OperationRow> rows = from.orderAndEvents(order);
+      from.find(claim).ifPresent(rows::add);
       return rows;
     } catch (DamagedRecordException e) {
       LOG.warn("an order is listed anew when its rows are repaired: {}", e.finding());
@@ -127,7 +127,7 @@ final class OpenWorkWriter {
     TreeMap<Long, CallId> next = operations.orders(0, ORDERS_AT_ONCE);
     for (; !next.isEmpty(); next = operations.orders(next.lastKey(), ORDERS_AT_ONCE)) {
       for (CallId order : next.values()) {
-        List<OperationRow> rows = rowsOfOrder(order, OpenWork.claimOf(order));
+        List<OperationRow> rows = rowsOfOrder(operations, order, OpenWork.claimOf(order));
         OrderProgress.of(order, rows).ifPresent(found -> found.listings().forEach(lists::put));
         events +=
             rows.stream().filter(row -> row.filing().kind() == OperationKind.ORDER_EVENT).count();

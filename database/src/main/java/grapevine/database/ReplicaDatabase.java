@@ -11,7 +11,6 @@ import grapevine.ordering.state.ChangedKeys;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.OrderingState;
 import grapevine.ordering.state.ReadView;
-import grapevine.protocol.DiskFullException;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.ExecutedOperations;
@@ -23,7 +22,7 @@ import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
@@ -32,63 +31,38 @@ import java.util.function.LongSupplier;
  *
  * <p>A {@link #commit} writes everything since the last one as one row of the log. The tables are
  * updated later, once for many commits. Until then, new rows of the state are in memory. After a
- * crash their records are executed again from the log.
+ * crash their records are executed again from the log. {@link DiskWriter} tells how.
  */
 public final class ReplicaDatabase implements Journal, AutoCloseable {
   private final DatabaseFile file;
-  private final TableSchedule schedule;
-  private final Schema schema;
-  private final SqliteConnection connection;
-  private final MemberTable memberTable;
-  private final LogTable log;
   private final ValueTable table;
   private final OrderingState value;
+  private final DiskWriter writer;
   private final ChangedKeys changed = new ChangedKeys();
   private final RestaurantMemory restaurants = new RestaurantMemory();
   private final DurableState recovered;
   private final List<LogRecord> appended = new ArrayList<>();
   private List<Member> members;
-  private List<Member> committedMembers;
   private Timestamps timestamps;
-  private Timestamps committed;
-  private final Repairs repairs;
   private volatile boolean isLogDamaged;
   private List<LogRecord> rewriting;
-  private StateRow written;
-  private long tablesNanos;
   private volatile ReadView view;
-  private volatile int level;
   private volatile ProviderMode providers = ProviderMode.OFFLINE;
   private volatile boolean isDemo = true;
-  private WriteListener listener = WriteListener.NONE;
 
   private ReplicaDatabase(DatabaseFile file, int recentMax, Schema schema) {
     this.file = file;
-    this.schema = schema;
-    this.schedule = new TableSchedule(file.owner(), recentMax);
-    this.connection = file.writer();
-    this.memberTable = new MemberTable(connection);
-    this.written = StateRow.read(connection);
-    this.timestamps = written.timestamps();
-    this.members = memberTable.read();
-    this.committedMembers = members;
-    this.log = new LogTable(connection, written.logFirst());
-    this.table =
-        new ValueTable(new OperationTable(connection, new MemberDictionary(connection)), written);
+    StateRow written = StateRow.read(file.writer());
+    this.table = new ValueTable(file.writer(), file.reader(), written);
     this.value = new OrderingState(table, written.sequence(), written.digest(), this::executed);
     value.openWork().observe(changed::add);
-    this.repairs = new Repairs(table);
-    this.recovered = recoverLog();
-    Schema.requireKnown(value.level());
-    this.committed = timestamps;
-    value.committed();
+    TableSchedule schedule = new TableSchedule(file.owner(), recentMax);
+    this.writer = new DiskWriter(file, schema, schedule, written, table, value);
+    this.recovered = writer.recover();
+    this.members = recovered.members();
+    this.timestamps = recovered.replica();
+    file.reader().rollback();
     publish();
-    connection.commit(); // The lists of open work may be new.
-    // A newer release may have added steps to a level that the cluster has already reached.
-    while (schema.takeStep(connection, level)) {
-      connection.commit();
-    }
-    connection.rollback(); // Reading has opened a transaction, too.
   }
 
   /**
@@ -123,7 +97,16 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
 
   /** Call this before anything is written. */
   public void observe(WriteListener newListener) {
-    listener = newListener;
+    writer.observe(newListener);
+  }
+
+  /**
+   * The tables are written by this executor, one task at a time; without one, by {@link #commit}. A
+   * task that has not begun when its result is needed is run by the caller of {@link #commit} or
+   * {@link #close}.
+   */
+  public void writeTablesOn(Executor executor) {
+    writer.writeTablesOn(executor);
   }
 
   /** Call this before anything is written. */
@@ -158,7 +141,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
 
   @Override
   public void append(LogRecord record) {
-    connection.requireUsable();
+    writer.requireUsable();
     appended.add(record);
   }
 
@@ -177,83 +160,24 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
     return !appended.isEmpty()
         || value.hasExecutedSinceCommit()
         || rewriting != null
-        || repairs.isAny()
-        || table.openWork().isRebuildDue()
-        || !timestamps.equals(committed)
-        || !members.equals(committedMembers);
+        || writer.hasWork(members, timestamps);
   }
 
+  /** Also throws if a write of the tables has failed meanwhile. */
   @Override
   public void commit() {
-    if (!hasWork()) {
-      connection.rollback(); // A read also opens a transaction: end it.
-      return;
+    file.reader().rollback(); // A read opens a transaction: end it.
+    boolean isForgotten = writer.forgetWritten();
+    if (hasWork()) {
+      writer.commit(new DiskWriter.Commit(members, timestamps, appended, rewriting));
+      rewriting = null;
+      appended.clear();
+      publish();
+      changed.committed(timestamps.value());
+      writer.afterCommit();
+    } else if (isForgotten) {
+      publish();
     }
-    long beganNanos = System.nanoTime();
-    int records = appended.size();
-    Optional<StateRow> tables;
-    try {
-      tables = write();
-      connection.commit();
-    } catch (DiskFullException e) {
-      rollBack();
-      throw e;
-    }
-    log.committed();
-    value.committed();
-    tables.ifPresent(this::forgetWritten);
-    listener.repaired(repairs.committed(), rewriting != null);
-    rewriting = null;
-    appended.clear();
-    committed = timestamps;
-    committedMembers = members;
-    publish();
-    changed.committed(timestamps.value());
-    listener.committed(System.nanoTime() - beganNanos, records);
-  }
-
-  /** Returns the new state of the tables, if they were written too. */
-  private Optional<StateRow> write() {
-    Schema.requireKnown(value.level());
-    if (!members.equals(committedMembers)) {
-      memberTable.replace(members);
-    }
-    repairs.write();
-    if (value.level() > level) {
-      takeSteps(); // in the same commit, so that no older release opens the database afterwards
-    }
-    if (rewriting != null) {
-      log.rewrite(timestamps, rewriting);
-    } else {
-      log.append(timestamps, appended, value.executedSinceCommit());
-    }
-    long commits = log.last() - written.logWritten();
-    boolean isTablesDue =
-        rewriting != null
-            || table.openWork().isRebuildDue()
-            || schedule.isDue(written.sequence(), value.sequence(), commits, members);
-    return isTablesDue ? Optional.of(writeTables()) : Optional.empty();
-  }
-
-  private void takeSteps() {
-    boolean isMore = true;
-    while (isMore) {
-      isMore = schema.takeStep(connection, value.level());
-    }
-  }
-
-  // Everything stays in memory, so the next try writes the same again.
-  private void rollBack() {
-    connection.abandon();
-    log.rolledBack();
-    table.rolledBack();
-  }
-
-  private void forgetWritten(StateRow tables) {
-    listener.tablesWritten(tablesNanos, value.recent().size());
-    written = tables;
-    table.committed(value.recent());
-    value.forgetWritten();
   }
 
   /**
@@ -281,7 +205,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
    * the scrubber will find the row again. Any thread.
    */
   public boolean repair(OperationRepair repair) {
-    return repairs.offer(repair);
+    return writer.repairs().offer(repair);
   }
 
   /** Opens a scrub for one thread. Any thread. Close it before this database. */
@@ -291,13 +215,13 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
 
   /** For tests and simulations: while true, commits find the disk full. */
   public void pretendFull(boolean isFull) {
-    connection.pretendFull(isFull);
+    file.writer().pretendFull(isFull);
   }
 
   /** For tests: limits the pages of the file; 1 means no more than it has. */
   void limitPages(long pages) {
-    connection.number("PRAGMA max_page_count = " + pages);
-    connection.rollback();
+    file.writer().number("PRAGMA max_page_count = " + pages);
+    file.writer().rollback();
   }
 
   /** Opens a reader for one thread. Any thread. Close it before this database. */
@@ -322,7 +246,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
    * event loop should not wait for this.
    */
   public void copyTo(Path target) {
-    DatabaseCopy.make(file.path(), target);
+    DatabaseCopy.make(file.path(), writer.tailRows(), target);
   }
 
   /** The value timestamp of the last commit. Readers show at least this. Any thread. */
@@ -332,7 +256,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
 
   /** The feature level that the cluster has agreed on, as of the last commit. Any thread. */
   public int level() {
-    return level;
+    return view.level();
   }
 
   /** Number of rows that are in memory, but not in the tables yet. Any thread. */
@@ -352,26 +276,16 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
 
   /** Call this last, if the file is moved after closing; see {@link SqliteConnection}. */
   void gather() {
-    connection.gather();
+    writer.gather();
+    file.writer().gather();
   }
 
   /** Closes without a commit, so everything since the last one is lost. */
   @Override
   public void close() {
-    file.close();
-  }
-
-  private StateRow writeTables() {
-    long beganNanos = System.nanoTime();
-    if (rewriting == null) {
-      log.discard(timestamps.floor());
+    try (file) {
+      writer.close();
     }
-    StateRow tables =
-        new StateRow(timestamps, value.digest(), value.sequence(), log.first(), log.last());
-    table.write(value.recent(), tables, value.openWork().hasOrphans());
-    tables.write(connection);
-    tablesNanos = System.nanoTime() - beganNanos;
-    return tables;
   }
 
   private void executed(OperationRow row) {
@@ -382,18 +296,6 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   private void publish() {
     view =
         new ReadView(
-            timestamps, value.sequence(), written.sequence(), value.level(), value.recent());
-    level = value.level();
-  }
-
-  private DurableState recoverLog() {
-    RecoveredLog recoveredLog = new RecoveredLog();
-    for (LogTable.Recovered batch : log.recover(written.logWritten())) {
-      batch.executed().forEach(value::executeAgain);
-      timestamps = batch.timestamps();
-      recoveredLog.add(batch.appended());
-    }
-    return new DurableState(
-        file.owner(), members, timestamps, recoveredLog.above(timestamps.floor()));
+            timestamps, value.sequence(), writer.writtenSequence(), value.level(), value.recent());
   }
 }

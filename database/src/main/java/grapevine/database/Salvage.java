@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Reads from a damaged or outdated database what only this replica manager has: its identity,
@@ -154,21 +155,25 @@ public final class Salvage implements AutoCloseable {
     Optional<StateRow> state = state(connection);
     SalvagedLog salvaged = new SalvagedLog(owner, state.map(StateRow::timestamps));
     long[] next = {state.map(StateRow::logFirst).orElse(0L)};
+    Consumer<LogTable.Stored> add =
+        row -> {
+          if (next[0] != 0 && row.id() != next[0]) {
+            salvaged.hole();
+          }
+          next[0] = row.id() + 1;
+          try {
+            salvaged.add(row.verified());
+          } catch (DamagedRecordException e) {
+            salvaged.hole();
+          }
+        };
     try {
       connection.each(
-          row -> {
-            long id = row.getLong(1);
-            if (next[0] != 0 && id != next[0]) {
-              salvaged.hole();
-            }
-            next[0] = id + 1;
-            try {
-              salvaged.add(LogTable.stored(row).verified());
-            } catch (DamagedRecordException e) {
-              salvaged.hole();
-            }
-          },
-          "SELECT id, body, crc FROM log ORDER BY id");
+          row -> add.accept(LogTable.stored(row)), "SELECT id, body, crc FROM log ORDER BY id");
+      // Otherwise nothing tells the tail's new rows from its old ones.
+      if (next[0] != 0) {
+        LogTail.read(directory.resolve(DatabaseFile.NAME), owner, next[0] - 1).forEach(add);
+      }
     } catch (StorageFailedException e) {
       throw new BeyondRepairException("the log cannot be read to its end");
     }

@@ -154,6 +154,8 @@ public final class SnapshotInstall {
       // The write-ahead log first. Otherwise SQLite would apply it to the new database.
       moveIfThere(walOf(current), walOf(aside));
       Files.deleteIfExists(DatabaseFile.beside(current, "-shm"));
+      // The new database has their records, but numbers its rows differently.
+      LogTail.deleteBeside(current);
       moveIfThere(current, aside);
       DurableFiles.move(complete, current);
       removeOldest(directory);

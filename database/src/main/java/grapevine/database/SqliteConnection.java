@@ -17,9 +17,9 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteException;
 
 /**
- * A connection for one thread. It keeps its prepared statements. It closes every result, because an
- * open one pins a stale snapshot. A transaction begins with the first statement. On the writer,
- * every failure is final, except a full disk.
+ * A connection for one thread at a time. It keeps its prepared statements. It closes every result,
+ * because an open one pins a stale snapshot. A transaction begins with the first statement. On the
+ * writer, every failure is final, except a full disk.
  */
 final class SqliteConnection implements AutoCloseable {
   private static final int BUSY_TIMEOUT_MILLIS = 5_000;
@@ -39,9 +39,9 @@ final class SqliteConnection implements AutoCloseable {
   private static final int READER_CACHE_KIB = 8 << 10;
 
   /**
-   * SQLite moves the write-ahead log into the file when it has this many pages. A page that was
-   * written many times is then moved only once. One write of large tables changes more than 2,000
-   * pages, so this holds several of them. It must stay below {@link #JOURNAL_BYTES_MAX}.
+   * The write-ahead log is moved into the file when it has this many pages. A page that was written
+   * many times is then moved only once. One write of large tables changes more than 2,000 pages, so
+   * this holds several of them. It must stay below {@link #JOURNAL_BYTES_MAX}.
    */
   private static final int CHECKPOINT_PAGES = 12_000;
 
@@ -56,7 +56,7 @@ final class SqliteConnection implements AutoCloseable {
   private final Map<String, PreparedStatement> statements = new LinkedHashMap<>();
   private boolean isUsed;
   private volatile boolean isPretendedFull;
-  private StorageFailedException failure;
+  private volatile StorageFailedException failure;
 
   /** Converts the current row to an object. */
   interface RowReader<T> {
@@ -80,7 +80,8 @@ final class SqliteConnection implements AutoCloseable {
     config.setSynchronous(SQLiteConfig.SynchronousMode.valueOf(UNSAFE_SYNCHRONOUS));
     config.setJournalSizeLimit(JOURNAL_BYTES_MAX);
     config.setCacheSize(-WRITER_CACHE_KIB);
-    config.setPragma(SQLiteConfig.Pragma.WAL_AUTOCHECKPOINT, Integer.toString(CHECKPOINT_PAGES));
+    // SQLite would not report it if one of its own checkpoints failed.
+    config.setPragma(SQLiteConfig.Pragma.WAL_AUTOCHECKPOINT, "0");
     return open(file, config, true);
   }
 
@@ -91,6 +92,17 @@ final class SqliteConnection implements AutoCloseable {
     reader.update("PRAGMA query_only = true");
     reader.rollback();
     return reader;
+  }
+
+  /** For changing a copy, which stays a single file and keeps no trace of what is deleted. */
+  static SqliteConnection openCopy(Path file) {
+    SQLiteConfig config = newConfig();
+    config.setPragma(SQLiteConfig.Pragma.SECURE_DELETE, "true");
+    return open(file, config, false);
+  }
+
+  static boolean isEveryCommitSynced() {
+    return UNSAFE_SYNCHRONOUS.equals("FULL") || UNSAFE_SYNCHRONOUS.equals("EXTRA");
   }
 
   private static SQLiteConfig newConfig() {
@@ -162,9 +174,7 @@ final class SqliteConnection implements AutoCloseable {
    */
   void commit() {
     requireUsable();
-    if (isPretendedFull) {
-      throw new DiskFullException("the disk is said to be full", null);
-    }
+    requireRoom();
     try {
       // The driver's own commit does the same, but parses both statements each time.
       bound("COMMIT", NO_VALUES).executeUpdate();
@@ -256,6 +266,29 @@ final class SqliteConnection implements AutoCloseable {
     }
   }
 
+  /**
+   * Moves the write-ahead log into the file if it is long, as far as readers allow. Call this after
+   * a commit. If the disk is full, the write-ahead log stays until the next call.
+   */
+  void checkpointIfDue() {
+    try {
+      long pages = first(row -> row.getLong(2), "PRAGMA wal_checkpoint(NOOP)").orElseThrow();
+      if (pages >= CHECKPOINT_PAGES) {
+        number("PRAGMA wal_checkpoint(PASSIVE)");
+      }
+      rollback();
+    } catch (DiskFullException e) {
+      abandon();
+    }
+  }
+
+  /** Throws while the disk is said to be full. Any thread. */
+  void requireRoom() {
+    if (isPretendedFull) {
+      throw new DiskFullException("the disk is said to be full", null);
+    }
+  }
+
   /** For tests and simulations: while true, commits find the disk full. */
   void pretendFull(boolean isFull) {
     isPretendedFull = isFull;
@@ -298,8 +331,7 @@ final class SqliteConnection implements AutoCloseable {
 
   void requireUsable() {
     if (failure != null) {
-      throw new StorageFailedException(
-          "the disk failed before; restart this replica manager", failure);
+      throw StorageFailedException.after(failure);
     }
   }
 

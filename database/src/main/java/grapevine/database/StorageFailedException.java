@@ -13,6 +13,12 @@ public final class StorageFailedException extends RuntimeException {
     super(message, cause);
   }
 
+  /** For every call after the first failure. */
+  static StorageFailedException after(StorageFailedException first) {
+    return new StorageFailedException(
+        "the disk failed before; restart this replica manager", first);
+  }
+
   /** Whether the disk works, but its content is not a valid database any more. */
   public boolean isDamage() {
     return getCause() instanceof SQLiteException e

@@ -7,9 +7,13 @@ import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
 
-/** The writer's access to the operation table. Knows most call ids that are not in the table. */
+/**
+ * The operation table, as the event loop reads it and the {@link TableWriter} writes it. Knows most
+ * call ids that are not in the table.
+ */
 final class ValueTable implements RowsOnDisk {
   private final OperationTable table;
+  private final OperationTable reads;
   private final OpenWorkWriter openWork;
   private final CallFilter calls = new CallFilter();
 
@@ -17,8 +21,9 @@ final class ValueTable implements RowsOnDisk {
    * @param state the state that the table holds. If the lists of open work are not those of this
    *     state, they are made in the open transaction
    */
-  ValueTable(OperationTable table, StateRow state) {
-    this.table = table;
+  ValueTable(SqliteConnection writer, SqliteConnection reader, StateRow state) {
+    this.table = new OperationTable(writer, new MemberDictionary(writer));
+    this.reads = new OperationTable(reader, new MemberDictionary(reader));
     this.openWork = new OpenWorkWriter(table);
     openWork.open(state);
     table.fill(calls);
@@ -31,7 +36,7 @@ final class ValueTable implements RowsOnDisk {
 
   @Override
   public Optional<OperationRow> find(CallId callId) {
-    return mayContain(callId) ? table.find(callId) : Optional.empty();
+    return mayContain(callId) ? reads.find(callId) : Optional.empty();
   }
 
   @Override
@@ -47,7 +52,7 @@ final class ValueTable implements RowsOnDisk {
 
   @Override
   public List<OperationRow> rowsOfOrder(CallId order, CallId claim) {
-    return openWork.rowsOfOrder(order, claim);
+    return openWork.rowsOfOrder(reads, order, claim);
   }
 
   @Override

@@ -38,8 +38,17 @@ class TableScheduleTest {
   void many_commits_with_few_operations_are_written_too() {
     TableSchedule schedule = new TableSchedule(ME, 300);
 
-    assertThat(schedule.isDue(0, 1, 4095, THREE)).isFalse();
-    assertThat(schedule.isDue(0, 1, 4096, THREE)).isTrue();
+    assertThat(schedule.isDue(0, 1, 4095, 0, THREE)).isFalse();
+    assertThat(schedule.isDue(0, 1, 4096, 0, THREE)).isTrue();
+  }
+
+  @Test
+  void large_records_are_written_early_and_hold_up_commits_early() {
+    TableSchedule schedule = new TableSchedule(ME, 300);
+
+    assertThat(schedule.isDue(0, 1, 1, 8 << 20, THREE)).isTrue();
+    assertThat(schedule.isFarBehind(1, 32 << 20)).isFalse();
+    assertThat(schedule.isFarBehind(1, 33 << 20)).isTrue();
   }
 
   private static List<Long> writes(MemberId member, List<Member> members, int rowsEach) {
@@ -47,7 +56,7 @@ class TableScheduleTest {
     List<Long> writes = new ArrayList<>();
     long written = 0;
     for (long executed = 0; executed < 1000; executed += rowsEach) {
-      if (schedule.isDue(written, executed, 1, members)) {
+      if (schedule.isDue(written, executed, 1, 0, members)) {
         writes.add(executed);
         written = executed;
       }

@@ -24,6 +24,8 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.eclipse.jetty.http.HttpVersion;
@@ -150,7 +152,12 @@ public final class Replica implements AutoCloseable {
   public void start(Map<String, HostPort> peerTargets) {
     ReplicaDatabase recovered = open(peerTargets);
     database = recovered;
-    opened.push(recovered);
+    ExecutorService tables =
+        Executors.newSingleThreadExecutor(
+            task -> new Thread(task, configuration.name() + "-tables"));
+    opened.push(tables::shutdown);
+    opened.push(recovered); // waits for the last write of the tables
+    recovered.writeTablesOn(tables);
     ReplicaParts made =
         new ReplicaParts(
             configuration,

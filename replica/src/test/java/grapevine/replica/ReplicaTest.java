@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.common.link.LinkMessage;
-import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Subjects;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -28,6 +27,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,7 +86,8 @@ class ReplicaTest {
   /** Another program's lock on the database stands for a slow sync. */
   @Test
   void a_covered_query_does_not_wait_for_the_commit_of_an_update() throws SQLException {
-    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
+    int level = 5; // the last one at which every commit needs that lock
+    try (TestCluster cluster = TestCluster.withLevels(directory, Map.of("rm1", level), "rm1")) {
       TestFrontEnd rm1 = cluster.link("rm1");
       Token token = tokenOf(rm1.place(ORDER, Token.EMPTY));
       CallId next = new CallId(21, 22);
@@ -94,7 +95,7 @@ class ReplicaTest {
       // A rise of the level reads before it writes, and SQLite would not wait for the lock then.
       await()
           .atMost(TestFrontEnd.PATIENCE)
-          .until(() -> rm1.releases() != null && rm1.releases().agreed() == FeatureLevel.KNOWN);
+          .until(() -> rm1.releases() != null && rm1.releases().agreed() == level);
       assertThat(TestFrontEnd.isFound(rm1.read(next, token))).isFalse();
       String file = "jdbc:sqlite:" + cluster.directory("rm1").resolve("replica.db");
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the rows of one commit: first the recent ones in memory, then the tables. If the tables
- * were written since the view was published, this throws {@link Outdated}.
+ * Reads the rows of one commit: first the recent ones in memory, then the tables. If the tables are
+ * newer than the view, this throws {@link Outdated}.
  */
 public final class CommittedState {
   /** Newest first, as {@link WrittenRows#newest} orders them. */
@@ -23,7 +23,7 @@ public final class CommittedState {
   private final ReadView view;
   private boolean isChecked;
 
-  /** The tables were written since the view was published. The caller must use a newer view. */
+  /** The tables are newer than the view. The caller must use a newer view. */
   public static final class Outdated extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -115,7 +115,8 @@ public final class CommittedState {
 
   /** The requests to providers after one sequence number, up to and including another. */
   public List<OperationRow> wanted(long after, long upTo) throws Outdated {
-    List<OperationRow> wanted = new ArrayList<>(tables().wanted(after, upTo));
+    List<OperationRow> wanted =
+        new ArrayList<>(tables().wanted(after, Math.min(upTo, view.written())));
     if (upTo > view.written()) {
       for (OperationRow row : view.recent().all()) {
         boolean isAsked =
@@ -143,8 +144,12 @@ public final class CommittedState {
   }
 
   private WrittenRows tables() throws Outdated {
-    if (!isChecked && table.sequence() != view.written()) {
-      throw new Outdated();
+    if (!isChecked) {
+      // Newer tables will do, as long as the recent rows hide everything that is new in them.
+      long sequence = table.sequence();
+      if (sequence < view.written() || sequence > view.sequence()) {
+        throw new Outdated();
+      }
     }
     isChecked = true;
     return table;

@@ -206,9 +206,14 @@ public final class OrderingState implements Value, ExecutedOperations {
     return !executedSinceCommit.isEmpty();
   }
 
-  /** The tables contain all recent rows now. */
+  /** The recent rows do not change any more, so any thread can write them to the tables. */
+  public void beginWriting() {
+    recent = recent.next();
+  }
+
+  /** The tables contain the rows from before {@link #beginWriting} now. */
   public void forgetWritten() {
-    recent = new RecentRows();
+    recent = recent.withoutOlder();
   }
 
   private Optional<OperationRow> row(CallId callId) {

@@ -23,7 +23,27 @@ public final class RecentListings {
   /** The changes of one list, the newest first; never changed. */
   private record Chain(Change change, Chain older) {}
 
-  private final ConcurrentHashMap<Long, Chain> byList = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<Long, Chain> byList;
+
+  /** As in {@link RecentRows}; may be null. */
+  private final RecentListings before;
+
+  RecentListings() {
+    this(new ConcurrentHashMap<>(), null);
+  }
+
+  private RecentListings(ConcurrentHashMap<Long, Chain> byList, RecentListings before) {
+    this.byList = byList;
+    this.before = before;
+  }
+
+  RecentListings next() {
+    return new RecentListings(new ConcurrentHashMap<>(), this);
+  }
+
+  RecentListings withoutOlder() {
+    return new RecentListings(byList, null);
+  }
 
   void add(Change change) {
     byList.put(change.listing.list(), new Chain(change, byList.get(change.listing.list())));
@@ -32,10 +52,12 @@ public final class RecentListings {
   /** The last change of each place in the range. Only to be looked up or sorted. */
   Map<ListCursor, Change> in(ListRange range, long upTo) {
     Map<ListCursor, Change> last = new HashMap<>();
-    for (Chain each = byList.get(range.list()); each != null; each = each.older) {
-      ListCursor place = each.change.listing.place();
-      if (each.change.sequence <= upTo && range.has(place)) {
-        last.putIfAbsent(place, each.change);
+    for (RecentListings part = this; part != null; part = part.before) {
+      for (Chain each = part.byList.get(range.list()); each != null; each = each.older) {
+        ListCursor place = each.change.listing.place();
+        if (each.change.sequence <= upTo && range.has(place)) {
+          last.putIfAbsent(place, each.change);
+        }
       }
     }
     return last;
@@ -44,7 +66,11 @@ public final class RecentListings {
   /** The last change of each place of each list, sorted by list and place. */
   public List<Change> all() {
     List<Change> all = new ArrayList<>();
-    for (long list : new TreeSet<>(byList.keySet())) {
+    TreeSet<Long> lists = new TreeSet<>();
+    for (RecentListings part = this; part != null; part = part.before) {
+      lists.addAll(part.byList.keySet());
+    }
+    for (long list : lists) {
       TreeMap<ListCursor, Change> sorted = new TreeMap<>(ListCursor.OLDEST_FIRST);
       sorted.putAll(in(ListRange.all(list), Long.MAX_VALUE));
       all.addAll(sorted.values());

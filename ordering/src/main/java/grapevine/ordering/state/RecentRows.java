@@ -34,10 +34,37 @@ public final class RecentRows {
   /** Rows that are listed together, the newest first; never changed. */
   private record Filed(OperationRow row, Filed next) {}
 
-  private final ConcurrentHashMap<CallId, Version> byCall = new ConcurrentHashMap<>();
-  private final Map<FiledUnder, ConcurrentHashMap<Long, Filed>> filed = newIndexes();
+  private final ConcurrentHashMap<CallId, Version> byCall;
+  private final Map<FiledUnder, ConcurrentHashMap<Long, Filed>> filed;
+  private final RecentListings listings;
 
-  private final RecentListings listings = new RecentListings();
+  /** The rows before these, while they are being written to the tables; otherwise null. */
+  private final RecentRows older;
+
+  public RecentRows() {
+    this(new ConcurrentHashMap<>(), newIndexes(), new RecentListings(), null);
+  }
+
+  private RecentRows(
+      ConcurrentHashMap<CallId, Version> byCall,
+      Map<FiledUnder, ConcurrentHashMap<Long, Filed>> filed,
+      RecentListings listings,
+      RecentRows older) {
+    this.byCall = byCall;
+    this.filed = filed;
+    this.listings = listings;
+    this.older = older;
+  }
+
+  /** Shows these rows too, but keeps new ones apart from them. */
+  RecentRows next() {
+    return new RecentRows(new ConcurrentHashMap<>(), newIndexes(), listings.next(), this);
+  }
+
+  /** Only the rows that came after {@link #next}. This object stays as it is, for its readers. */
+  RecentRows withoutOlder() {
+    return new RecentRows(byCall, filed, listings.withoutOlder(), null);
+  }
 
   private static Map<FiledUnder, ConcurrentHashMap<Long, Filed>> newIndexes() {
     Map<FiledUnder, ConcurrentHashMap<Long, Filed>> indexes = new EnumMap<>(FiledUnder.class);
@@ -61,7 +88,10 @@ public final class RecentRows {
   Optional<OperationRow> find(CallId callId, long upTo) {
     Version newest = byCall.get(callId);
     Version version = newest == null ? null : newest.asOf(upTo);
-    return version == null ? Optional.empty() : Optional.of(version.row);
+    if (version != null) {
+      return Optional.of(version.row);
+    }
+    return older == null ? Optional.empty() : older.find(callId, upTo);
   }
 
   public Optional<OperationRow> newest(CallId callId) {
@@ -70,14 +100,16 @@ public final class RecentRows {
 
   List<OperationRow> filedUnder(FiledUnder index, long key, OperationKind kind, long upTo) {
     List<OperationRow> rows = new ArrayList<>();
-    for (Filed each = filed.get(index).get(key); each != null; each = each.next) {
-      OperationRow row = each.row;
-      boolean isCurrent =
-          row.filing().kind() == kind
-              && row.sequence() <= upTo
-              && find(row.callId(), upTo).orElseThrow().sequence() == row.sequence();
-      if (isCurrent) {
-        rows.add(row);
+    for (RecentRows part = this; part != null; part = part.older) {
+      for (Filed each = part.filed.get(index).get(key); each != null; each = each.next) {
+        OperationRow row = each.row;
+        boolean isCurrent =
+            row.filing().kind() == kind
+                && row.sequence() <= upTo
+                && find(row.callId(), upTo).orElseThrow().sequence() == row.sequence();
+        if (isCurrent) {
+          rows.add(row);
+        }
       }
     }
     return rows;
@@ -89,23 +121,27 @@ public final class RecentRows {
         return true;
       }
     }
-    return false;
+    return older != null && older.isAny(index, key, upTo);
   }
 
   /** The newest row of each call id, in the order in which they were executed. */
   public List<OperationRow> all() {
-    return byCall.values().stream()
-        .map(Version::row)
-        .sorted(Comparator.comparingLong(OperationRow::sequence))
-        .toList();
+    List<OperationRow> rows = older == null ? new ArrayList<>() : older.all();
+    rows.removeIf(row -> byCall.containsKey(row.callId()));
+    byCall.values().forEach(version -> rows.add(version.row));
+    rows.sort(Comparator.comparingLong(OperationRow::sequence));
+    return rows;
   }
 
   public void eachCall(Consumer<CallId> visitor) {
     byCall.keySet().forEach(visitor);
+    if (older != null) {
+      older.eachCall(visitor);
+    }
   }
 
   public int size() {
-    return byCall.size();
+    return byCall.size() + (older == null ? 0 : older.size());
   }
 
   /** What these rows have changed in the lists of open work. */

@@ -22,7 +22,13 @@ public final class RetiredData {
 
   /** In this order: a database's write-ahead log must never lie beside another database. */
   private static final List<String> FILES =
-      List.of("replica.db-wal", "replica.db-shm", "replica.db", "forced");
+      List.of(
+          "replica.db-tail0",
+          "replica.db-tail1",
+          "replica.db-wal",
+          "replica.db-shm",
+          "replica.db",
+          "forced");
 
   private RetiredData() {}
 

@@ -1,0 +1,315 @@
+package grapevine.database;
+
+import grapevine.ordering.state.OrderingState;
+import grapevine.protocol.DiskFullException;
+import grapevine.protocol.DurableState;
+import grapevine.protocol.DurableState.Timestamps;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings commits to the disk, in one of two ways. Nearly all are one row in the {@link LogTail},
+ * and the {@link TableWriter} follows on its own thread. The others wait for that thread and are a
+ * transaction of the database: those that change more than the log, and all below {@link
+ * LogTail#LEVEL}. Such a transaction takes the tail's rows along. So the database alone is always
+ * the whole state of some commit, and the tail continues it.
+ *
+ * <p>Used by the event loop.
+ */
+final class DiskWriter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DiskWriter.class);
+
+  /**
+   * What a commit stores, apart from what the value has executed.
+   *
+   * @param rewriting the records that replace the whole log, or null
+   */
+  record Commit(
+      List<Member> members,
+      Timestamps timestamps,
+      List<LogRecord> appended,
+      List<LogRecord> rewriting) {}
+
+  private final DatabaseFile file;
+  private final SqliteConnection connection;
+  private final Schema schema;
+  private final TableSchedule schedule;
+  private final MemberTable memberTable;
+  private final LogTable log;
+  private final LogTail tail;
+  private final ValueTable table;
+  private final TableWriter tables;
+  private final Repairs repairs;
+  private final OrderingState value;
+  private WriteListener listener = WriteListener.NONE;
+  private StateRow written;
+  // As of the last commit.
+  private List<Member> members;
+  private Timestamps timestamps;
+  private int level;
+
+  /**
+   * @param written the state that the tables hold, and the value too
+   */
+  DiskWriter(
+      DatabaseFile file,
+      Schema schema,
+      TableSchedule schedule,
+      StateRow written,
+      ValueTable table,
+      OrderingState value) {
+    this.file = file;
+    this.connection = file.writer();
+    this.schema = schema;
+    this.schedule = schedule;
+    this.written = written;
+    this.table = table;
+    this.value = value;
+    this.memberTable = new MemberTable(connection);
+    this.log = new LogTable(connection, written.logFirst());
+    this.tail = new LogTail(file.path(), file.owner(), LogTable.lastIn(connection));
+    this.tables = new TableWriter(connection, table);
+    this.repairs = new Repairs(table);
+  }
+
+  /** Verifies the log, and executes again what the tables lack. Call this first. */
+  DurableState recover() {
+    members = memberTable.read();
+    timestamps = written.timestamps();
+    RecoveredLog records = new RecoveredLog();
+    for (LogTable.Recovered batch : log.recover(written.logWritten(), tail.rows())) {
+      batch.executed().forEach(value::executeAgain);
+      timestamps = batch.timestamps();
+      records.add(batch.appended());
+    }
+    List<LogRecord> kept = records.above(timestamps.floor());
+    value.committed();
+    level = value.level();
+    Schema.requireKnown(level);
+    connection.commit(); // The lists of open work may be new.
+    // A newer release may have added steps to a level that the cluster has already reached.
+    while (schema.takeStep(connection, level)) {
+      connection.commit();
+    }
+    connection.rollback(); // Reading has opened a transaction, too.
+    return new DurableState(file.owner(), members, timestamps, kept);
+  }
+
+  void observe(WriteListener newListener) {
+    listener = newListener;
+  }
+
+  void writeTablesOn(Executor executor) {
+    tables.runOn(executor);
+  }
+
+  Repairs repairs() {
+    return repairs;
+  }
+
+  /** The sequence number of the last row that the value has forgotten. */
+  long writtenSequence() {
+    return written.sequence();
+  }
+
+  /** The rows of the log that the database lacks. Any thread. */
+  List<LogTable.Stored> tailRows() {
+    return tail.rows();
+  }
+
+  void requireUsable() {
+    connection.requireUsable();
+    tail.requireUsable();
+  }
+
+  /** Whether these differ from the last commit's, or something waits to be repaired. */
+  boolean hasWork(List<Member> newMembers, Timestamps newTimestamps) {
+    return isRepairDue() || !newTimestamps.equals(timestamps) || !newMembers.equals(members);
+  }
+
+  private boolean isRepairDue() {
+    return repairs.isAny() || table.openWork().isRebuildDue();
+  }
+
+  /**
+   * Drops the rows from memory that have reached the tables meanwhile. Returns whether there were
+   * any. The value must read from a newer snapshot of the tables afterwards.
+   */
+  boolean forgetWritten() {
+    Optional<TableWriter.Written> done = tables.poll();
+    done.ifPresent(this::forget);
+    requireUsable();
+    return done.isPresent();
+  }
+
+  /**
+   * @throws DiskFullException everything stays in memory, so the next try writes the same again
+   */
+  void commit(Commit commit) {
+    long beganNanos = System.nanoTime();
+    Schema.requireKnown(value.level());
+    boolean isForTail = isForTail(commit);
+    if (!isForTail || tables.isOutOfRoom() || schedule.isFarBehind(unwritten(), tail.bytes())) {
+      tables.await().ifPresent(this::forget);
+    }
+    try {
+      if (isForTail) {
+        connection.requireRoom();
+        tail.append(nextRow(commit));
+        log.committed();
+      } else {
+        commitToDatabase(commit);
+      }
+    } catch (DiskFullException e) {
+      log.rolledBack();
+      throw e;
+    }
+    value.committed();
+    members = commit.members;
+    timestamps = commit.timestamps;
+    level = value.level();
+    listener.committed(System.nanoTime() - beganNanos, commit.appended.size());
+  }
+
+  // A new level is always in the database itself, so that no older release opens it afterwards.
+  private boolean isForTail(Commit commit) {
+    return level >= LogTail.LEVEL
+        && value.level() == level
+        && tail.isOpen()
+        && commit.rewriting == null
+        && commit.members.equals(members)
+        && !isRepairDue();
+  }
+
+  /** How many executed operations no thread is writing yet. */
+  private long unwritten() {
+    return value.sequence() - tables.sequence().orElse(written.sequence());
+  }
+
+  private LogTable.Stored nextRow(Commit commit) {
+    return log.next(commit.timestamps, commit.appended, value.executedSinceCommit());
+  }
+
+  private void commitToDatabase(Commit commit) {
+    long beganNanos = System.nanoTime();
+    Optional<TableWriter.Batch> batch;
+    try {
+      batch = write(commit);
+      connection.commit();
+    } catch (DiskFullException e) {
+      tables.rollBack();
+      throw e;
+    }
+    log.committed();
+    tail.forgetUpTo(log.last());
+    if (batch.isPresent()) {
+      value.beginWriting();
+      forget(new TableWriter.Written(batch.get(), System.nanoTime() - beganNanos));
+    }
+    listener.repaired(repairs.committed(), commit.rewriting != null);
+  }
+
+  /** Returns the batch, if the tables were written too. */
+  private Optional<TableWriter.Batch> write(Commit commit) {
+    if (!commit.members.equals(members)) {
+      memberTable.replace(commit.members);
+    }
+    repairs.write();
+    boolean isStepDue = value.level() > level;
+    while (isStepDue) {
+      isStepDue = schema.takeStep(connection, value.level());
+    }
+    List<LogTable.Stored> rows = new ArrayList<>();
+    if (commit.rewriting != null) {
+      log.rewrite(commit.timestamps, commit.rewriting);
+    } else {
+      rows.addAll(tail.rows());
+      rows.add(nextRow(commit));
+    }
+    boolean isTablesDue =
+        commit.rewriting != null
+            || table.openWork().isRebuildDue()
+            || (level < LogTail.LEVEL && isTablesDue(commit.members));
+    if (!isTablesDue) {
+      LogTable.insertAfter(connection, 0, rows);
+      return Optional.empty();
+    }
+    if (commit.rewriting == null) {
+      log.discard(commit.timestamps.floor());
+    }
+    TableWriter.Batch batch = batch(commit.timestamps, rows);
+    tables.write(batch);
+    return Optional.of(batch);
+  }
+
+  /**
+   * Does the work that no commit has to wait for. Call this after a commit, when readers have its
+   * view: they cannot use tables that are newer than that.
+   */
+  void afterCommit() {
+    if (tables.isBusy()) {
+      return;
+    }
+    if (level >= LogTail.LEVEL && isTablesDue(members)) {
+      log.discard(timestamps.floor());
+      // Later rows must not refer to the discarded ones, whenever the batch reaches the disk.
+      log.committed();
+      TableWriter.Batch batch = batch(timestamps, tail.rows());
+      tail.turn();
+      value.beginWriting();
+      tables.begin(batch);
+    } else if (level < LogTail.LEVEL) {
+      connection.checkpointIfDue();
+    }
+  }
+
+  private boolean isTablesDue(List<Member> now) {
+    long commits = log.last() - written.logWritten();
+    return schedule.isDue(written.sequence(), value.sequence(), commits, tail.bytes(), now);
+  }
+
+  private TableWriter.Batch batch(Timestamps of, List<LogTable.Stored> rows) {
+    StateRow state = new StateRow(of, value.digest(), value.sequence(), log.first(), log.last());
+    return new TableWriter.Batch(rows, value.recent(), state, value.openWork().hasOrphans());
+  }
+
+  private void forget(TableWriter.Written done) {
+    written = done.batch().state();
+    tail.forgetUpTo(written.logWritten());
+    table.committed(done.batch().rows());
+    value.forgetWritten();
+    listener.tablesWritten(done.tookNanos(), done.batch().rows().size());
+  }
+
+  /** Moves the tail's rows into the database, and deletes its files. */
+  void gather() {
+    tables.await().ifPresent(this::forget);
+    List<LogTable.Stored> rows = tail.rows();
+    if (!rows.isEmpty()) {
+      requireUsable();
+      connection.rollback(); // A defect may have ended a commit halfway.
+      LogTable.insertAfter(connection, 0, rows);
+      connection.commit();
+      tail.forgetUpTo(log.last());
+    }
+    tail.delete();
+  }
+
+  /** Leaves one file, as SQLite does. If that fails, the next start reads the tail. */
+  @Override
+  public void close() {
+    try {
+      gather();
+    } catch (DiskFullException | StorageFailedException | DamagedRecordException e) {
+      LOG.warn("the log's newest rows stay beside the database: {}", e.getMessage());
+    } finally {
+      tail.close();
+    }
+  }
+}

@@ -42,16 +42,26 @@ final class OrderCalls {
   }
 
   private Customer withOneMore(Customer customer) throws IOException, InterruptedException {
-    HttpRequest.Builder request =
-        request(orders, customer)
-            .header("Content-Type", "application/json")
-            .header("Idempotency-Key", UUID.randomUUID().toString())
-            .POST(HttpRequest.BodyPublishers.ofString(body));
-    HttpResponse<byte[]> response = send(request, 201);
-    refuseOneDisk(response);
+    HttpResponse<byte[]> response = place(customer);
+    for (int tries = 1; isOnOneDisk(response); tries++) {
+      if (tries == TRIES_MAX) {
+        throw new IOException("orders are on one disk only: is a replica manager missing?");
+      }
+      Thread.sleep(PAUSE_MILLIS);
+      response = place(customer);
+    }
     List<String> ids = new ArrayList<>(customer.orders());
     ids.add(id(response));
     return after(response, new Customer(customer.guest(), customer.token(), ids));
+  }
+
+  private HttpResponse<byte[]> place(Customer customer) throws IOException, InterruptedException {
+    return send(
+        request(orders, customer)
+            .header("Content-Type", "application/json")
+            .header("Idempotency-Key", UUID.randomUUID().toString())
+            .POST(HttpRequest.BodyPublishers.ofString(body)),
+        201);
   }
 
   private Customer readBack(Customer customer) throws IOException, InterruptedException {
@@ -88,12 +98,9 @@ final class OrderCalls {
     return response;
   }
 
-  /** Fails if an order is on fewer than two disks. Only Grapevine acknowledges such an order. */
-  private static void refuseOneDisk(HttpResponse<byte[]> response) throws IOException {
-    int disks = Json.read(response.body(), JsonNode.class).path("durability").asInt(2);
-    if (disks < 2) {
-      throw new IOException("an order is on one disk only: is a replica manager missing?");
-    }
+  /** Only Grapevine acknowledges such an order, when a replica manager is missing or slow. */
+  private static boolean isOnOneDisk(HttpResponse<byte[]> response) {
+    return Json.read(response.body(), JsonNode.class).path("durability").asInt(2) < 2;
   }
 
   private static String id(HttpResponse<byte[]> response) throws IOException {

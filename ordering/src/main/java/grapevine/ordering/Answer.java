@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.catalogue.Position;
 import java.util.List;
 
 /**

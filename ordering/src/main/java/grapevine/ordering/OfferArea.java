@@ -1,6 +1,5 @@
 package grapevine.ordering;
 
-import grapevine.ordering.catalogue.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;

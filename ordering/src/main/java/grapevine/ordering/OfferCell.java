@@ -1,7 +1,5 @@
 package grapevine.ordering;
 
-import grapevine.ordering.catalogue.Position;
-
 /**
  * A part of the map, about 11 by 13 km in Britain. Offers are listed by the cell in which they are
  * picked up. The keys are on disks, so the cells must never change.

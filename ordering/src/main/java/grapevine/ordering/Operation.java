@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.catalogue.Position;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;

@@ -1,7 +1,6 @@
 package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import grapevine.ordering.catalogue.Position;
 import java.util.List;
 
 /**

@@ -40,6 +40,11 @@ public final class Subjects {
     return ofCustomer("offers/" + restaurantId);
   }
 
+  /** The key of a list's orders for later. They are kept apart, because they show only when due. */
+  public static long forLater(long list) {
+    return ~list;
+  }
+
   /** The key of the orders that no restaurant has answered yet. */
   public static long ofUnanswered() {
     return ofCustomer("unanswered");

@@ -2,7 +2,6 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.Hash128;
-import grapevine.ordering.state.Listing;
 import grapevine.protocol.CallId;
 import java.util.List;
 
@@ -57,14 +56,14 @@ public sealed interface Watched {
   record Offers(int limit) implements Watched {
     @Override
     public List<Long> keys() {
-      return List.of(Subjects.ofDeliveries(), Listing.forLater(Subjects.ofDeliveries()));
+      return List.of(Subjects.ofDeliveries(), Subjects.forLater(Subjects.ofDeliveries()));
     }
   }
 
   record OffersIn(OfferCell cell) implements Watched {
     @Override
     public List<Long> keys() {
-      return List.of(cell.key(), Listing.forLater(cell.key()));
+      return List.of(cell.key(), Subjects.forLater(cell.key()));
     }
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.tls.ProcessIdentity;
-import grapevine.ordering.catalogue.Position;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -9,6 +9,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.Order;
 import grapevine.ordering.OrderRequest;
 import grapevine.ordering.OrderStatus;
+import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
 import grapevine.ordering.Query;
 import grapevine.ordering.Quote;
@@ -16,7 +17,6 @@ import grapevine.ordering.QuoteRequest;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Timing;
 import grapevine.ordering.VoucherUse;
-import grapevine.ordering.catalogue.Position;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package grapevine.frontend.api;
 
 import grapevine.common.LastUsed;
+import grapevine.ordering.Position;
 import grapevine.ordering.Quote;
 import grapevine.ordering.QuoteRequest;
-import grapevine.ordering.catalogue.Position;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Map;

@@ -2,8 +2,8 @@ package grapevine.frontend.watch;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
+import grapevine.ordering.Position;
 import grapevine.ordering.Sight;
-import grapevine.ordering.catalogue.Position;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,10 +4,10 @@ import grapevine.ordering.DeliveryTerms;
 import grapevine.ordering.DishDetails;
 import grapevine.ordering.Menu;
 import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.catalogue.Position;
 import grapevine.ordering.catalogue.Restaurant;
 import java.util.List;
 

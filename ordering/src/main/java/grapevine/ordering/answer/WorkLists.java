@@ -64,7 +64,7 @@ final class WorkLists {
     boolean isFromNow = after.equals(ListCursor.START) || after.atMillis() <= atMillis;
     ListCursor from = isFromNow ? ListCursor.endOf(atMillis) : after;
     return committed.listed(
-        new ListRange(Listing.forLater(list), from, Long.MAX_VALUE, false), limit);
+        new ListRange(Subjects.forLater(list), from, Long.MAX_VALUE, false), limit);
   }
 
   /** These come from the rows of the orders, so their versions are not known. */
@@ -81,7 +81,7 @@ final class WorkLists {
     ListCursor due = after.atMillis() > atMillis ? ListCursor.endOf(atMillis) : after;
     List<Listing> both = new ArrayList<>(committed.listed(forNow, limit));
     both.addAll(
-        committed.listed(new ListRange(Listing.forLater(list), due, sinceMillis, true), limit));
+        committed.listed(new ListRange(Subjects.forLater(list), due, sinceMillis, true), limit));
     both.sort(Comparator.comparing(Listing::place, forNow.order()));
     return both.subList(0, Math.min(limit, both.size()));
   }

@@ -2,6 +2,7 @@ package grapevine.ordering.catalogue;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
 import grapevine.ordering.ProviderFact.RestaurantFound;
 import grapevine.ordering.VoucherUse;

@@ -5,6 +5,7 @@ import grapevine.ordering.DeliveryTerms;
 import grapevine.ordering.DishDetails;
 import grapevine.ordering.Menu;
 import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
 import grapevine.ordering.ProviderFact.RestaurantFound;
 import grapevine.ordering.Slug;

@@ -1,6 +1,7 @@
 package grapevine.ordering.catalogue;
 
 import grapevine.ordering.Attribution;
+import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
 import grapevine.ordering.PostcodePlace;
 import grapevine.ordering.Rfc3339;

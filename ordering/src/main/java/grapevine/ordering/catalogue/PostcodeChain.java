@@ -1,5 +1,6 @@
 package grapevine.ordering.catalogue;
 
+import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
 import grapevine.ordering.ProviderFact.PostcodeResolved;
 import grapevine.ordering.ProviderMode;

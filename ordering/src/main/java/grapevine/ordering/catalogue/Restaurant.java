@@ -6,6 +6,7 @@ import grapevine.ordering.Kitchen;
 import grapevine.ordering.KitchenDish;
 import grapevine.ordering.Menu;
 import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
 import grapevine.ordering.ProviderFact.RestaurantFound;
 import grapevine.ordering.RestaurantProfile;

@@ -2,23 +2,18 @@ package grapevine.ordering.state;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.catalogue.Position;
+import grapevine.ordering.Position;
 import grapevine.protocol.CallId;
 
 /**
  * An open order in one list of open work, such as its kitchen's or its courier's.
  *
- * @param list one of {@link grapevine.ordering.Subjects}, or {@link #forLater} of it
+ * @param list one of {@link grapevine.ordering.Subjects}
  * @param place what the list is sorted by: a time, and the call id of the order
  * @param version changes whenever the order does, and is the same at every replica manager
  * @param pickUp where the order is picked up; only in the lists of cells, and null if not known
  */
 public record Listing(long list, ListCursor place, long version, Position pickUp) {
-  /** The key of a list's orders for later. They are kept apart, because they show only when due. */
-  public static long forLater(long list) {
-    return ~list;
-  }
-
   public CallId order() {
     return place.callId();
   }

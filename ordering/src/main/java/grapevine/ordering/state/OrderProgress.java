@@ -3,10 +3,10 @@ package grapevine.ordering.state;
 import grapevine.ordering.OfferCell;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OrderStatus;
+import grapevine.ordering.Position;
 import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Timing;
-import grapevine.ordering.catalogue.Position;
 import grapevine.protocol.CallId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ public record OrderProgress(
   }
 
   private Listing whenDue(long list, long atMillis, Position pickUp) {
-    return listing(placed.isForLater ? Listing.forLater(list) : list, atMillis, pickUp);
+    return listing(placed.isForLater ? Subjects.forLater(list) : list, atMillis, pickUp);
   }
 
   private Listing listing(long list, long atMillis, Position pickUp) {

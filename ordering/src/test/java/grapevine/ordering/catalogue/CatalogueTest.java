@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.ordering.DishDetails;
 import grapevine.ordering.KitchenDish;
 import grapevine.ordering.Menu;
+import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
 import java.time.Duration;
 import java.time.Instant;

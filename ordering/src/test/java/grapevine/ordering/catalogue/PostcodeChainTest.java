@@ -2,6 +2,7 @@ package grapevine.ordering.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
 import grapevine.ordering.ProviderFact.PostcodeResolved;
 import grapevine.ordering.ProviderMode;

@@ -4,12 +4,11 @@ import grapevine.ordering.OfferCell;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.OrderStatus;
+import grapevine.ordering.Position;
 import grapevine.ordering.Service;
 import grapevine.ordering.ShortenOrder;
 import grapevine.ordering.Subjects;
-import grapevine.ordering.catalogue.Position;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.Listing;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.ArrayList;
@@ -116,7 +115,7 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
               OfferCell.of(order.pickUp()).key(),
               Subjects.ofOffers(order.restaurantId()))) {
         lists.add(list);
-        lists.add(Listing.forLater(list));
+        lists.add(Subjects.forLater(list));
       }
     }
     return lists;
@@ -140,7 +139,7 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
 
   private Entry whenDue(String name, long list, long atMillis, Position pickUp) {
     return isForLater()
-        ? entry(name + " for later", Listing.forLater(list), atMillis, pickUp)
+        ? entry(name + " for later", Subjects.forLater(list), atMillis, pickUp)
         : entry(name, list, atMillis, pickUp);
   }
 

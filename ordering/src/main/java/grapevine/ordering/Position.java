@@ -1,4 +1,4 @@
-package grapevine.ordering.catalogue;
+package grapevine.ordering;
 
 import java.util.List;
 
@@ -13,7 +13,7 @@ public record Position(double latitude, double longitude) {
    * The middle of a few positions that are close to each other. Their order can change the last
    * bit.
    */
-  static Position middle(List<Position> positions) {
+  public static Position middle(List<Position> positions) {
     double latitude = 0;
     double longitude = 0;
     for (Position position : positions) {

@@ -7,10 +7,10 @@ import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.DishDetails;
 import grapevine.ordering.KitchenEdit.MenuDish;
-import grapevine.ordering.Position;
 import grapevine.ordering.QuotedLine;
 import grapevine.ordering.RestaurantProfile;
 import grapevine.ordering.Role;
+import grapevine.ordering.catalogue.Catalogue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -112,7 +112,7 @@ final class Country {
 
   private static List<Town> builtInTowns() {
     Map<String, Town> towns = new LinkedHashMap<>();
-    try (InputStream file = Position.class.getResourceAsStream("postcodes.json")) {
+    try (InputStream file = Catalogue.class.getResourceAsStream("postcodes.json")) {
       for (JsonNode entry : Json.mapper().readTree(file).path("postcodes")) {
         double latitude = entry.path("latitude").asDouble();
         double longitude = entry.path("longitude").asDouble();

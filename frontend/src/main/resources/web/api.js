@@ -71,6 +71,14 @@ export function onLoss(listener) {
   lossListeners.add(listener);
 }
 
+const commandListeners = new Set();
+const COMMAND = /^\/v1\/orders\/([^/]+)\/[a-z-]+$/;
+
+/** Calls the listener with the answer to each command of this tab for an order, such as accept or claim. */
+export function onCommand(listener) {
+  commandListeners.add(listener);
+}
+
 export function headers(extra = {}) {
   const session = read('session');
   const tokens = read('tokens', []);
@@ -139,10 +147,15 @@ async function attempt(call, signal) {
   if (answer.ok) {
     return {status: answer.status, json: document, replayed: answer.headers.get('Idempotent-Replayed') === 'true'};
   }
+  throw problemOf(answer, document);
+}
+
+/** The refusal in an answer, with the time that its Retry-After asks for. */
+export function problemOf(answer, document) {
   const problem = new Problem(document.code ?? 'UNKNOWN', words(document),
     {status: answer.status, retryable: document.retryable === true, document});
-  problem.waitMillis = 1000 * Number(answer.headers.get('Retry-After') ?? 0);
-  throw problem;
+  problem.waitMillis = 1000 * (Number(answer.headers.get('Retry-After')) || 0);
+  return problem;
 }
 
 /** Whether another front end may be able to answer. */
@@ -236,10 +249,16 @@ export const get = async (path, options) => (await call('GET', path, undefined, 
 /** A write. It gets a new key unless one is given. */
 export const put = async (path, body, options = {}) =>
   (await call('PUT', path, body, {key: newKey(), ...options})).json;
-export const post = async (path, body, options = {}) =>
-  (await call('POST', path, body, {key: newKey(), ...options})).json;
 export const remove = async (path, options = {}) =>
   (await call('DELETE', path, undefined, {key: newKey(), ...options})).json;
+
+export async function post(path, body, options = {}) {
+  const {json} = await call('POST', path, body, {key: newKey(), ...options});
+  if (json.id && COMMAND.exec(path)?.[1] === encodeURIComponent(json.id)) {
+    commandListeners.forEach(listener => listener(json));
+  }
+  return json;
+}
 
 /** A POST that only reads, so it needs no key. */
 export const ask = async (path, body, options = {}) => (await call('POST', path, body, options)).json;

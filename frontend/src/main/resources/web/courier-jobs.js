@@ -1,66 +1,58 @@
 // The deliveries that any courier may claim, and the courier's own, live.
 
-import {account, get} from './api.js';
+import {account} from './api.js';
+import {areaChoice, chosenArea, inWords, nothingIn} from './courier-area.js';
 import {onPressed, press, pressed, send} from './courier-queue.js';
 import {profileOf} from './customer-facts.js';
 import {call} from './dish-facts.js';
 import {button, fill, h, notice} from './dom.js';
-import {clock, money, plural, statusText, typed} from './format.js';
+import {clock, distance, money, plural, statusText, typed} from './format.js';
 import {cards, commander, linesOf, liveLine, withReason} from './kitchen-cards.js';
 import {whoIsIn} from './login.js';
 import {mapLink} from './map.js';
 import {address, failure} from './router.js';
-import {follow} from './stream.js';
-
-const SHOWN = 50;
+import {follow} from './stream-lists.js';
 
 export async function jobsView({leaving, again}) {
+  const area = chosenArea();
   const live = liveLine();
   const said = h('div', {id: 'said', 'aria-live': 'assertive'});
   const refused = h('div');
-  const own = list('Yours', 'mine', 'You have none. Claim one below.');
-  const free = list('Available', 'free', 'None at the moment. New ones appear here.');
+  const own = list('Yours', 'mine', 'You have none. Claim one below.', 'You have more. They appear when you finish these.');
+  const free = list('Available', 'free', area ? nothingIn(area) : 'None at the moment. New ones appear here.',
+    area ? 'These are the nearest. There are more further away.' : 'These are the newest. There are more: choose an area to see those near you.',
+    areaChoice(area, again, leaving));
   const mine = cards(order => ownCard(order), () => own.items);
   const offers = cards(order => offer(order, said), () => free.items);
-  // Counts looks and events of the own list. An answer that one of them has overtaken would bring back finished deliveries.
-  let newest = 0;
-  const look = async () => {
-    const number = ++newest;
-    const page = await get(`/v1/deliveries?mine=true&limit=${SHOWN}`, {signal: leaving});
-    if (number === newest) {
-      mine.show(page.items);
-      [own, free].forEach(each => each.count());
-    }
-  };
-  // Shows the courier's own change at once, without waiting for the stream.
-  const changed = () => look().catch(() => {});
-  own.items.addEventListener('changed', changed);
-  free.items.addEventListener('changed', changed);
-  const watch = (path, shown, state) => follow(path, {
-    event: (name, page) => {
-      if (shown === mine) {
-        newest++;
-      }
-      shown.show(page.items);
-      [own, free].forEach(each => each.count());
-    },
-    state,
-    refused: problem => fill(refused, failure(problem, again)),
-  });
   onPressed((id, answer, problem) => {
     const card = mine.card(id);
     if (answer || problem) {
-      // The stream can be faster than the answer, and have taken the card away.
+      // The card is gone if the delivery is over.
       tell(said, answer);
-      card?.answered(answer, problem);
+      card?.answered(problem);
     } else {
       card?.show(card.order());
     }
   }, leaving);
   send();
   const closing = [
-    watch(`/v1/deliveries/events?mine=true&limit=${SHOWN}`, mine),
-    watch(`/v1/deliveries/events?limit=${SHOWN}`, offers, live.say),
+    follow('claimed', {
+      list: (orders, hasMore) => (mine.show(orders), own.count(hasMore)),
+      refused: problem => {
+        mine.show([]);
+        own.refuse();
+        fill(refused, failure(problem, again));
+      },
+    }),
+    follow(area ? `offers:${area.postcode}:${area.metres}` : 'offers', {
+      list: (orders, hasMore) => ((area ? offers.showSorted : offers.show)(orders), free.count(hasMore)),
+      state: live.say,
+      refused: problem => {
+        offers.show([]);
+        live.say('refused');
+        free.refuse(notice('bad', h('p', {}, area && `Deliveries ${inWords(area)} cannot be shown. `, problem.message)));
+      },
+    }),
   ];
   leaving.addEventListener('abort', () => closing.forEach(close => close()), {once: true});
   return [h('h1', {}, 'Deliveries'), live, refused, said, h('div', {class: 'columns'}, own.element, free.element), whoIsIn(again)];
@@ -74,16 +66,21 @@ function tell(said, answer) {
   }
 }
 
-function list(title, id, none) {
+/** A list with its heading, and a line below it if it is empty or cut. */
+function list(title, id, none, more, above = null) {
   const items = h('ul', {class: 'plain', id});
-  const empty = h('p', {class: 'soft'}, none);
+  const below = h('div', {id: `${id}-note`});
   const number = h('span', {class: 'tag'}, '0');
   return {
     items,
-    element: h('section', {}, h('h2', {}, `${title} `, number), items, empty),
-    count() {
-      number.textContent = String(items.childElementCount);
-      empty.hidden = items.childElementCount > 0;
+    element: h('section', {}, h('h2', {}, `${title} `, number), above, items, below),
+    count(hasMore) {
+      number.textContent = `${items.childElementCount}${hasMore ? '+' : ''}`;
+      fill(below, (hasMore || items.childElementCount === 0) && h('p', {class: 'soft'}, hasMore ? more : none));
+    },
+    refuse(why) {
+      number.textContent = '0';
+      fill(below, why);
     },
   };
 }
@@ -94,11 +91,7 @@ const head = order => h('h3', {}, `${order.number} · ${typed(order.restaurantNa
 function offer(order, said) {
   const element = h('li', {class: 'panel ticket', 'data-order': order.id});
   const wrong = h('div');
-  const command = commander(order.id, wrong, () => {
-    fill(said, notice('good', h('p', {}, `The delivery from ${order.restaurantName} is yours.`)));
-    element.dispatchEvent(new Event('changed', {bubbles: true}));
-    element.remove();
-  });
+  const command = commander(order.id, wrong, () => fill(said, notice('good', h('p', {}, `The delivery from ${order.restaurantName} is yours.`))));
   const state = h('p', {class: 'small'});
   element.append(head(order), state, wrong, h('p', {class: 'actions'}, button('Claim', async () => {
     if (!(await command('claim')) && wrong.textContent) {
@@ -108,8 +101,9 @@ function offer(order, said) {
   }, {class: 'main', 'data-do': 'claim', 'aria-label': `Claim the delivery from ${order.restaurantName}`})));
   return {
     element,
-    show: now => (state.textContent = `${plural(now.lines.length, 'dish', 'dishes')}, ${money(now.totalPence)}, ${statusText(now.status).toLowerCase()}`
-      + (now.readyAt ? `, ready at ${clock(now.readyAt)}` : '')),
+    show: now => fill(state, Number.isFinite(now.distanceMetres) && [h('strong', {class: 'away'}, `${distance(now.distanceMetres)} away`), ' · '],
+      `${plural(now.lines.length, 'dish', 'dishes')}, ${money(now.totalPence)}, ${statusText(now.status).toLowerCase()}`,
+      now.readyAt && `, ready at ${clock(now.readyAt)}`),
   };
 }
 
@@ -146,13 +140,11 @@ function ownCard(first) {
       now = order;
       show();
     },
-    answered(answer, problem) {
+    answered(problem) {
       fill(wrong, problem && notice('bad', h('p', {}, problem.message)));
-      now = answer?.events ? answer : now;
       // After a refusal, the same buttons are there again.
       shown = problem ? '' : shown;
       show();
-      element.dispatchEvent(new Event('changed', {bubbles: true}));
     },
   };
 }

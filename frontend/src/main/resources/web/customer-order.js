@@ -11,7 +11,7 @@ import {button, fill, h, notice, parts} from './dom.js';
 import {askBy, facts} from './dish-facts.js';
 import {clock, isOver, money, statusText, typed, when} from './format.js';
 import {failure} from './router.js';
-import {follow} from './stream.js';
+import {follow} from './stream-lists.js';
 
 const STEPS = ['PLACED', 'ACCEPTED', 'PREPARING', 'READY', 'OUT_FOR_DELIVERY', 'COMPLETED'];
 const SHORT = {PLACED: 'Placed', ACCEPTED: 'Accepted', PREPARING: 'Preparing', READY: 'Ready', OUT_FOR_DELIVERY: 'On its way', COMPLETED: 'Completed'};
@@ -46,7 +46,7 @@ export async function orderView({argument: id, leaving, again}) {
     const which = `${now.status} ${mayCancel(now)}`;
     if (shown !== which) {
       shown = which;
-      fill(actions, commands(path, now, show, actions, leaving));
+      fill(actions, commands(path, now, actions, leaving));
       if (now.status === 'COMPLETED' && !review.hasChildNodes()) {
         review.append(reviewForm(path));
       }
@@ -54,8 +54,12 @@ export async function orderView({argument: id, leaving, again}) {
   };
   show(first);
   if (!isOver(first.status) || !first.settled) {
-    const close = follow(`${path}/events`, {
-      event: (name, now) => {
+    const close = follow(`order:${first.id}`, {
+      first: [first],
+      list: ([now]) => {
+        if (!now) {
+          return;
+        }
         show(now);
         if (isOver(now.status) && now.settled) {
           close();
@@ -63,7 +67,10 @@ export async function orderView({argument: id, leaving, again}) {
         }
       },
       state: now => (live.textContent = now === 'live' ? 'Live: this page updates by itself.' : 'Connection lost: trying again …'),
-      refused: problem => fill(state, failure(problem, again)),
+      refused: problem => {
+        live.textContent = '';
+        fill(state, failure(problem, again));
+      },
     });
     leaving.addEventListener('abort', close, {once: true});
   }
@@ -123,7 +130,7 @@ function pending(order) {
 const happened = event => h('li', {class: 'typed'}, h('time', {datetime: event.at}, when(event.at)),
   ` ${statusText(event.status)} (by ${event.by})`, event.reason && `: ${event.reason}`);
 
-function commands(path, order, show, actions, leaving) {
+function commands(path, order, actions, leaving) {
   const said = h('div', {'aria-live': 'assertive'});
   const key = newKey();
   const cancel = button('Cancel order', async () => {
@@ -131,7 +138,7 @@ function commands(path, order, show, actions, leaving) {
       return;
     }
     try {
-      show(await post(`${path}/cancel`, {}, {key}));
+      await post(`${path}/cancel`, {}, {key});
     } catch (problem) {
       said.replaceChildren(notice('bad', h('p', {}, problem.message)));
       actions.append(said);

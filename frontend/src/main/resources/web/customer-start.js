@@ -20,19 +20,26 @@ export async function startView() {
 
 /** The form for the postcode, for this view and the list of restaurants. */
 export function postcodeForm(postcode) {
-  const list = h('datalist', {id: 'postcodes'});
-  const input = field('Postcode', {
-    id: 'postcode', list: 'postcodes', value: postcode, required: true, autocomplete: 'postal-code',
-    autocapitalize: 'characters', spellcheck: 'false', placeholder: 'DH1 3LE',
-  });
-  suggest(input.input, list);
+  const input = postcodeField(postcode);
   return h('form', {onsubmit: event => {
     event.preventDefault();
     const typed = input.input.value.trim().toUpperCase();
     if (typed) {
       go(address('restaurants', '', {postcode: typed}));
     }
-  }}, input, list, h('button', {type: 'submit', class: 'main'}, 'Show restaurants'));
+  }}, input, h('button', {type: 'submit', class: 'main'}, 'Show restaurants'));
+}
+
+/** A field that completes a postcode. */
+export function postcodeField(postcode) {
+  const list = h('datalist', {id: 'postcodes'});
+  const input = field('Postcode', {
+    id: 'postcode', list: 'postcodes', value: postcode, required: true, autocomplete: 'postal-code',
+    autocapitalize: 'characters', spellcheck: 'false', placeholder: 'DH1 3LE',
+  });
+  suggest(input.input, list);
+  input.append(list);
+  return input;
 }
 
 /** A button for the postcode that was probably meant; null if the problem suggests none. */

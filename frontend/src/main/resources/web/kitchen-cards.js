@@ -1,5 +1,4 @@
-// Orders as cards that are updated in place. The stream sends the whole list each time, and text that somebody
-// is typing into a card must not get lost.
+// Orders as cards that are updated in place, because text that somebody is typing into a card must not get lost.
 
 import {newKey, post} from './api.js';
 import {facts} from './dish-facts.js';
@@ -7,11 +6,12 @@ import {button, field, fill, h, notice} from './dom.js';
 import {typed} from './format.js';
 
 /**
- * @param make (order, update) => {element, show(order)}; update(order) shows a newer version of the order
+ * @param make (order) => {element, show(order)}
  * @param listOf returns the list element for an order, or null for none
  */
 export function cards(make, listOf) {
   const shown = new Map();
+  const versions = new WeakMap();
   const place = order => {
     const list = listOf(order);
     if (!list) {
@@ -19,9 +19,14 @@ export function cards(make, listOf) {
       return;
     }
     if (!shown.has(order.id)) {
-      shown.set(order.id, make(order, place));
+      shown.set(order.id, make(order));
     }
     const card = shown.get(order.id);
+    // One order of a thousand has changed, and the others stay the same objects.
+    if (versions.get(card) === order) {
+      return;
+    }
+    versions.set(card, order);
     const hadFocus = card.element.contains(document.activeElement);
     card.show(order);
     if (card.element.parentElement !== list) {
@@ -35,15 +40,29 @@ export function cards(make, listOf) {
     shown.get(id)?.element.remove();
     shown.delete(id);
   };
+  /** Shows these orders and no others. New ones come last, the oldest first, so that no card moves. */
+  const show = orders => {
+    const ids = new Set(orders.map(order => order.id));
+    [...shown.keys()].filter(id => !ids.has(id)).forEach(drop);
+    orders.toReversed().forEach(place);
+  };
   return {
-    place,
-    /** Shows these orders and no others, the oldest first. */
-    show(orders) {
-      const ids = new Set(orders.map(order => order.id));
-      [...shown.keys()].filter(id => !ids.has(id)).forEach(drop);
-      orders.toReversed().forEach(place);
+    show,
+    /** Shows these orders of one list in this sequence. */
+    showSorted(orders) {
+      show(orders);
+      const focused = document.activeElement;
+      orders.forEach((order, index) => {
+        const {element} = shown.get(order.id);
+        const there = element.parentElement.children[index];
+        if (there !== element) {
+          there.before(element);
+        }
+      });
+      if (document.activeElement !== focused) {
+        focused.focus({preventScroll: true});
+      }
     },
-    has: id => shown.has(id),
     card: id => shown.get(id),
     all: () => [...shown.values()],
   };
@@ -54,7 +73,7 @@ export function cards(make, listOf) {
  *
  * @return (command, body) => whether it was done; if body is a function, its result is kept for the second click
  */
-export function commander(id, said, done) {
+export function commander(id, said, done = undefined) {
   const open = new Map();
   return async (command, body = {}) => {
     const isMade = typeof body === 'function';
@@ -65,7 +84,7 @@ export function commander(id, said, done) {
       const now = await post(`/v1/orders/${encodeURIComponent(id)}/${command}`, sent.body, {key: sent.key});
       open.delete(which);
       fill(said);
-      done(now, command);
+      done?.(now, command);
       return true;
     } catch (problem) {
       if (!problem.isOpen) {
@@ -106,9 +125,16 @@ export const linesOf = order => h('ul', {}, order.lines.map(line => h('li', {}, 
   line.ordered > line.quantity && h('span', {class: 'soft small'}, ` (was ${line.ordered})`), line.note && h('p', {class: 'typed'}, h('strong', {}, line.note)),
   h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, 'Allergens not stated')))));
 
-/** A line that shows whether the stream is connected. */
+const STATES = {connecting: 'Connecting …', live: 'Live: this page updates by itself.', waiting: 'Connection lost: trying again …'};
+
+/** A line that shows whether the stream is connected. It is empty in any other state. */
 export function liveLine() {
-  const line = h('p', {class: 'soft small', id: 'live', role: 'status'}, 'Connecting …');
-  line.say = state => (line.textContent = state === 'live' ? 'Live: this page updates by itself.' : 'Connection lost: trying again …');
+  const line = h('p', {class: 'soft small', id: 'live', role: 'status'}, STATES.connecting);
+  line.say = state => {
+    const text = STATES[state] ?? '';
+    if (line.textContent !== text) {
+      line.textContent = text;
+    }
+  };
   return line;
 }

@@ -9,7 +9,7 @@ import {lostOrders} from './kitchen-lost.js';
 import {openOrder} from './kitchen-open.js';
 import {ticket} from './kitchen-ticket.js';
 import {onOrders} from './kitchen-watch.js';
-import {address, failure} from './router.js';
+import {address, failure, go} from './router.js';
 
 const COLUMNS = [
   ['New', ['PLACED']],
@@ -17,43 +17,40 @@ const COLUMNS = [
   ['In the kitchen', ['PREPARING']],
   ['Ready', ['READY', 'OUT_FOR_DELIVERY']],
 ];
-const LATER = 50;
-const LATER_MILLIS = 10_000;
 const SECOND_MILLIS = 1_000;
 
-export async function inboxView({argument: id, leaving, again}) {
+export async function inboxView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   const restaurant = await get(path, {signal: leaving});
   const live = liveLine();
   const refused = h('div');
+  const cut = notice('warn', h('p', {id: 'more'}, 'There are more open orders than this board can show. The oldest appear when you finish others.'));
   const lost = lostOrders(path, leaving);
   const columns = COLUMNS.map(([name, statuses]) => column(name, statuses));
   let opened = null;
-  const open = (order, update) => {
-    opened = openOrder(order, update, settings().minutes);
+  const open = order => {
+    opened = openOrder(order, settings().minutes);
     opened.closed.then(() => {
       opened = null;
       look(order.id);
     });
   };
-  const board = cards((order, update) => ticket(order, newer => {
-    update(newer);
-    count();
-  }, {open, promised, chosen: () => bar.count()}),
+  const board = cards(order => ticket(order, {open, promised, chosen: () => bar.count()}),
     order => columns.find(each => each.statuses.includes(order.status))?.list ?? null);
   const bar = acceptBar(() => board.all().filter(each => each.order().status === 'PLACED'));
-  const count = () => {
-    columns.forEach(each => each.count());
-    bar.count();
-  };
+  const later = laterOrders(order => ticket(order, {open, promised, chosen: () => {}}));
   let before = null;
   onOrders(now => {
     live.say(now?.state);
-    fill(refused, now?.problem && failure(now.problem, again));
+    // Going to the same address asks for the orders again.
+    fill(refused, now?.problem && failure(now.problem, () => go(location.hash)));
+    board.show(now?.orders ?? []);
+    cut.hidden = !now?.hasMore;
+    later.show(now?.later ?? [], now?.hasMoreLater);
+    columns.forEach(each => each.count());
+    bar.count();
     if (now?.orders) {
-      board.show(now.orders);
-      now.orders.filter(order => order.id === opened?.id).forEach(order => opened.show(order));
-      count();
+      [...now.later, ...now.orders].filter(order => order.id === opened?.id).forEach(order => opened.show(order));
       const ids = new Set(now.orders.map(order => order.id));
       if (before === null || [...before].some(each => !ids.has(each))) {
         lost.look();
@@ -67,39 +64,33 @@ export async function inboxView({argument: id, leaving, again}) {
     board.card(order)?.said(heard);
     bar.count();
   }, leaving);
-  const later = laterOrders(path, (order, update) => ticket(order, update, {open, promised, chosen: () => {}}), leaving);
   const [fresh, ...rest] = columns;
   const isOwner = account()?.role !== 'OPERATOR';
   return [
-    h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live), refused,
+    h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live), refused, cut,
     !restaurant.openNow && notice('warn', h('p', {}, 'Closed for new orders now. ', h('a', {href: address('hours', id)}, 'Opening hours and pause'))),
     !isOwner && notice('info', h('p', {}, 'You are watching as an operator. Only the owner can answer orders.')),
     lost.element, fresh.element, isOwner && bar.element, fresh.list,
     h('div', {class: 'columns'}, rest.map(each => h('div', {}, each.element, each.list))),
-    later,
+    later.element,
   ];
 }
 
 /** Orders for later, the next one first. They join the new ones when the kitchen has to answer them. */
-function laterOrders(path, make, leaving) {
+function laterOrders(make) {
   const waiting = column('For later', []);
-  const element = h('section', {hidden: true}, waiting.element, waiting.list);
-  const orders = cards(make, () => waiting.list);
-  // Not a stream, because an account can have few of them and these orders are not urgent.
-  const look = async () => {
-    try {
-      const {items} = await get(`${path}/orders?status=later&limit=${LATER}`, {signal: leaving, patience: LATER_MILLIS});
-      orders.show(items.toReversed());
+  const cut = h('p', {class: 'soft', id: 'more-later'}, 'More orders follow after these. They appear as their time comes nearer.');
+  const element = h('section', {hidden: true}, waiting.element, waiting.list, cut);
+  const shown = cards(make, () => waiting.list);
+  return {
+    element,
+    show(orders, hasMore) {
+      shown.showSorted(orders);
       waiting.count();
-      element.hidden = items.length === 0;
-    } catch {
-      // It looks again soon, and the banner reports connection problems.
-    }
+      cut.hidden = !hasMore;
+      element.hidden = orders.length === 0;
+    },
   };
-  const timer = setInterval(look, LATER_MILLIS);
-  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
-  look();
-  return element;
 }
 
 function column(name, statuses) {

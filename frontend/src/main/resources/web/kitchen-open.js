@@ -22,19 +22,16 @@ const minutesFromNow = minutes => new Date(Date.now() + minutes * MINUTE_MILLIS)
 /**
  * Opens an order.
  *
- * @param update (order) => shows a newer version on the board
  * @return {id, show(order), closed: a promise}
  */
-export function openOrder(first, update, minutes) {
+export function openOrder(first, minutes) {
   const leaving = new AbortController();
   const said = h('div', {'aria-live': 'assertive'});
   const state = h('p', {class: 'stands', role: 'status'});
   const facts = h('div');
   const actions = h('div');
-  const command = commander(first.id, said, newer => {
-    show(newer);
-    update(newer);
-  });
+  // The stream can be faster than the answer, and have brought a later step.
+  const command = commander(first.id, said, answer => answer.events.length >= now.events.length && show(answer));
   let now = first;
   let status = '';
   let details = '';

@@ -11,11 +11,11 @@ const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
 const NEXT = {ACCEPTED: ['Start cooking', 'prepare'], PREPARING: ['Ready', 'ready']};
 
 /**
- * @param board open(order, update), promised(order): what is promised when it is accepted, chosen(): called when a box is ticked
+ * @param board open(order), promised(order): what is promised when it is accepted, chosen(): called when a box is ticked
  */
-export function ticket(first, update, board) {
+export function ticket(first, board) {
   const said = h('div', {'aria-live': 'assertive'});
-  const command = commander(first.id, said, update);
+  const command = commander(first.id, said);
   const box = h('input', {type: 'checkbox', 'aria-label': `Choose ${first.number}`, onchange: () => board.chosen()});
   const time = h('span', {class: 'left'});
   const action = h('span');
@@ -23,7 +23,7 @@ export function ticket(first, update, board) {
   const marks = h('p', {class: 'marks'});
   const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
-      button(first.number, () => board.open(now, update), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time, action),
+      button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time, action),
     what, h('p', {class: 'whose'}, nameAndPhone(first)), marks, said);
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};

@@ -1,39 +1,41 @@
 // Follows the open orders of the restaurant that this page works for. It goes on in every view, so that a new order
 // is noticed while somebody edits the menu.
 
-import {follow} from './stream.js';
+import {follow} from './stream-lists.js';
 
-const SHOWN = 100;
+const NONE = {orders: null, hasMore: false, later: [], hasMoreLater: false};
 const listeners = new Set();
 let watched = null;
 
-/** Follows this restaurant from now on, or none if the id is empty. */
+/** Follows this restaurant from now on, or none if the id is empty. After a refusal it asks again. */
 export function watch(id) {
-  if ((watched?.id ?? '') === id) {
+  if ((watched?.id ?? '') === id && !watched?.problem) {
     return;
   }
   watched?.close();
-  const mine = id ? {id, orders: null, state: 'waiting', problem: null} : null;
-  watched = mine;
-  tell();
-  if (mine) {
+  watched = id ? {id, ...NONE, state: 'connecting', problem: null} : null;
+  if (watched) {
     const change = now => {
-      Object.assign(mine, now);
-      if (watched === mine) {
-        tell();
-      }
+      Object.assign(watched, now);
+      tell();
     };
-    mine.close = follow(`/v1/restaurants/${encodeURIComponent(id)}/orders/events?limit=${SHOWN}`, {
-      event: (name, page) => change({orders: page.items}),
-      state: state => change({state}),
-      refused: problem => change({problem}),
-    });
+    const refused = problem => {
+      watched.close();
+      change({...NONE, state: 'refused', problem});
+    };
+    const closing = [
+      follow(`orders:${id}`, {list: (orders, hasMore) => change({orders, hasMore}), state: state => change({state}), refused}),
+      follow(`later:${id}`, {list: (later, hasMoreLater) => change({later, hasMoreLater}), refused}),
+    ];
+    watched.close = () => closing.forEach(close => close());
   }
+  tell();
 }
 
 /**
- * Calls the listener at once and after each change, until the signal aborts, with {id, orders, state, problem}: orders is
- * null until the first answer, state is live or waiting, and problem says why the orders cannot be shown. Null for none.
+ * Calls the listener at once and after each change, until the signal aborts, with {id, orders, hasMore, later, hasMoreLater,
+ * state, problem}: orders is null until the first answer, state is connecting, live, waiting or refused, and problem says why
+ * the orders cannot be shown. Null for none.
  */
 export function onOrders(listener, signal = undefined) {
   listeners.add(listener);

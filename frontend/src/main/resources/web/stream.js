@@ -1,88 +1,83 @@
-// Reads server-sent events with fetch, because an EventSource cannot send headers or change the front end.
+// One connection to /v1/events. It is read with fetch, because an EventSource cannot send headers or change the front end.
 
-import {headers, isUnable, learn, mends, Problem, seen} from './api.js';
+import {headers, isUnable, learn, mends, Problem, problemOf, seen, wait} from './api.js';
 import {answered, base, failed} from './frontends.js';
-import {words} from './words.js';
 
-const SILENT_MILLIS = 25_000;
-const WAIT_MILLIS = 250;
+export const SILENT_MILLIS = 25_000;
+const WAIT_MILLIS = 1_000;
 const WAIT_MILLIS_MAX = 10_000;
-const EVENT_CHARS_MAX = 4_000_000;
+// A list has up to 1,000 orders.
+const EVENT_CHARS_MAX = 32_000_000;
 
 /**
- * Follows a stream until it is closed. After a failure it reconnects, to any front end and with growing pauses,
- * and continues after the last event. A stream that is silent for 25 seconds counts as failed.
+ * Reads the events of these watches until the signal aborts. After a failure it reconnects, to any front end and with
+ * growing pauses. A stream that is silent for 25 seconds counts as failed. A watch that is refused ends alone.
  *
- * @param watch event(name, value); state('live' or 'waiting'); refused(problem): the stream cannot be opened
- * @return a function that closes the stream
+ * @param tell is called with plain data, which can be sent to another tab: {events}, also empty as a sign of life;
+ *   {waiting: watches, millis} before a pause; {refused: watches, problem}
  */
-export function follow(path, watch) {
-  const closing = new AbortController();
-  run(path, watch, closing.signal);
-  return () => closing.abort();
-}
-
-async function run(path, watch, signal) {
+export async function readStream(watches, tell, signal) {
   let last = '';
-  for (let tries = 0; !signal.aborted; tries++) {
+  let tries = 0;
+  const take = events => {
+    for (const {id} of events.filter(event => event.id)) {
+      // The token of a later event covers the earlier ones.
+      seen(id, new Set([last]));
+      last = id;
+    }
+    tries = events.length > 0 ? 0 : tries;
+    tell({events});
+  };
+  while (watches.length > 0 && !signal.aborted) {
     const from = base();
-    try {
-      await once(from, path, last, signal, event => {
-        tries = 0;
-        if (event.id) {
-          // The token of a later event covers the earlier ones.
-          seen(event.id, new Set([last]));
-          last = event.id;
-        }
-        watch.event(event.name, event.value);
-      }, () => watch.state?.('live'));
-    } catch (problem) {
-      if (signal.aborted) {
-        return;
-      }
-      if (!(problem instanceof Problem) || isUnable(problem)) {
-        failed(from);
-      } else if (mends(problem)) {
+    const problem = await once(from, watches, last, signal, take).catch(failure => failure);
+    if (signal.aborted) {
+      return;
+    }
+    if (problem instanceof Problem && !isElsewhereBetter(problem)) {
+      if (mends(problem)) {
         last = '';
-      } else if (!problem.retryable) {
-        watch.refused?.(problem);
-        return;
+      } else if (!problem.retryable || problem.code === 'UPGRADE_UNDER_WAY') {
+        // An upgrade can take hours, and the other watches must not wait for it.
+        const refused = watches.includes(problem.document.watch) ? [problem.document.watch] : watches;
+        watches = watches.filter(watch => !refused.includes(watch));
+        tell({refused, problem: {code: problem.code, status: problem.status, message: problem.message}});
+        continue;
       }
+    } else if (problem) {
+      failed(from);
     }
-    if (!signal.aborted) {
-      watch.state?.('waiting');
-      await pause(Math.min(WAIT_MILLIS * 2 ** tries, WAIT_MILLIS_MAX) * (0.5 + Math.random()), signal);
-    }
+    // Random, so that the pages of a front end that has died do not all come to the next one at once.
+    const millis = (problem?.waitMillis ?? 0) + Math.min(WAIT_MILLIS * 2 ** tries++, WAIT_MILLIS_MAX) * (0.25 + Math.random());
+    tell({waiting: watches, millis});
+    await wait(millis, signal);
   }
 }
 
-async function once(from, path, last, signal, emit, opened) {
+/** A front end of an earlier release does not know the path. */
+const isElsewhereBetter = problem => isUnable(problem) || problem.code === 'NOT_FOUND';
+
+async function once(from, watches, last, signal, take) {
   const attempt = new AbortController();
   const stop = () => attempt.abort();
   signal.addEventListener('abort', stop, {once: true});
   let silence = setTimeout(stop, SILENT_MILLIS);
   try {
+    take([]);
     const sent = headers({Accept: 'text/event-stream', ...(last && {'Last-Event-ID': last})});
-    const answer = await fetch(from + path,
+    const answer = await fetch(`${from}/v1/events?${new URLSearchParams(watches.map(watch => ['watch', watch]))}`,
       {headers: sent, credentials: 'omit', cache: 'no-store', signal: attempt.signal});
     if (!answer.ok) {
-      const document = await answer.json();
-      throw new Problem(document.code ?? 'UNKNOWN', words(document),
-        {status: answer.status, retryable: document.retryable === true, document});
+      throw problemOf(answer, await answer.json());
     }
     learn(answer, sent);
     answered(from);
-    opened();
     const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
-    const parse = parser(emit);
-    for (;;) {
-      const {value, done} = await reader.read();
-      if (done) {
-        return;
-      }
+    const parse = parser();
+    for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
       clearTimeout(silence);
       silence = setTimeout(stop, SILENT_MILLIS);
-      parse(value);
+      take(parse(piece.value));
     }
   } finally {
     clearTimeout(silence);
@@ -91,8 +86,8 @@ async function once(from, path, last, signal, emit, opened) {
   }
 }
 
-/** Returns a function that takes pieces of text and calls `emit` with complete events: {id, name, value}. */
-export function parser(emit) {
+/** Returns a function that takes pieces of text and returns the events that they complete: {id, name, value}. */
+function parser() {
   let rest = '';
   let event = {id: '', name: 'message', data: []};
   return text => {
@@ -102,20 +97,22 @@ export function parser(emit) {
     }
     const lines = rest.split(/\r\n|\n|\r(?!$)/);
     rest = lines.pop();
+    const events = [];
     for (const line of lines) {
       if (line === '') {
         if (event.data.length) {
-          emit({id: event.id, name: event.name, value: JSON.parse(event.data.join('\n'))});
+          events.push({id: event.id, name: event.name, value: JSON.parse(event.data.join('\n'))});
         }
         event = {id: '', name: 'message', data: []};
       } else {
-        take(event, line);
+        addLine(event, line);
       }
     }
+    return events;
   };
 }
 
-function take(event, line) {
+function addLine(event, line) {
   const colon = line.indexOf(':');
   const name = colon < 0 ? line : line.slice(0, colon);
   const value = colon < 0 ? '' : line.slice(colon + 1).replace(/^ /, '');
@@ -127,8 +124,3 @@ function take(event, line) {
     event.name = value;
   }
 }
-
-const pause = (millis, signal) => new Promise(done => {
-  const timer = setTimeout(done, millis);
-  signal.addEventListener('abort', () => (clearTimeout(timer), done()), {once: true});
-});

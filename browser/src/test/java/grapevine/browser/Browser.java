@@ -17,6 +17,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -33,6 +34,9 @@ import org.openqa.selenium.logging.LoggingPreferences;
 final class Browser implements AutoCloseable {
   static final Dimension PHONE = new Dimension(390, 844);
   static final Dimension DESK = new Dimension(1280, 900);
+
+  /** A name for 127.0.0.1 that the browser does not trust, like an address in a local network. */
+  static final String PLAIN_HOST = "grapevine.test";
 
   private static final Duration SEEN_MAX = Duration.ofSeconds(15);
 
@@ -53,6 +57,8 @@ final class Browser implements AutoCloseable {
     options.addArguments(
         "--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--force-color-profile=srgb");
     options.addArguments("--window-size=" + size.width + "," + size.height);
+    options.addArguments(
+        "--no-proxy-server", "--host-resolver-rules=MAP " + PLAIN_HOST + " 127.0.0.1");
     LoggingPreferences logs = new LoggingPreferences();
     logs.enable(LogType.BROWSER, Level.WARNING);
     options.setCapability("goog:loggingPrefs", logs);
@@ -85,6 +91,27 @@ final class Browser implements AutoCloseable {
 
   void visit(String url) {
     driver.get(url);
+  }
+
+  /** Opens an empty tab in front of the others, and returns its handle. */
+  String newTab() {
+    return driver.switchTo().newWindow(WindowType.TAB).getWindowHandle();
+  }
+
+  void toTab(String handle) {
+    driver.switchTo().window(handle);
+  }
+
+  /** Runs the script in this tab before every page that it loads from now on. */
+  void beforePages(String script) {
+    driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+  }
+
+  /** Waits until the JavaScript expression is true. */
+  void awaitTrue(String expression) {
+    Awaitility.await(expression)
+        .atMost(SEEN_MAX)
+        .until(() -> Boolean.TRUE.equals(run("return " + expression)));
   }
 
   String url() {

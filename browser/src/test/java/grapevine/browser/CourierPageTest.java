@@ -87,7 +87,6 @@ class CourierPageTest {
       Workers.move(home, order, "ready", owner);
       browser.find(Workers.press(order, "pick-up"));
       Workers.look(browser, "deliveries");
-      browser.picture("courier");
       browser.click(Workers.press(order, "pick-up"));
       browser.click(Workers.press(order, "deliver"));
       browser.awaitText("#said", "Delivered");
@@ -121,30 +120,37 @@ class CourierPageTest {
   }
 
   @Test
-  void a_list_that_arrives_late_does_not_bring_back_a_finished_delivery() {
+  void an_answer_that_arrives_late_does_not_bring_back_a_finished_delivery() {
     Workers.account(home, "Lara", "COURIER");
     try (Browser browser = Browser.open(Browser.PHONE)) {
+      browser.beforePages(StreamTap.SCRIPT);
       Workers.logIn(browser, home + "/courier", "Lara");
-      String order = claimReadyOrder(browser);
+      browser.awaitText("#live", "Live");
+      // The stream is held back, so that the page asks for the order that it has claimed.
       browser.run(
           """
           const real = window.fetch;
-          window.held = [];
           window.fetch = async (url, options) => {
+            if (String(url).endsWith('/claim')) {
+              tap.held = [];
+            }
             const answer = await real(url, options);
-            if (String(url).includes('/v1/deliveries?mine')) {
-              const page = await answer.json();
-              answer.json = async () => page;
-              await new Promise(release => window.held.push(release));
+            if (/\\/v1\\/orders\\/[^/]+$/.test(url)) {
+              const order = await answer.json();
+              answer.json = async () => order;
+              tap.pass(tap.held.join(''));
+              tap.held = null;
+              await new Promise(release => (window.release = release));
             }
             return answer;
           };
           """);
+      String order = claimReadyOrder(browser);
       browser.click(Workers.press(order, "pick-up"));
-      await().atMost(SEEN_MAX).until(() -> (Boolean) browser.run("return held.length > 0;"));
       browser.click(Workers.press(order, "deliver"));
-      browser.awaitGone(Workers.card(order));
-      browser.run("held[0](); return new Promise(handled => setTimeout(handled));");
+      browser.awaitText("#said", "Delivered");
+      browser.awaitTrue("/event: gone\\ndata: .*claimed/.test(tap.passed)");
+      browser.run("release(); return new Promise(handled => setTimeout(handled));");
       assertThat(browser.isShown(Workers.card(order))).isFalse();
     }
   }

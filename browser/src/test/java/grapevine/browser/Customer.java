@@ -10,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
@@ -106,7 +107,7 @@ final class Customer {
         HttpRequest.newBuilder(URI.create(url))
             .header("Content-Type", "application/json")
             .method(method, HttpRequest.BodyPublishers.ofString(json));
-    if (!method.equals("GET")) {
+    if (!method.equals("GET") && !List.of(headers).contains("Idempotency-Key")) {
       request.header("Idempotency-Key", UUID.randomUUID().toString());
     }
     if (headers.length > 0) {

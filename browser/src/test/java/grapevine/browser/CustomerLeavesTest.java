@@ -36,7 +36,7 @@ class CustomerLeavesTest {
         if (String(url).includes('/messages')) {
           return new Promise(() => {});
         }
-        if (!String(url).endsWith('/events')) {
+        if (!String(url).includes('/v1/events?')) {
           return real(url, options);
         }
         window.sent.push(options.headers);
@@ -44,8 +44,10 @@ class CustomerLeavesTest {
           return new Promise(() => {});
         }
         const {Accept, ...mine} = options.headers;
-        const order = await (await real(String(url).replace('/events', ''), {headers: mine})).text();
-        const events = Array.from({length: 12}, (_, i) => `id: e${i}\\ndata: ${order}\\n\\n`);
+        const watch = new URL(url).searchParams.get('watch');
+        const answer = await real('/v1/orders/' + watch.split(':')[1], {headers: mine});
+        const list = JSON.stringify({watch, items: [await answer.json()], more: false});
+        const events = Array.from({length: 12}, (_, i) => `id: e${i}\\nevent: list\\ndata: ${list}\\n\\n`);
         return new Response(events.join(''), {headers: {'Content-Type': 'text/event-stream'}});
       };
       """;

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Helpers for restaurants, couriers and a customer, who use the API. */
@@ -28,7 +30,11 @@ final class Workers {
   /** Creates an account and gives it the restaurant. */
   static void owner(String frontEnd, String name) {
     account(frontEnd, name, "RESTAURANT");
-    String owner = frontEnd + "/v1/restaurants/" + Customer.RESTAURANT + "/owner";
+    give(frontEnd, Customer.RESTAURANT, name);
+  }
+
+  static void give(String frontEnd, String restaurant, String name) {
+    String owner = frontEnd + "/v1/restaurants/" + restaurant + "/owner";
     done(() -> Customer.send("PUT", owner, "{\"account\":\"%s\"}".formatted(name), OPERATOR));
   }
 
@@ -45,18 +51,30 @@ final class Workers {
   }
 
   static String order(String frontEnd, String[] customer, String note) {
-    String restaurant = frontEnd + "/v1/restaurants/" + Customer.RESTAURANT;
-    JsonNode dish = dish(frontEnd);
-    long least = Customer.send("GET", restaurant, "", customer).path("minimumOrderPence").asLong();
+    return orderAt(frontEnd, customer, Customer.RESTAURANT, Customer.POSTCODE, note);
+  }
+
+  static String orderAt(
+      String frontEnd, String[] customer, String id, String postcode, String note) {
+    String restaurant = frontEnd + "/v1/restaurants/" + id;
+    JsonNode dish = done(() -> dish(frontEnd, id));
+    long least =
+        done(() -> Customer.send("GET", restaurant, "", customer))
+            .path("minimumOrderPence")
+            .asLong();
     long quantity = least / dish.path("pricePence").asLong() + 1;
     String order =
         """
-        {"restaurantId":"%s","service":"DELIVERY","postcode":"DH1 3LE","note":"%s",
+        {"restaurantId":"%s","service":"DELIVERY","postcode":"%s","note":"%s",
         "lines":[{"itemId":"%s","quantity":%d,"choices":[]}],
         "deliverTo":{"name":"Ada King","line1":"1 North Road","phone":"0191 496 0000"}}\
         """
-            .formatted(Customer.RESTAURANT, note, dish.path("id").asText(), quantity);
-    return Customer.post(frontEnd + "/v1/orders", order, customer).path("id").asText();
+            .formatted(id, postcode, note, dish.path("id").asText(), quantity);
+    // One key for all tries, so that it stays one order.
+    String[] headers =
+        Stream.concat(Stream.of(customer), Stream.of("Idempotency-Key", "" + UUID.randomUUID()))
+            .toArray(String[]::new);
+    return done(() -> Customer.post(frontEnd + "/v1/orders", order, headers)).path("id").asText();
   }
 
   /** Cancels all open orders, so that a test begins with an empty board. */
@@ -75,8 +93,11 @@ final class Workers {
 
   /** A dish without choices. */
   static JsonNode dish(String frontEnd) {
-    JsonNode menu =
-        Customer.send("GET", frontEnd + "/v1/restaurants/" + Customer.RESTAURANT + "/menu", "");
+    return dish(frontEnd, Customer.RESTAURANT);
+  }
+
+  private static JsonNode dish(String frontEnd, String restaurant) {
+    JsonNode menu = Customer.send("GET", frontEnd + "/v1/restaurants/" + restaurant + "/menu", "");
     return StreamSupport.stream(menu.path("categories").spliterator(), false)
         .flatMap(category -> StreamSupport.stream(category.path("items").spliterator(), false))
         .filter(each -> each.path("options").isEmpty())
@@ -85,7 +106,7 @@ final class Workers {
   }
 
   static JsonNode seen(String frontEnd, String order, String[] viewer) {
-    return Customer.send("GET", frontEnd + "/v1/orders/" + order, "", viewer);
+    return done(() -> Customer.send("GET", frontEnd + "/v1/orders/" + order, "", viewer));
   }
 
   static void move(String frontEnd, String order, String command, String[] by) {
@@ -100,7 +121,11 @@ final class Workers {
 
   /** Retries, because changes made at one front end may reach another one a moment later. */
   private static JsonNode done(Callable<JsonNode> work) {
-    return await().atMost(DONE_MAX).ignoreExceptions().until(work, answer -> true);
+    return await()
+        .pollDelay(Duration.ZERO)
+        .atMost(DONE_MAX)
+        .ignoreExceptions()
+        .until(work, answer -> true);
   }
 
   static void logIn(Browser browser, String page, String name) {

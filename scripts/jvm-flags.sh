@@ -10,9 +10,9 @@ find_flags() { # part; sets flags
     # The JVM's second compiler would take processor time from the cluster that is measured.
     benchmark) flags="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
     # Few objects live long, so a larger young generation would only use more memory (docs/operations.md, Memory).
-    replica) flags="-Xms128m -Xmx512m -Xmn64m $(server_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
+    replica) flags="-Xms320m -Xmx512m -Xmn64m $(server_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
     # With as little inlining as a replica manager, a front end would stay a tenth slower.
-    frontend) flags="-Xmx256m $(server_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
+    frontend) flags="-Xms256m -Xmx256m $(server_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
     # A client runs for seconds: the JVM's first compiler is enough and starts sooner.
     client) flags="-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
   esac

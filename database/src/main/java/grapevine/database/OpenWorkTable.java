@@ -39,11 +39,13 @@ final class OpenWorkTable {
   private static final String NEWEST_FIRST =
       SELECT
           + "(at_millis, call_high, call_low) < (?, ?, ?) AND at_millis >= ?"
-          + " ORDER BY at_millis DESC, call_high DESC, call_low DESC LIMIT ?";
+          + " ORDER BY at_millis DESC, call_high DESC, call_low DESC"
+          + SqliteConnection.LIMIT;
   private static final String OLDEST_FIRST =
       SELECT
           + "(at_millis, call_high, call_low) > (?, ?, ?) AND at_millis <= ?"
-          + " ORDER BY at_millis, call_high, call_low LIMIT ?";
+          + " ORDER BY at_millis, call_high, call_low"
+          + SqliteConnection.LIMIT;
   private static final int ENTRY_BYTES = Integer.BYTES + 4 * Long.BYTES;
   private static final int POSITION_BYTES = 2 * Double.BYTES;
 

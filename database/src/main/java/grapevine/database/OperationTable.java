@@ -24,7 +24,8 @@ final class OperationTable implements WrittenRows {
   private static final String BY_SUBJECT = by(FiledUnder.SUBJECT);
   private static final String AFTER =
       " AND at_millis <= ? AND (at_millis, call_high, call_low) < (?, ?, ?)"
-          + " ORDER BY at_millis DESC, call_high DESC, call_low DESC LIMIT ?";
+          + " ORDER BY at_millis DESC, call_high DESC, call_low DESC"
+          + SqliteConnection.LIMIT;
   private static final SqliteConnection.RowReader<byte[]> ROW = row -> row.getBytes(1);
 
   private final SqliteConnection connection;

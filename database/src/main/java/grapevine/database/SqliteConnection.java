@@ -22,6 +22,12 @@ import org.sqlite.SQLiteException;
  * writer, every failure is final, except a full disk.
  */
 final class SqliteConnection implements AutoCloseable {
+  /**
+   * Ends a statement that runs often. With a plain {@code LIMIT ?}, SQLite plans by the value, and
+   * so compiles the statement again each time.
+   */
+  static final String LIMIT = " LIMIT CAST(? AS INTEGER)";
+
   private static final int BUSY_TIMEOUT_MILLIS = 5_000;
   private static final int JOURNAL_BYTES_MAX = 64 << 20;
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     usageHelpWidth = 120,
     description = {
       "",
-      "Starts a cluster of its own (one front end, three replica managers) and takes whole orders to the door, while all kitchens, couriers and customers watch their streams. Use an otherwise idle machine; it takes about five minutes.",
+      "Starts a cluster of its own (one front end, three replica managers) and takes whole orders to the door, while all kitchens, couriers and customers watch their streams. Use an otherwise idle machine; it takes about eight minutes.",
       "",
       "A step holds if 99 %% of its orders are delivered, 99 %% of its calls take under 0.5 s, and kitchens see 99 %% of its orders within 1 s. At the end, every acknowledged order is read back, and every screen is compared with what GET returns. The last line is the highest rate that held.",
       ""

@@ -34,7 +34,7 @@ final class EveningOptions {
       names = "--warm-up",
       paramLabel = "N",
       description = "Seconds before the first step. Default: ${DEFAULT-VALUE}")
-  int warmUpSeconds = 60;
+  int warmUpSeconds = 180;
 
   @Option(names = "--warm-up-rate", paramLabel = "N", description = "Default: the first of --rates")
   Double warmUpRate;

@@ -3,6 +3,7 @@ package grapevine.frontend.api;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.JsonRefused;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.Authenticator.Customer;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.ApiRequest;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.Function;
 
 /**
  * The queries and updates that the cluster executes for one API request, and who sent it. Each step
@@ -112,6 +114,26 @@ final class ClusterCall {
                   answered.answer(),
                   answered.durability(),
                   () -> understood(query, seen(answered)));
+            });
+  }
+
+  /**
+   * Asks for an answer that clients get as it is, such as a menu. Its JSON is passed on unread.
+   *
+   * @param otherwise makes the body from any other answer, or refuses
+   */
+  CompletableFuture<byte[]> askUnread(
+      Query<?> query, WrappedBody wrapped, Function<Seen<Answer>, CompletableFuture<?>> otherwise) {
+    return loop.query(token, Payload.of(Json.bytes(query)))
+        .thenCompose(
+            completion -> {
+              Answered answered = learnt(completion);
+              // Replica managers of earlier releases may leave out fields that reading would add.
+              return wrapped
+                  .in(answered.answer())
+                  .filter(body -> level() == FeatureLevel.KNOWN)
+                  .map(CompletableFuture::completedFuture)
+                  .orElseGet(() -> otherwise.apply(seen(answered)).thenApply(Json::bytes));
             });
   }
 

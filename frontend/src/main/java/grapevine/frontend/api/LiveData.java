@@ -41,9 +41,13 @@ final class LiveData {
 
   /** Returns the best answer so far, and never an {@link Answer.Awaiting}. */
   <A extends Answer> CompletableFuture<Seen<A>> ask(ClusterCall call, Query<A> query) {
-    return call.askOpen(query)
-        .thenCompose(first -> better(call, query, first))
-        .thenApply(seen -> ClusterCall.understood(query, plain(seen)));
+    return call.askOpen(query).thenCompose(first -> best(call, query, first));
+  }
+
+  /** The same, when the query has been answered once. */
+  <A extends Answer> CompletableFuture<Seen<A>> best(
+      ClusterCall call, Query<A> query, Seen<Answer> first) {
+    return better(call, query, first).thenApply(seen -> ClusterCall.understood(query, plain(seen)));
   }
 
   private CompletableFuture<Seen<Answer>> better(

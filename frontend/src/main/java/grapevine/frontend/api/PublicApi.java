@@ -60,7 +60,7 @@ public final class PublicApi {
     new ReviewApi(calls, nowMillis).addTo(router);
     WorkApi work = new WorkApi(calls, open, nowMillis);
     work.addTo(router);
-    new WatchApi(calls, streams, new WatchRights(work, nowMillis)).addTo(router);
+    new WatchApi(calls, streams, new WatchRights(work)).addTo(router);
     new FavouriteApi(calls, nowMillis).addTo(router);
     new OrderApi(calls, nowMillis).addTo(router);
     new NameApi(calls).addTo(router);

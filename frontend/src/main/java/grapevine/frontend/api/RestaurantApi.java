@@ -6,6 +6,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
+import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
 import grapevine.ordering.RestaurantSort;
@@ -19,6 +20,9 @@ import java.util.function.LongSupplier;
  * uses this front end's clock.
  */
 final class RestaurantApi {
+  private static final WrappedBody PAGE = new WrappedBody(Answer.FoundRestaurants.class);
+  private static final WrappedBody MENU = new WrappedBody(Answer.FoundMenu.class);
+
   private final CallHandler calls;
   private final LiveData live;
   private final LongSupplier nowMillis;
@@ -40,7 +44,12 @@ final class RestaurantApi {
     Query.FindRestaurants query = search(request.parameters());
     return calls.answer(
         request,
-        call -> live.ask(call, query).thenApply(seen -> Reply.json(200, seen.answer().page())));
+        call ->
+            call.askUnread(
+                    query,
+                    PAGE,
+                    other -> live.best(call, query, other).thenApply(seen -> seen.answer().page()))
+                .thenApply(RestaurantApi::found));
   }
 
   private CompletableFuture<Reply> restaurant(ApiRequest request) {
@@ -56,7 +65,19 @@ final class RestaurantApi {
     request.parameters().requireOnly(List.of());
     Query.GetMenu query = new Query.GetMenu(restaurantId(request), nowMillis.getAsLong());
     return calls.answer(
-        request, call -> call.ask(query).thenApply(seen -> Reply.json(200, seen.answer().menu())));
+        request,
+        call ->
+            call.askUnread(
+                    query,
+                    MENU,
+                    other ->
+                        CompletableFuture.completedFuture(
+                            ClusterCall.understood(query, other).answer().menu()))
+                .thenApply(RestaurantApi::found));
+  }
+
+  private static Reply found(byte[] json) {
+    return Reply.of(200, "application/json", json);
   }
 
   private Query.FindRestaurants search(QueryParameters parameters) {

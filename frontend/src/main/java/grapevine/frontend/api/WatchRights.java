@@ -12,7 +12,6 @@ import grapevine.ordering.Watched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * Checks that a caller may watch something, with the query that a GET of it would make. So the
@@ -20,11 +19,9 @@ import java.util.function.LongSupplier;
  */
 final class WatchRights {
   private final WorkApi work;
-  private final LongSupplier nowMillis;
 
-  WatchRights(WorkApi work, LongSupplier nowMillis) {
+  WatchRights(WorkApi work) {
     this.work = work;
-    this.nowMillis = nowMillis;
   }
 
   CompletableFuture<Watched> order(ClusterCall call, String orderId) {
@@ -34,9 +31,9 @@ final class WatchRights {
 
   CompletableFuture<Watched> board(ClusterCall call, Watched.Board board) {
     CallerRights.requireAccount(call);
-    Watched.Board first = new Watched.Board(board.restaurantId(), board.status(), 1);
+    // Without a time, so that thousands of kitchens do not all have their past takings added up.
     return call.ask(
-            first.query(call.customer().viewer(), null, nowMillis.getAsLong(), call.level()))
+            new Query.ListInbox(board.restaurantId(), call.customer().viewer(), true, 1, null))
         .thenApply(seen -> board);
   }
 

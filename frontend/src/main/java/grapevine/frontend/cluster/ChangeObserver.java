@@ -7,16 +7,16 @@ public interface ChangeObserver {
   ChangeObserver NONE =
       new ChangeObserver() {
         @Override
-        public boolean isWatching() {
-          return false;
+        public int count() {
+          return 0;
         }
 
         @Override
         public void changed(LinkMessage.Changes changes) {}
       };
 
-  /** Whether replica managers should send such messages. */
-  boolean isWatching();
+  /** How many streams are open. Without any, replica managers send no such messages. */
+  int count();
 
   void changed(LinkMessage.Changes changes);
 }

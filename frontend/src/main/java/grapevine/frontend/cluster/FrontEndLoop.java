@@ -48,6 +48,11 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   // count: they need no sync, and waiting only makes them slower.
   private static final int CROWDED_UPDATES = 32;
 
+  // Beside so many streams, processor time is scarcer than a few milliseconds. Calls then leave
+  // together every few ticks, so that each frame, wake-up and sync serves many of them.
+  private static final int CROWDED_STREAMS = 200;
+  private static final int GATHER_TICKS = 3;
+
   private final String name;
   private final String url;
   private final ReplicaCluster cluster;
@@ -68,6 +73,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   private int openUpdates;
   private long lastCall;
   private long ticks;
+  private long sentTicks;
 
   /**
    * @param url this front end's URL for clients; the cluster passes it on
@@ -258,7 +264,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
 
   private void report(String replica) {
     gather(replica, report());
-    gather(replica, new LinkMessage.Watch(observer.isWatching()));
+    gather(replica, new LinkMessage.Watch(observer.count() > 0));
     if (cluster.levelOf(replica) >= LinkMessage.Releases.LEVEL) {
       gather(replica, new LinkMessage.Releases(release(), 0, List.of()));
     }
@@ -299,6 +305,11 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
 
   // One frame per replica manager and turn, because a frame costs more than its content.
   private void sendAll() {
+    boolean isGathering = observer.count() >= CROWDED_STREAMS && ticks - sentTicks < GATHER_TICKS;
+    if (outbox.isEmpty() || (isGathering && !core.isQuiet())) {
+      return;
+    }
+    sentTicks = ticks;
     outbox.forEach(cluster::send);
     outbox.clear();
   }

@@ -14,7 +14,7 @@ import java.util.List;
 final class LiveStream implements EventStream.Owner {
   private static final long KEEP_ALIVE_NANOS = 9_000_000_000L;
   private static final long STUCK_NANOS = 20_000_000_000L;
-  private static final long PROBE_NANOS = 2_000_000_000L;
+  private static final long PROBE_NANOS = 4_000_000_000L;
 
   /** No further list joins a write of this size, which limits what a slow reader holds. */
   private static final int WRITE_BYTES = 64 << 10;

@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The event streams that are open at this front end, and the thread that serves them. Between two
- * rounds it pauses for as long as the last one took. So when the cluster is busy, watchers get
- * their news later and in larger portions, and orders come first. Thread-safe.
+ * The event streams that are open at this front end, and the thread that serves them. It runs one
+ * round at a time. So when the cluster is busy, watchers get their news later and in larger
+ * portions, and orders come first. Thread-safe.
  */
 public final class LiveStreams implements ChangeObserver, AutoCloseable {
   static final int STREAMS_MAX = 12_000;
@@ -40,9 +40,10 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   /** Further announcements are dropped, and the next check finds their changes. */
   private static final int ANNOUNCEMENTS_MAX = 10_000;
 
-  private static final long CHECK_MILLIS = 500;
-  private static final long PAUSE_NANOS_MIN = 40_000_000;
-  private static final long PAUSE_NANOS_MAX = 250_000_000;
+  private static final long CHECK_MILLIS = 1_000;
+  private static final long PAUSE_NANOS = 40_000_000;
+  private static final long FAILED_PAUSE_NANOS = 250_000_000;
+  private static final long SLICE_PAUSE_NANOS_MIN = 10_000_000;
   private static final Logger LOG = LoggerFactory.getLogger(LiveStreams.class);
 
   private final Runnable onFirst;
@@ -67,6 +68,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   private final Subscriptions subscriptions = new Subscriptions();
   private final LiveStream.Host host = new Host();
   private final Rounds rounds;
+  private boolean isSlicing;
 
   public LiveStreams(
       FrontEndLoop loop,
@@ -100,14 +102,9 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
         });
   }
 
-  /** How many streams are open. */
+  @Override
   public int count() {
     return open.size();
-  }
-
-  @Override
-  public boolean isWatching() {
-    return !open.isEmpty();
   }
 
   @Override
@@ -173,16 +170,14 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     for (LinkMessage.Changes next = announced.poll(); next != null; next = announced.poll()) {
       subscriptions.announce(next);
     }
-    long beganNanos = System.nanoTime();
-    Optional<Rounds.Round> round = rounds.begin(beganNanos);
+    Optional<Rounds.Round> round = rounds.begin(System.nanoTime());
     if (round.isPresent()) {
       var unused =
           rounds
               .read(round.get())
-              .whenComplete(
-                  (seen, failure) -> later(0, () -> end(round.get(), seen, failure, beganNanos)));
+              .whenComplete((seen, failure) -> later(0, () -> end(round.get(), seen, failure)));
     } else if (subscriptions.isAnyDue()) {
-      later(PAUSE_NANOS_MIN, this::round);
+      later(PAUSE_NANOS, this::round);
     } else {
       isIdle.set(true);
       if (!announced.isEmpty()) {
@@ -191,16 +186,31 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     }
   }
 
-  private void end(Rounds.Round round, List<Reads.Seen> seen, Throwable failure, long beganNanos) {
+  private void end(Rounds.Round round, List<Reads.Seen> seen, Throwable failure) {
     try {
       if (failure == null) {
         rounds.end(round, seen, System.nanoTime());
+        if (!isSlicing) {
+          slice();
+        }
       } else {
         rounds.fail(round, failure, System.nanoTime());
       }
     } finally {
-      long tookNanos = failure == null ? System.nanoTime() - beganNanos : PAUSE_NANOS_MAX;
-      later(Math.min(Math.max(tookNanos, PAUSE_NANOS_MIN), PAUSE_NANOS_MAX), this::round);
+      later(failure == null ? PAUSE_NANOS : FAILED_PAUSE_NANOS, this::round);
+    }
+  }
+
+  /** Sends offers to some couriers. That takes at most a quarter of this thread's time. */
+  private void slice() {
+    long beganNanos = System.nanoTime();
+    isSlicing = false;
+    if (rounds.sendSomeOffers(beganNanos)) {
+      isSlicing = true;
+      later(Math.max(SLICE_PAUSE_NANOS_MIN, 3 * (System.nanoTime() - beganNanos)), this::slice);
+    }
+    if (subscriptions.isAnyDue()) {
+      wake();
     }
   }
 

@@ -9,6 +9,7 @@ import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +30,19 @@ final class Rounds {
   /** How long tokens are not merged, after no replica manager has covered a merged one. */
   private static final long APART_NANOS = 10_000_000_000L;
 
+  private static final int COURIERS_AT_ONCE = 48;
   private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
 
   private final Subscriptions subscriptions;
   private final Reads reads;
   private final Renderer renderer;
+  private final Set<LiveStream> couriers = new LinkedHashSet<>();
   private long apartUntilNanos;
+
+  // After a round that read more than the urgent things, the others wait twice as long as it took.
+  private long othersNanos;
+  private long beganNanos;
+  private boolean hasOthers;
 
   /**
    * @param token what the read has to cover
@@ -49,11 +57,15 @@ final class Rounds {
     this.reads = reads;
     this.renderer = renderer;
     this.apartUntilNanos = nowNanos;
+    this.othersNanos = nowNanos;
   }
 
   /** Empty if nothing is to be read now. */
   Optional<Round> begin(long nowNanos) {
-    List<Subscriptions.Reading> due = subscriptions.takeDue(nowNanos, reads.thingsMax());
+    List<Subscriptions.Reading> due =
+        subscriptions.takeDue(nowNanos, reads.thingsMax(), nowNanos - othersNanos < 0);
+    beganNanos = nowNanos;
+    hasOthers = nowNanos - othersNanos >= 0;
     if (due.isEmpty()) {
       return Optional.empty();
     }
@@ -79,6 +91,7 @@ final class Rounds {
   }
 
   void end(Round round, List<Reads.Seen> seen, long nowNanos) {
+    othersNanos = hasOthers ? nowNanos + 2 * (nowNanos - beganNanos) : othersNanos;
     Map<Rendered, byte[]> rendered = new HashMap<>();
     Set<LiveStream> touched = new LinkedHashSet<>();
     for (int i = 0; i < seen.size(); i++) {
@@ -86,13 +99,28 @@ final class Rounds {
       Subscription subscription = reading.subscription();
       if (!subscription.watchers().isEmpty()) {
         take(reading, seen.get(i), rendered, nowNanos);
-        subscription.watchers().forEach(watcher -> touched.add(watcher.stream()));
+        Set<LiveStream> streams = subscription.isOffers() ? couriers : touched;
+        subscription.watchers().forEach(watcher -> streams.add(watcher.stream()));
       }
     }
     subscriptions.putBack(round.readings.subList(seen.size(), round.readings.size()));
     // Only now, so that a session that has ended in this round gets nothing of it.
     touched.forEach(stream -> stream.flush(nowNanos));
     round.readings.forEach(reading -> reading.subscription().forgetSent());
+  }
+
+  /**
+   * Offers go to thousands, and kitchens must not wait for that. So they are sent in slices between
+   * the rounds. Returns whether more couriers wait.
+   */
+  boolean sendSomeOffers(long nowNanos) {
+    Iterator<LiveStream> waiting = couriers.iterator();
+    for (int left = COURIERS_AT_ONCE; left > 0 && waiting.hasNext(); left--) {
+      LiveStream next = waiting.next();
+      waiting.remove();
+      next.flush(nowNanos);
+    }
+    return !couriers.isEmpty();
   }
 
   void fail(Round round, Throwable failure, long nowNanos) {

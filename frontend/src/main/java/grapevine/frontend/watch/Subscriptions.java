@@ -19,11 +19,17 @@ final class Subscriptions {
   /** No further thing joins a read that names so many known orders. */
   private static final int KNOWN_MAX = 8_192;
 
+  // More of these in one read would delay the kitchens in it, and in the next.
+  private static final int OTHERS_MAX = 200;
+  private static final int CHECKS_MAX = 100;
+
   private final Map<Watched, Subscription> byThing = new LinkedHashMap<>();
   private final Map<Long, Set<Subscription>> byKey = new ConcurrentHashMap<>();
   private final Set<Subscription> cells = new LinkedHashSet<>();
 
-  // Both in the sequence in which they became due. Changes are read before mere checks.
+  // Each in the sequence in which they became due. Sessions and kitchens are read first, because
+  // an order waits until its kitchen has seen it. Mere checks are read last.
+  private final Set<Subscription> urgent = new LinkedHashSet<>();
   private final Set<Subscription> changed = new LinkedHashSet<>();
   private final Set<Subscription> toCheck = new LinkedHashSet<>();
 
@@ -52,7 +58,7 @@ final class Subscriptions {
       if (subscription.watchers().remove(watcher) && subscription.watchers().isEmpty()) {
         byThing.remove(subscription.thing());
         cells.remove(subscription);
-        changed.remove(subscription);
+        queueOf(subscription).remove(subscription);
         toCheck.remove(subscription);
         listen(subscription, List.of());
       }
@@ -95,7 +101,7 @@ final class Subscriptions {
 
   void readAgain(Subscription subscription) {
     // An area is shown from cells that are all as new as what its courier has seen.
-    if (changed.add(subscription) && cells.contains(subscription)) {
+    if (queueOf(subscription).add(subscription) && cells.contains(subscription)) {
       changed.addAll(cells);
     }
   }
@@ -114,27 +120,37 @@ final class Subscriptions {
 
   /** Whether something has to be read, now or after its pause. */
   boolean isAnyDue() {
-    return !changed.isEmpty() || !toCheck.isEmpty();
+    return !urgent.isEmpty() || !changed.isEmpty() || !toCheck.isEmpty();
   }
 
-  /** Takes out what is to be read now. */
-  List<Reading> takeDue(long nowNanos, int thingsMax) {
+  /**
+   * Takes out what is to be read now.
+   *
+   * @param isUrgentOnly whether all but sessions and kitchens have to wait
+   */
+  List<Reading> takeDue(long nowNanos, int thingsMax, boolean isUrgentOnly) {
     List<Reading> due = new ArrayList<>();
-    int known = 0;
-    for (Set<Subscription> queue : List.of(changed, toCheck)) {
-      Iterator<Subscription> waiting = queue.iterator();
-      while (waiting.hasNext() && due.size() < thingsMax && known < KNOWN_MAX) {
-        Subscription next = waiting.next();
-        if (nowNanos - next.pausedUntilNanos() >= 0) {
-          waiting.remove();
-          toCheck.remove(next);
-          Reading reading = new Reading(next, next.known());
-          known += reading.known.size();
-          due.add(reading);
-        }
-      }
+    take(urgent, thingsMax, nowNanos, due);
+    if (!isUrgentOnly) {
+      take(changed, Math.min(thingsMax, due.size() + OTHERS_MAX), nowNanos, due);
+      take(toCheck, Math.min(thingsMax, due.size() + CHECKS_MAX), nowNanos, due);
     }
     return due;
+  }
+
+  private void take(Set<Subscription> queue, int dueMax, long nowNanos, List<Reading> due) {
+    int known = due.stream().mapToInt(reading -> reading.known.size()).sum();
+    Iterator<Subscription> waiting = queue.iterator();
+    while (waiting.hasNext() && due.size() < dueMax && known < KNOWN_MAX) {
+      Subscription next = waiting.next();
+      if (nowNanos - next.pausedUntilNanos() >= 0) {
+        waiting.remove();
+        toCheck.remove(next);
+        Reading reading = new Reading(next, next.known());
+        known += reading.known.size();
+        due.add(reading);
+      }
+    }
   }
 
   /** Puts back what was not read, ahead of all that has changed since. */
@@ -145,8 +161,13 @@ final class Subscriptions {
       unread.stream()
           .map(Reading::subscription)
           .filter(subscription -> !subscription.watchers().isEmpty())
-          .forEach(changed::add);
+          .forEach(subscription -> queueOf(subscription).add(subscription));
       changed.addAll(later);
     }
+  }
+
+  private Set<Subscription> queueOf(Subscription subscription) {
+    Watched thing = subscription.thing();
+    return thing instanceof Watched.Board || thing instanceof Watched.AnswerTo ? urgent : changed;
   }
 }

@@ -107,6 +107,9 @@ final class Town implements LiveStream.Host {
     } catch (CompletionException e) {
       rounds.fail(round.orElseThrow(), e, nanos);
     }
+    if (rounds.sendSomeOffers(nanos)) {
+      tasks.add(() -> {});
+    }
   }
 
   void passElevenSeconds() {

@@ -11,6 +11,7 @@ import grapevine.ordering.ProviderFact.PostcodeResolved;
 import grapevine.ordering.ProviderFact.RestaurantFound;
 import grapevine.ordering.RestaurantProfile;
 import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.catalogue.Neighbourhood;
 import grapevine.ordering.catalogue.Restaurant;
 import grapevine.ordering.catalogue.RestaurantCard;
 import grapevine.ordering.state.CommittedState;
@@ -18,7 +19,8 @@ import grapevine.ordering.state.FiledUnder;
 import grapevine.ordering.state.KitchenFiling;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.text.Lexicon;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,9 +53,23 @@ public final class KitchenReader {
     }
   }
 
-  /** The ids of all restaurants that have a profile, and perhaps of some that will have one. */
-  Collection<String> profiled() throws CommittedState.Outdated {
-    return memory.profiled().ids(committed);
+  /**
+   * The ids of the restaurants with a profile that may deliver to a place, and perhaps of others.
+   */
+  List<String> profiled(Neighbourhood where) throws CommittedState.Outdated {
+    return memory.nearby(
+        where,
+        committed,
+        () -> {
+          List<String> nearby = new ArrayList<>();
+          for (String id : memory.profiled().ids(committed)) {
+            // One without a card can get it from a provider, without a new profile.
+            if (card(id).map(card -> where.mayBeReachedBy(card.restaurant())).orElse(true)) {
+              nearby.add(id);
+            }
+          }
+          return nearby;
+        });
   }
 
   /** Empty if there is no such restaurant, even if there are edits for its id. */

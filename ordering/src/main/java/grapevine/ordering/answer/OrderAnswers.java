@@ -29,8 +29,10 @@ final class OrderAnswers {
   private final CommittedState committed;
   private final OrderReader orders;
   private final FactReader facts;
+  private final OrderMemory memory;
 
-  OrderAnswers(CommittedState committed, OrderReader orders, FactReader facts) {
+  OrderAnswers(CommittedState committed, OrderReader orders, FactReader facts, OrderMemory memory) {
+    this.memory = memory;
     this.committed = committed;
     this.orders = orders;
     this.facts = facts;
@@ -41,6 +43,22 @@ final class OrderAnswers {
 
   /** Finds an order of any customer, with its courier. */
   Optional<Found> find(String orderId) throws CommittedState.Outdated {
+    Optional<Found> known = memory.findWatched(orderId, committed, orders.safety());
+    return known.isPresent() ? known : read(orderId);
+  }
+
+  /** The same, and remembers it. */
+  Optional<Found> findWatched(String orderId) throws CommittedState.Outdated {
+    Optional<Found> known = memory.findWatched(orderId, committed, orders.safety());
+    if (known.isPresent()) {
+      return known;
+    }
+    Optional<Found> found = read(orderId);
+    found.ifPresent(order -> memory.keepWatched(order, committed));
+    return found;
+  }
+
+  private Optional<Found> read(String orderId) throws CommittedState.Outdated {
     Optional<Found> found = orders.find(orderId);
     return found.isPresent() ? Optional.of(withCourier(found.get())) : found;
   }

@@ -3,6 +3,7 @@ package grapevine.ordering.answer;
 import grapevine.common.LastUsed;
 import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.Watched;
 import grapevine.ordering.answer.OrderReader.Safety;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
@@ -47,6 +48,10 @@ final class OrderMemory {
     }
   }
 
+  /** An order with its courier, and the state that it was read from. */
+  private record Assembled(OrderReader.Found found, List<Long> rows, long sequence) {}
+
+  private final Map<String, Assembled> watched = LastUsed.map(ANSWERS_MAX);
   private final Map<Payload, Known> answers = LastUsed.map(ANSWERS_MAX);
 
   /** For each slot, the last row since the start. Null until there is one. */
@@ -83,6 +88,20 @@ final class OrderMemory {
       answers.put(
           query, new Known(bytes, rows, isSettled, state.sequence(), state.level(), safety));
     }
+  }
+
+  /** A watched order as this state would give it. Empty if it must be read. */
+  Optional<OrderReader.Found> findWatched(String orderId, CommittedState state, Safety safety) {
+    Assembled known = watched.get(orderId);
+    return known != null && lastOf(known.rows) <= Math.min(known.sequence, state.sequence())
+        ? Optional.of(known.found.seenWith(safety))
+        : Optional.empty();
+  }
+
+  /** A watched order is read after each change: for each of its lists, and for the next command. */
+  void keepWatched(OrderReader.Found found, CommittedState state) {
+    String id = found.order().id();
+    watched.put(id, new Assembled(found, new Watched.OneOrder(id).keys(), state.sequence()));
   }
 
   /** The order and its events have one key. Its courier and its restaurant's owner are facts. */

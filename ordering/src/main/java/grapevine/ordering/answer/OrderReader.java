@@ -53,6 +53,7 @@ final class OrderReader {
    *
    * @param version as in a {@link grapevine.ordering.state.Listing}
    * @param bytes the size of its rows
+   * @param dots of its rows
    */
   record Found(
       Order order,
@@ -60,7 +61,8 @@ final class OrderReader {
       String customerId,
       Hash128 requestHash,
       long version,
-      int bytes) {
+      int bytes,
+      List<Dot> dots) {
     /**
      * @param claimed the number of the forced command that gave it to the courier
      */
@@ -71,8 +73,19 @@ final class OrderReader {
           customerId,
           requestHash,
           version + claimed,
-          bytes);
+          bytes,
+          dots);
     }
+
+    /** The same rows, when they are stored as safely as this. */
+    Found seenWith(Safety safety) {
+      Order seen = order.seenAs(dots.stream().allMatch(safety::isSettled), safety.durability());
+      return new Found(seen, exactStatus, customerId, requestHash, version, bytes, dots);
+    }
+  }
+
+  Safety safety() {
+    return safety;
   }
 
   /** The call id under which the order was placed. */
@@ -131,7 +144,7 @@ final class OrderReader {
     Long readyAt = null;
     long since = placed.placedAtMillis();
     long version = row.contentHash();
-    boolean isSettled = safety.isSettled(row.dot());
+    List<Dot> dots = new ArrayList<>(List.of(row.dot()));
     List<Order.Event> shown = new ArrayList<>();
     shown.add(
         new Order.Event(
@@ -140,7 +153,7 @@ final class OrderReader {
             "customer"));
     Map<Integer, Integer> left = new HashMap<>();
     for (Event event : events(eventRows, placed.orderId())) {
-      isSettled &= safety.isSettled(event.row.dot());
+      dots.add(event.row.dot());
       version += event.row.contentHash();
       if (event.operation instanceof ShortenOrder shorten) {
         shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
@@ -153,6 +166,7 @@ final class OrderReader {
       readyAt = command.readyAtMillis() == null ? readyAt : command.readyAtMillis();
       since = command.kind().isMilestone() ? command.atMillis() : since;
     }
+    boolean isSettled = dots.stream().allMatch(safety::isSettled);
     Order order = Order.of(placed, status, isSettled, safety.durability(), shown).withLeft(left);
     if (placed.timing() != null) {
       order = order.withArrival(placed.timing().arrival(status, since, readyAt));
@@ -164,8 +178,8 @@ final class OrderReader {
             placed.customerId(),
             placed.requestHash(),
             version,
-            row.body().length()
-                + eventRows.stream().mapToInt(event -> event.body().length()).sum()));
+            row.body().length() + eventRows.stream().mapToInt(event -> event.body().length()).sum(),
+            dots));
   }
 
   private static List<Event> events(List<OperationRow> rows, String orderId) {

@@ -52,7 +52,7 @@ public final class QueryAnswers {
     this.orders = new OrderReader(committed, safety);
     this.facts = new FactReader(committed);
     this.accounts = new AccountReader(committed, facts);
-    this.orderAnswers = new OrderAnswers(committed, orders, facts);
+    this.orderAnswers = new OrderAnswers(committed, orders, facts, memory.orders());
     this.lists = new WorkLists(committed);
     KitchenReader kitchens = new KitchenReader(committed, memory, catalogue.catalogue());
     this.areas = new AreaAnswers(lists, orderAnswers, kitchens);

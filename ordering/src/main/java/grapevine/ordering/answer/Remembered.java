@@ -4,6 +4,7 @@ import grapevine.ordering.state.CommittedState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -12,7 +13,8 @@ import java.util.function.ToLongFunction;
  * restaurant.
  */
 final class Remembered<T> {
-  private final Map<String, Read<T>> byRestaurant;
+  private final Function<String, Read<T>> kept;
+  private final BiConsumer<String, Read<T>> keep;
   private final Function<String, List<Long>> filedUnder;
   private final ToLongFunction<Long> lastRow;
 
@@ -25,7 +27,17 @@ final class Remembered<T> {
       Map<String, Read<T>> byRestaurant,
       Function<String, List<Long>> filedUnder,
       ToLongFunction<Long> lastRow) {
-    this.byRestaurant = byRestaurant;
+    this(byRestaurant::get, byRestaurant::put, filedUnder, lastRow);
+  }
+
+  /** The same with another store than a map. */
+  Remembered(
+      Function<String, Read<T>> kept,
+      BiConsumer<String, Read<T>> keep,
+      Function<String, List<Long>> filedUnder,
+      ToLongFunction<Long> lastRow) {
+    this.kept = kept;
+    this.keep = keep;
     this.filedUnder = filedUnder;
     this.lastRow = lastRow;
   }
@@ -43,7 +55,7 @@ final class Remembered<T> {
   /** Empty values are not kept, because anybody can ask for restaurants that do not exist. */
   Optional<T> get(String restaurantId, CommittedState committed, Reading<Optional<T>> reading)
       throws CommittedState.Outdated {
-    Read<T> known = byRestaurant.get(restaurantId);
+    Read<T> known = kept.apply(restaurantId);
     List<Long> keys = known == null ? filedUnder.apply(restaurantId) : known.filedUnder;
     long last = 0;
     for (Long key : keys) {
@@ -58,7 +70,7 @@ final class Remembered<T> {
     }
     Optional<T> value = reading.read();
     if (value.isPresent()) {
-      byRestaurant.put(restaurantId, new Read<>(keys, last, value.get()));
+      keep.accept(restaurantId, new Read<>(keys, last, value.get()));
     }
     return value;
   }

@@ -23,6 +23,7 @@ import grapevine.ordering.answer.OrderReader.Found;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.catalogue.CatalogueQueries.Shown;
 import grapevine.ordering.catalogue.Limits;
+import grapevine.ordering.catalogue.Neighbourhood;
 import grapevine.ordering.catalogue.Place;
 import grapevine.ordering.catalogue.Quarters;
 import grapevine.ordering.catalogue.Restaurant;
@@ -83,7 +84,7 @@ final class RestaurantAnswers {
         area.loaded().isPresent() ? real(area.loaded().get()) : standIns(find.postcode(), place)) {
       candidates.put(card.id(), card);
     }
-    for (String id : kitchens.profiled()) {
+    for (String id : kitchens.profiled(Neighbourhood.of(find.postcode(), place.position()))) {
       if (!candidates.containsKey(id)) {
         kitchens.card(id).ifPresent(card -> candidates.put(id, card));
       }

@@ -5,6 +5,7 @@ import grapevine.ordering.answer.KitchenReader.Run;
 import grapevine.ordering.answer.Remembered.Read;
 import grapevine.ordering.answer.Remembered.Reading;
 import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.catalogue.Neighbourhood;
 import grapevine.ordering.catalogue.Rating;
 import grapevine.ordering.catalogue.RestaurantCard;
 import grapevine.ordering.state.CommittedState;
@@ -41,8 +42,14 @@ public final class RestaurantMemory {
           OperationKind.MENU,
           OperationKind.RESTAURANT_FOUND);
 
-  /** A menu of a hundred dishes takes about 100 KB. */
-  private static final int MENUS = 500;
+  /** A dish takes up to 1 KB. */
+  private static final int DISHES_MAX = 100_000;
+
+  /** What a restaurant without dishes counts. */
+  private static final int RESTAURANT_DISHES = 5;
+
+  /** A country's districts, each with a thousand restaurants. */
+  private static final int NEARBY_IDS_MAX = 3_000_000;
 
   /** Words of former menus stay in the lexicon, so it begins anew when it has so many. */
   private static final int WORDS_MAX = 200_000;
@@ -53,8 +60,15 @@ public final class RestaurantMemory {
    */
   private final ConcurrentHashMap<Long, Long> changed = new ConcurrentHashMap<>();
 
+  private final LastUsed.Weighed<String, Read<Run>> runsRead =
+      new LastUsed.Weighed<>(DISHES_MAX, RestaurantMemory::dishes);
   private final Remembered<Run> runs =
-      new Remembered<>(LastUsed.map(MENUS), RestaurantMemory::edits, this::last);
+      new Remembered<>(runsRead::get, runsRead::put, RestaurantMemory::edits, this::last);
+  private final LastUsed.Weighed<String, Read<List<String>>> nearbyRead =
+      new LastUsed.Weighed<>(NEARBY_IDS_MAX, read -> 100 + read.value().size());
+  private final Remembered<List<String>> nearby =
+      new Remembered<>(
+          nearbyRead::get, nearbyRead::put, any -> List.of(KitchenFiling.profiles()), this::last);
 
   private final Map<String, Read<RestaurantCard>> cardsRead = new ConcurrentHashMap<>();
   private final Remembered<RestaurantCard> cards =
@@ -77,6 +91,7 @@ public final class RestaurantMemory {
     orders.executed(row);
     if (row.filing().kind() == OperationKind.PROFILE) {
       changed.put(row.filing().subject(), row.sequence());
+      changed.put(row.filing().audience(), row.sequence());
       profiled.add(row).ifPresent(id -> unread.add(id, row.sequence()));
     } else if (KINDS.contains(row.filing().kind()) && row.filing().audience() != null) {
       changed.put(row.filing().audience(), row.sequence());
@@ -120,6 +135,14 @@ public final class RestaurantMemory {
     return profiled;
   }
 
+  /**
+   * The ids of those with a profile that may deliver to a neighbourhood, until a profile changes.
+   */
+  List<String> nearby(Neighbourhood where, CommittedState committed, Reading<List<String>> reading)
+      throws CommittedState.Outdated {
+    return nearby.get(where.toString(), committed, () -> Optional.of(reading.read())).orElseThrow();
+  }
+
   TakingsMemory takings() {
     return takings;
   }
@@ -157,6 +180,13 @@ public final class RestaurantMemory {
         KitchenFiling.dishesOf(restaurantId),
         KitchenFiling.register(OperationKind.PROFILE, restaurantId),
         ProviderFiling.register(OperationKind.RESTAURANT_FOUND, restaurantId));
+  }
+
+  private static int dishes(Read<Run> read) {
+    return RESTAURANT_DISHES
+        + read.value().restaurant().menu().categories().stream()
+            .mapToInt(category -> category.items().size())
+            .sum();
   }
 
   private long last(Long key) {

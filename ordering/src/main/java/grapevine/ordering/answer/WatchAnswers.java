@@ -25,7 +25,7 @@ import java.util.Set;
 /** Answers one {@link ReadWatched} from one committed state. */
 final class WatchAnswers {
   /** A larger answer would keep a reader from customers' queries for too long. */
-  private static final int BYTES_MAX = 512 << 10;
+  private static final int BYTES_MAX = 1 << 20;
 
   private static final int VERSION_BYTES = 21;
 
@@ -91,7 +91,7 @@ final class WatchAnswers {
   }
 
   private Sight order(String orderId, List<Long> known) throws CommittedState.Outdated {
-    Optional<Found> found = orders.find(orderId);
+    Optional<Found> found = orders.findWatched(orderId);
     if (found.isEmpty()) {
       return new Sight(List.of(), null, false, null, null);
     }
@@ -130,7 +130,7 @@ final class WatchAnswers {
       throws CommittedState.Outdated {
     Sight.Body body = bodies.get(listing.version());
     if (body == null) {
-      Optional<Found> found = orders.find(listing.orderId());
+      Optional<Found> found = orders.findWatched(listing.orderId());
       if (found.isEmpty()) {
         return Optional.empty();
       }

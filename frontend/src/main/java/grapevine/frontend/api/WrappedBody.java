@@ -1,0 +1,31 @@
+package grapevine.frontend.api;
+
+import grapevine.common.SealedNames;
+import grapevine.ordering.Answer;
+import grapevine.protocol.Payload;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** Takes the body out of an answer that has nothing else, without reading its JSON. */
+final class WrappedBody {
+  private final byte[] head;
+
+  /**
+   * @param type an answer with one component
+   */
+  WrappedBody(Class<? extends Answer> type) {
+    String field = type.getRecordComponents()[0].getName();
+    this.head =
+        ("{\"a\":\"" + SealedNames.of(type) + "\",\"" + field + "\":")
+            .getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Empty if the answer is of another type. */
+  Optional<byte[]> in(Payload answer) {
+    byte[] all = answer.bytes();
+    return all.length > head.length && Arrays.equals(all, 0, head.length, head, 0, head.length)
+        ? Optional.of(Arrays.copyOfRange(all, head.length, all.length - 1))
+        : Optional.empty();
+  }
+}

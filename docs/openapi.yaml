@@ -1301,7 +1301,7 @@ paths:
     get:
       tags: [orders]
       summary: Follow orders and lists live, change by change
-      x-roles: [its-customer, its-owner, its-courier, COURIER, OPERATOR]
+      x-roles: [its-customer, account]
       description: >-
         Server-sent events for up to 16 things. Each watch begins with a `list`, or with `messages`. Then `order`, `gone` and `more` say
         what has changed. Events that are sent together share one id, which is a causal token. A watch needs the same rights as the GET of
@@ -2053,7 +2053,9 @@ components:
     OfRestaurant: {name: restaurantId, in: query, schema: {type: string, maxLength: 100}}
     AroundPostcode: {name: postcode, in: query, description: 'The middle of the area: a UK postcode in any spelling', schema: {type: string, maxLength: 400}, example: DH1 3LE}
     WithinMetres: {name: withinMetres, in: query, description: 'As the crow flies. Needs postcode.', schema: {type: integer, minimum: 100, maximum: 30000, default: 5000}}
-    Watch: {name: watch, in: query, required: true, schema: {type: string, maxLength: 400}, example: offers,
+    Watch: {name: watch, in: query, required: true, schema: {type: string, maxLength: 400},
+      examples: {offers: {value: offers, x-roles: [COURIER]}, kitchen: {value: 'orders:vine', x-roles: [its-owner, OPERATOR]},
+        inbox: {value: messages, x-roles: [account]}},
       description: 'Repeat it for each thing: order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES, claimed, messages or messages:unread'}
     Unread: {name: unread, in: query, description: 'Only unread messages. Cannot be combined with the parameter with.', schema: {type: boolean, default: false}}
     With: {name: with, in: query, description: 'The name of the other account', schema: {type: string, maxLength: 100}}

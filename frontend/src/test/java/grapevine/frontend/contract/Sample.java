@@ -27,7 +27,13 @@ public record Sample(
     Part declared = operation.part().child("requestBody");
     Part content = declared.child("content");
     String type = content.names().isEmpty() ? "" : content.names().get(0);
-    Part examples = content.child(type).child("examples");
+    // An operation without a body can have its examples in a parameter.
+    Part examples =
+        operation.parameters("query").values().stream()
+            .filter(parameter -> parameter.has("examples"))
+            .findFirst()
+            .orElse(content.child(type))
+            .child("examples");
     List<Sample> samples = new ArrayList<>();
     for (String name : examples.names()) {
       Part example = examples.child(name);
@@ -58,9 +64,11 @@ public record Sample(
     operation
         .parameters("query")
         .forEach(
-            (name, parameter) -> {
-              if (parameter.isRequired()) {
-                target.addQueryParameter(name, parameter.text("example"));
+            (key, parameter) -> {
+              if (parameter.has("examples")) {
+                target.addQueryParameter(key, body.asText());
+              } else if (parameter.isRequired()) {
+                target.addQueryParameter(key, parameter.text("example"));
               }
             });
     Request.Builder request = new Request.Builder().url(target.build());

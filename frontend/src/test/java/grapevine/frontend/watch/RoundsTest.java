@@ -129,7 +129,7 @@ class RoundsTest {
   @Test
   void a_list_too_long_for_one_answer_arrives_whole_and_is_not_kept_afterwards() {
     for (int n = 0; n <= Watched.LIST_MAX; n++) {
-      town.place("r1", null, "n".repeat(Bounds.NOTE_CHARS));
+      town.place("r1", null, "é".repeat(Bounds.NOTE_CHARS));
     }
     Screen first = town.open(BOARD);
     town.settle();

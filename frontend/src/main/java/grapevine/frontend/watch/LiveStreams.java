@@ -35,7 +35,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   static final int OF_CUSTOMER_MAX = 8;
 
   /** While the watched orders take more memory than this, no further stream is opened. */
-  private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 3;
+  private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 4;
 
   /** Further announcements are dropped, and the next check finds their changes. */
   private static final int ANNOUNCEMENTS_MAX = 10_000;

@@ -25,8 +25,11 @@ class ForcedCutTest {
   /** Enough for several files of the log, of 1 MiB each. */
   private static void fill(TestGroup group, List<TestMember> present, String name) {
     for (int i = 0; i < 80; i++) {
-      present.get(0).propose(name + i + PADDING);
-      if (i % 20 == 19) {
+      if (i % 20 < 19) {
+        present.get(0).propose(name + i + PADDING);
+      } else {
+        // An election drops proposals, so the one that is waited for is proposed again.
+        group.commit(present.get(0), name + i + PADDING);
         TestGroup.awaitCommand(present, name + i + PADDING);
         present.forEach(TestMember::reportApplied);
       }

@@ -39,7 +39,12 @@ class AccountsTest {
     assertThat(created.status()).isEqualTo(201);
 
     Customer phone = new Customer(folder.resolve("phone.json"));
-    phone.through(fe2).accounts().logIn("ann", PASSWORD);
+    // The phone has no token, so the replica manager that answers may not have the account yet.
+    await()
+        .pollInterval(Duration.ofSeconds(1))
+        .pollDelay(Duration.ZERO)
+        .ignoreException(RequestFailed.class)
+        .until(() -> phone.through(fe2).accounts().logIn("ann", PASSWORD) != null);
     assertThat(phone.statusOf(fe2, orderId)).isEqualTo("PLACED");
     assertThat(phone.through(fe1).orders(null, null).json().at("/items/0/id").asText())
         .isEqualTo(orderId);

@@ -22,7 +22,7 @@ public record Neighbourhood(String outcode, Position middle) {
   /** False only if the restaurant delivers to none of these postcodes. */
   public boolean mayBeReachedBy(Restaurant restaurant) {
     RestaurantProfile profile = restaurant.profile();
-    return profile == null || profile.outcodes().isEmpty()
+    return (profile == null || profile.outcodes().isEmpty())
         ? middle.metresTo(restaurant.position())
             <= restaurant.terms().radiusMetres() + CORNER_METRES
         : profile.outcodes().contains(outcode);

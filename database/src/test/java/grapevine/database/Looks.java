@@ -3,13 +3,18 @@ package grapevine.database;
 import grapevine.ordering.BasketLine;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.GetTakings;
+import grapevine.ordering.ListOffersNear;
 import grapevine.ordering.NameKind;
+import grapevine.ordering.OfferArea;
+import grapevine.ordering.Position;
 import grapevine.ordering.Query;
 import grapevine.ordering.QuoteRequest;
+import grapevine.ordering.ReadWatched;
 import grapevine.ordering.RestaurantSort;
 import grapevine.ordering.Role;
 import grapevine.ordering.Service;
 import grapevine.ordering.Viewer;
+import grapevine.ordering.Watched;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +56,15 @@ final class Looks {
     all.add(new Query.ListAccounts(null, LIMIT, null));
     all.add(new Query.ListNotices(LIMIT, null));
     all.add(new Query.ListOffers(null, LIMIT, null, Universe.NOW));
+    OfferArea durham = new OfferArea(new Position(54.77, -1.57), OfferArea.METRES_USUAL);
+    all.add(new ListOffersNear(durham, LIMIT, null, Universe.NOW));
+    List<ReadWatched.Asked> boards = new ArrayList<>();
+    for (String restaurant : Universe.RESTAURANTS) {
+      boards.add(
+          new ReadWatched.Asked(
+              new Watched.Board(restaurant, Watched.Status.OPEN, LIMIT), List.of()));
+    }
+    all.add(new ReadWatched(boards, Universe.NOW));
     return all;
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Json;
 import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.Query;
+import grapevine.ordering.ReadWatched;
 import grapevine.ordering.Role;
 import grapevine.ordering.Service;
 import grapevine.ordering.Viewer;
@@ -33,9 +34,23 @@ class OrderMemoryTest {
   /** Some of the records are variants of the same call, of which one replaces the other (R10). */
   @Test
   void a_changed_order_is_never_answered_from_memory() {
-    List<OneReplica.Look> orders =
+    requireSameAsRead(List.of(Query.GetOrder.class, ReadWatched.class));
+  }
+
+  @Test
+  void a_changed_owner_account_or_postcode_is_never_answered_from_memory() {
+    requireSameAsRead(
+        List.of(
+            Query.GetOwner.class,
+            Query.GetSession.class,
+            Query.FindAccount.class,
+            Query.GetPostcode.class));
+  }
+
+  private static void requireSameAsRead(List<Class<?>> kinds) {
+    List<OneReplica.Look> looks =
         Looks.all().stream()
-            .filter(Query.GetOrder.class::isInstance)
+            .filter(query -> kinds.contains(query.getClass()))
             .map(OneReplica.Look::of)
             .toList();
     for (long seed = 1; seed <= SEEDS; seed++) {
@@ -45,9 +60,9 @@ class OrderMemoryTest {
       for (LogRecord record : records) {
         reading.execute(record);
         remembering.execute(record);
-        assertThat(remembering.answers(orders))
+        assertThat(remembering.answers(looks))
             .as("seed %d after %s of %s", seed, record, records)
-            .isEqualTo(reading.answers(orders));
+            .isEqualTo(reading.answers(looks));
       }
     }
   }

@@ -9,7 +9,6 @@ import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedFacts.AccountFact;
 import grapevine.ordering.ForcedFacts.NameFact;
 import grapevine.ordering.ForcedFacts.OwnedFact;
-import grapevine.ordering.ForcedFacts.OwnerFact;
 import grapevine.ordering.NameKind;
 import grapevine.ordering.NamePattern;
 import grapevine.ordering.Query;
@@ -54,10 +53,8 @@ final class AccountReader {
       return list(list);
     }
     if (query instanceof Query.GetOwner get) {
-      Optional<OwnerFact> owner =
-          facts.find(ForcedFacts.ownerKey(get.restaurantId()), OwnerFact.class);
       return new Answer.FoundOwner(
-          get.restaurantId(), owner.map(OwnerFact::accountId).orElse(null));
+          get.restaurantId(), facts.ownerOf(get.restaurantId()).orElse(null));
     }
     String accountId = ((Query.GetOwned) query).accountId();
     OwnedFact owned =
@@ -76,18 +73,13 @@ final class AccountReader {
     }
     // A name can be registered without an account, or as a second name of an account's owner.
     // Nobody can log in with such a name.
-    return account(named.get().owner())
+    return facts
+        .account(named.get().owner())
         .filter(account -> account.name().equals(named.get().name()));
   }
 
-  private Optional<Account> account(String accountId) throws CommittedState.Outdated {
-    return facts
-        .find(ForcedFacts.accountKey(accountId), AccountFact.class)
-        .map(fact -> fact.toAccount(accountId));
-  }
-
   private Answer session(Query.GetSession get) throws CommittedState.Outdated {
-    Optional<Account> account = account(get.accountId()).filter(found -> !found.deleted());
+    Optional<Account> account = facts.account(get.accountId()).filter(found -> !found.deleted());
     return new Answer.FoundSession(isEnded(get), account.map(Account::role).orElse(null));
   }
 

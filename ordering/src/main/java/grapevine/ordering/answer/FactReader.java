@@ -1,8 +1,10 @@
 package grapevine.ordering.answer;
 
 import grapevine.common.Json;
+import grapevine.ordering.Account;
 import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedFacts.AccountFact;
 import grapevine.ordering.ForcedFacts.ClaimFact;
 import grapevine.ordering.ForcedFacts.DecisionFact;
 import grapevine.ordering.ForcedFacts.NameFact;
@@ -37,9 +39,11 @@ final class FactReader {
   private static final long TODAY_MILLIS_MAX = TimeUnit.HOURS.toMillis(8);
 
   private final CommittedState committed;
+  private final FactMemory memory;
 
-  FactReader(CommittedState committed) {
+  FactReader(CommittedState committed, FactMemory memory) {
     this.committed = committed;
+    this.memory = memory;
   }
 
   Answer name(NameKind kind, String name) throws CommittedState.Outdated {
@@ -84,7 +88,17 @@ final class FactReader {
 
   /** Empty while the restaurant belongs to nobody. */
   Optional<String> ownerOf(String restaurantId) throws CommittedState.Outdated {
-    return find(ForcedFacts.ownerKey(restaurantId), OwnerFact.class).map(OwnerFact::accountId);
+    return remembered(ForcedFacts.ownerKey(restaurantId), OwnerFact.class)
+        .map(OwnerFact::accountId);
+  }
+
+  Optional<Account> account(String accountId) throws CommittedState.Outdated {
+    return remembered(ForcedFacts.accountKey(accountId), AccountFact.class)
+        .map(fact -> fact.toAccount(accountId));
+  }
+
+  private <T> Optional<T> remembered(String key, Class<T> type) throws CommittedState.Outdated {
+    return memory.get(key, () -> Fact.callId(key).high(), committed, () -> find(key, type));
   }
 
   Answer stock(String restaurantId, List<String> itemIds) throws CommittedState.Outdated {

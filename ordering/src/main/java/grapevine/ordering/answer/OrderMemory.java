@@ -7,29 +7,22 @@ import grapevine.ordering.Watched;
 import grapevine.ordering.answer.OrderReader.Safety;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OperationKind;
-import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * Remembers the answers to queries for single orders, because people look at an order again and
- * again, and it takes long to read its rows. The writer reports each row that it executes, and
- * publishes a view only afterwards. An answer is used only if no row that could change it lies
- * between the state it was read from and the state that is asked.
+ * again, and it takes long to read its rows. An answer is used only if no row that could change it
+ * lies between the state it was read from and the state that is asked.
  */
 final class OrderMemory {
   static final int ANSWERS_MAX = 4_096;
 
   /** Most answers have about 1 KB. Longer ones than this are rare, and not kept. */
   static final int BYTES_MAX = 4_096;
-
-  /** Keys that share a slot only make the memory forget more than it must. */
-  private static final int SLOTS = 1 << 16;
 
   /**
    * An answer, and the state that it was read from.
@@ -54,17 +47,10 @@ final class OrderMemory {
   private final Map<String, Assembled> watched = LastUsed.map(ANSWERS_MAX);
   private final Map<Payload, Known> answers = LastUsed.map(ANSWERS_MAX);
 
-  /** For each slot, the last row since the start. Null until there is one. */
-  private volatile AtomicLongArray last;
+  private final LastRows lastRows;
 
-  /** Called by the writer for each row, before a view shows it. */
-  void executed(OperationRow row) {
-    if (last == null) {
-      last = new AtomicLongArray(SLOTS);
-    }
-    boolean isEvent = row.filing().kind() == OperationKind.ORDER_EVENT;
-    long key = isEvent ? row.filing().subject() : row.callId().high();
-    last.set(slot(key), row.sequence());
+  OrderMemory(LastRows lastRows) {
+    this.lastRows = lastRows;
   }
 
   /** The answer as this state would give it. Empty if it must be read. */
@@ -73,7 +59,7 @@ final class OrderMemory {
     boolean isValid =
         known != null
             && known.isTrueIn(state, safety)
-            && lastOf(known.rows) <= Math.min(known.sequence, state.sequence());
+            && lastRows.areSame(known.rows, known.sequence, state);
     return isValid ? Optional.of(known.answer) : Optional.empty();
   }
 
@@ -83,7 +69,7 @@ final class OrderMemory {
       return;
     }
     List<Long> rows = rowsOf(found);
-    if (lastOf(rows) <= state.sequence()) {
+    if (lastRows.areSame(rows, state.sequence(), state)) {
       boolean isSettled = found.order().settled();
       answers.put(
           query, new Known(bytes, rows, isSettled, state.sequence(), state.level(), safety));
@@ -93,7 +79,7 @@ final class OrderMemory {
   /** A watched order as this state would give it. Empty if it must be read. */
   Optional<OrderReader.Found> findWatched(String orderId, CommittedState state, Safety safety) {
     Assembled known = watched.get(orderId);
-    return known != null && lastOf(known.rows) <= Math.min(known.sequence, state.sequence())
+    return known != null && lastRows.areSame(known.rows, known.sequence, state)
         ? Optional.of(known.found.seenWith(safety))
         : Optional.empty();
   }
@@ -111,21 +97,5 @@ final class OrderMemory {
         order.high(),
         Fact.callId(ForcedFacts.claimKey(found.order().id())).high(),
         Fact.callId(ForcedFacts.ownerKey(found.order().restaurantId())).high());
-  }
-
-  private long lastOf(List<Long> rows) {
-    AtomicLongArray executed = last;
-    long newest = 0;
-    if (executed != null) {
-      for (long key : rows) {
-        newest = Math.max(newest, executed.get(slot(key)));
-      }
-    }
-    return newest;
-  }
-
-  // Call ids and fingerprints are hashes, so any of their bits will do.
-  private static int slot(long key) {
-    return (int) key & (SLOTS - 1);
   }
 }

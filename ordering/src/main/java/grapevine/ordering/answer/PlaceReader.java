@@ -17,6 +17,7 @@ import grapevine.ordering.catalogue.Freshness;
 import grapevine.ordering.catalogue.Place;
 import grapevine.ordering.catalogue.PostcodeChain;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.ProviderFiling;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,11 +29,19 @@ import java.util.TreeSet;
  * decides what to ask providers for.
  */
 final class PlaceReader {
+  private final CommittedState committed;
+  private final FactMemory memory;
   private final ProviderReader provided;
   private final CatalogueQueries catalogue;
   private final ProviderMode providers;
 
-  PlaceReader(CommittedState committed, CatalogueQueries catalogue, ProviderMode providers) {
+  PlaceReader(
+      CommittedState committed,
+      FactMemory memory,
+      CatalogueQueries catalogue,
+      ProviderMode providers) {
+    this.committed = committed;
+    this.memory = memory;
     this.provided = new ProviderReader(committed);
     this.catalogue = catalogue;
     this.providers = providers;
@@ -73,11 +82,19 @@ final class PlaceReader {
 
   Found find(Postcode postcode, long atMillis) throws CommittedState.Outdated {
     PostcodeChain.Known known =
-        catalogue.places().find(postcode, provided.postcode(postcode), atMillis, providers);
+        catalogue.places().find(postcode, resolved(postcode), atMillis, providers);
     return new Found(
         postcode,
         known.place(),
         known.isWanted() ? List.of(PostcodeWanted.now(postcode, atMillis)) : List.of());
+  }
+
+  private Optional<PostcodeResolved> resolved(Postcode postcode) throws CommittedState.Outdated {
+    return memory.get(
+        "postcode/" + postcode.text(),
+        () -> ProviderFiling.register(OperationKind.POSTCODE_RESOLVED, postcode.text()),
+        committed,
+        () -> provided.postcode(postcode));
   }
 
   /** Whether restaurants of the catalogue are shown while no real ones are known. */
@@ -128,8 +145,7 @@ final class PlaceReader {
       return where.unknown();
     }
     Place place = where.place().get();
-    List<String> told =
-        provided.postcode(get.postcode()).map(PostcodeResolved::addresses).orElse(List.of());
+    List<String> told = resolved(get.postcode()).map(PostcodeResolved::addresses).orElse(List.of());
     List<String> addresses =
         told.isEmpty() && providers.showsBuiltIn()
             ? catalogue.catalogue().addresses(get.postcode())

@@ -50,7 +50,7 @@ public final class QueryAnswers {
       RestaurantMemory memory,
       ProviderMode providers) {
     this.orders = new OrderReader(committed, safety);
-    this.facts = new FactReader(committed);
+    this.facts = new FactReader(committed, memory.facts());
     this.accounts = new AccountReader(committed, facts);
     this.orderAnswers = new OrderAnswers(committed, orders, facts, memory.orders());
     this.lists = new WorkLists(committed);
@@ -61,7 +61,7 @@ public final class QueryAnswers {
             lists, orderAnswers, facts, new TakingsReader(committed, orders, memory.takings()));
     ReviewReader reviews = new ReviewReader(committed, memory);
     this.talks = new TalkAnswers(committed, orders, orderAnswers, reviews);
-    this.places = new PlaceReader(committed, catalogue, providers);
+    this.places = new PlaceReader(committed, memory.facts(), catalogue, providers);
     this.restaurants =
         new RestaurantAnswers(
             committed,

@@ -84,11 +84,13 @@ public final class RestaurantMemory {
   private Lexicon lexicon = new Lexicon();
   private int wordsMax = WORDS_MAX;
   private final TakingsMemory takings = new TakingsMemory();
-  private final OrderMemory orders = new OrderMemory();
+  private final LastRows lastRows = new LastRows();
+  private final OrderMemory orders = new OrderMemory(lastRows);
+  private final FactMemory facts = new FactMemory(lastRows);
 
   public void executed(OperationRow row) {
     takings.executed(row);
-    orders.executed(row);
+    lastRows.executed(row);
     if (row.filing().kind() == OperationKind.PROFILE) {
       changed.put(row.filing().subject(), row.sequence());
       changed.put(row.filing().audience(), row.sequence());
@@ -145,6 +147,10 @@ public final class RestaurantMemory {
 
   TakingsMemory takings() {
     return takings;
+  }
+
+  FactMemory facts() {
+    return facts;
   }
 
   OrderMemory orders() {

@@ -68,9 +68,10 @@ final class LiveStream implements EventStream.Owner {
 
   /** Sends what the client lacks, or ends the stream if the client has lost a right. */
   void flush(long nowNanos) {
-    if (!isClosed
-        && !watchers.stream().allMatch(it -> it.isAllowed(client.viewer(), client.seen()))) {
-      close();
+    for (Watcher watcher : watchers) {
+      if (!isClosed && !watcher.isAllowed(client.viewer(), client.seen())) {
+        close();
+      }
     }
     // Set before the look at the write, so that its end cannot go unnoticed.
     isBehind = true;

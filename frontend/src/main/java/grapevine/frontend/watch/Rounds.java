@@ -41,14 +41,16 @@ final class Rounds {
 
   // After a round that read more than the urgent things, the others wait twice as long as it took.
   private long othersNanos;
-  private long beganNanos;
-  private boolean hasOthers;
 
   /**
    * @param token what the read has to cover
    * @param isApart whether that is the token of one client
    */
-  record Round(List<Subscriptions.Reading> readings, Optional<Token> token, boolean isApart) {}
+  record Round(
+      List<Subscriptions.Reading> readings,
+      Optional<Token> token,
+      boolean isApart,
+      long beganNanos) {}
 
   private record Rendered(long version, boolean isOffer) {}
 
@@ -63,9 +65,7 @@ final class Rounds {
   /** Empty if nothing is to be read now. */
   Optional<Round> begin(long nowNanos) {
     List<Subscriptions.Reading> due =
-        subscriptions.takeDue(nowNanos, reads.thingsMax(), nowNanos - othersNanos < 0);
-    beganNanos = nowNanos;
-    hasOthers = nowNanos - othersNanos >= 0;
+        subscriptions.takeDue(nowNanos, reads.thingsMax(), isUrgentOnly(nowNanos));
     if (due.isEmpty()) {
       return Optional.empty();
     }
@@ -73,12 +73,18 @@ final class Rounds {
     if (nowNanos - apartUntilNanos >= 0) {
       VectorTimestamp wanted =
           all.map(Subscription::wanted).reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
-      return Optional.of(new Round(due, Optional.of(new Token(wanted, List.of(), 0)), false));
+      return Optional.of(
+          new Round(due, Optional.of(new Token(wanted, List.of(), 0)), false, nowNanos));
     }
     // Clients may have seen both sides of a partition, or what only a dead replica manager has.
     // Then one client's token is read at a time, so that none can hold up all the others.
     due.forEach(reading -> reading.subscription().wantNothing());
-    return Optional.of(new Round(due, all.flatMap(it -> it.awaited().stream()).findFirst(), true));
+    return Optional.of(
+        new Round(due, all.flatMap(it -> it.awaited().stream()).findFirst(), true, nowNanos));
+  }
+
+  private boolean isUrgentOnly(long beganNanos) {
+    return beganNanos - othersNanos < 0;
   }
 
   CompletableFuture<List<Reads.Seen>> read(Round round) {
@@ -91,7 +97,9 @@ final class Rounds {
   }
 
   void end(Round round, List<Reads.Seen> seen, long nowNanos) {
-    othersNanos = hasOthers ? nowNanos + 2 * (nowNanos - beganNanos) : othersNanos;
+    if (!isUrgentOnly(round.beganNanos)) {
+      othersNanos = nowNanos + 2 * (nowNanos - round.beganNanos);
+    }
     Map<Rendered, byte[]> rendered = new HashMap<>();
     Set<LiveStream> touched = new LinkedHashSet<>();
     for (int i = 0; i < seen.size(); i++) {

@@ -21,6 +21,7 @@ final class Snapshot {
   private final Sight.Parties parties;
   private final Answer answer;
   private byte[] page;
+  private long itemBytes = -1;
   private Map<Position, List<Item>> byPickUp;
 
   Snapshot(List<Item> items, Sight sight) {
@@ -102,12 +103,16 @@ final class Snapshot {
 
   /** Roughly how much memory it takes. */
   long bytes() {
-    return items.stream().mapToLong(Item::bytes).sum() + (page == null ? 0 : page.length);
+    if (itemBytes < 0) {
+      itemBytes = items.stream().mapToLong(Item::bytes).sum();
+    }
+    return itemBytes + (page == null ? 0 : page.length);
   }
 
   /** Frees the memory of what all watchers have been sent. */
   void forgetJson() {
     items.forEach(Item::forgetJson);
     page = null;
+    itemBytes = -1;
   }
 }

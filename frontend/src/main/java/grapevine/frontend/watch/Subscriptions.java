@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Subscriptions {
   private static final long CHECK_NANOS = 10_000_000_000L;
 
-  /** No further thing joins a read that names so many known orders. */
-  private static final int KNOWN_MAX = 8_192;
+  /** No further thing of one queue joins a read, once these name so many known orders. */
+  private static final int KNOWN_MAX = 4_096;
 
   // More of these in one read would delay the kitchens in it, and in the next.
   private static final int OTHERS_MAX = 200;
@@ -139,7 +139,7 @@ final class Subscriptions {
   }
 
   private void take(Set<Subscription> queue, int dueMax, long nowNanos, List<Reading> due) {
-    int known = due.stream().mapToInt(reading -> reading.known.size()).sum();
+    int known = 0;
     Iterator<Subscription> waiting = queue.iterator();
     while (waiting.hasNext() && due.size() < dueMax && known < KNOWN_MAX) {
       Subscription next = waiting.next();
@@ -156,13 +156,14 @@ final class Subscriptions {
   /** Puts back what was not read, ahead of all that has changed since. */
   void putBack(List<Reading> unread) {
     if (!unread.isEmpty()) {
-      List<Subscription> later = List.copyOf(changed);
+      List<Subscription> all = new ArrayList<>();
+      unread.forEach(reading -> all.add(reading.subscription));
+      all.removeIf(subscription -> subscription.watchers().isEmpty());
+      all.addAll(urgent);
+      all.addAll(changed);
+      urgent.clear();
       changed.clear();
-      unread.stream()
-          .map(Reading::subscription)
-          .filter(subscription -> !subscription.watchers().isEmpty())
-          .forEach(subscription -> queueOf(subscription).add(subscription));
-      changed.addAll(later);
+      all.forEach(subscription -> queueOf(subscription).add(subscription));
     }
   }
 

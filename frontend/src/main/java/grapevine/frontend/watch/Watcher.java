@@ -74,14 +74,20 @@ final class Watcher {
    * @return what the client has seen afterwards
    */
   Token writeNews(Events events, Token seen, Consumer<Subscription> wait) {
-    List<Snapshot> snapshots = new ArrayList<>();
-    subscriptions.forEach(subscription -> snapshots.add(subscription.snapshot()));
-    if (watch.form() == Watch.Form.SESSION || snapshots.equals(looked)) {
+    if (watch.form() == Watch.Form.SESSION || hasLookedAtAll()) {
       return seen;
     }
-    List<Subscription> unready = subscriptions.stream().filter(it -> !isReady(it, seen)).toList();
-    if (!unready.isEmpty()) {
-      unready.forEach(wait);
+    List<Snapshot> snapshots = new ArrayList<>();
+    Token shown = seen;
+    for (Subscription subscription : subscriptions) {
+      if (isReady(subscription, seen)) {
+        snapshots.add(subscription.snapshot());
+        shown = shown.merge(subscription.readAt());
+      } else {
+        wait.accept(subscription);
+      }
+    }
+    if (snapshots.size() < subscriptions.size()) {
       return seen;
     }
     int sizeBefore = events.size();
@@ -91,9 +97,15 @@ final class Watcher {
     }
     looked = snapshots;
     sent = now;
-    return events.size() == sizeBefore
-        ? seen
-        : subscriptions.stream().map(Subscription::readAt).reduce(seen, Token::merge);
+    return events.size() == sizeBefore ? seen : shown;
+  }
+
+  private boolean hasLookedAtAll() {
+    boolean isSame = !looked.isEmpty();
+    for (int i = 0; isSame && i < looked.size(); i++) {
+      isSame = looked.get(i).equals(subscriptions.get(i).snapshot());
+    }
+    return isSame;
   }
 
   private boolean isReady(Subscription subscription, Token seen) {

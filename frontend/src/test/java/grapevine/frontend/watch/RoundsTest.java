@@ -150,6 +150,27 @@ class RoundsTest {
   }
 
   @Test
+  void kitchens_with_long_lists_do_not_keep_a_customer_waiting() {
+    List<String> kitchens = List.of("r1", "r2", "r3", "r4", "r5", "r6", "r7", "r8", "r9");
+    for (String kitchen : kitchens) {
+      for (int n = 0; n < Watched.LIST_MAX; n++) {
+        town.place(kitchen, null, null);
+      }
+      town.open(
+          Watch.changes(
+              "board", new Watched.Board(kitchen, Watched.Status.OPEN, Watched.LIST_MAX)));
+    }
+    String id = place();
+    Screen customer = town.open(Watch.changes("one", new Watched.OneOrder(id)));
+    town.settle();
+
+    town.move(id, OrderMove.RESTAURANT_ACCEPTS);
+    town.round();
+
+    assertThat(customer.events()).containsExactly("list", "order");
+  }
+
+  @Test
   void a_courier_sees_the_nearest_first_and_nothing_from_other_towns() {
     String far = offer(Town.MIDDLE.movedBy(2_900, 45));
     String near = offer(Town.MIDDLE.movedBy(400, 225));

@@ -1,0 +1,39 @@
+package grapevine.frontend.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.ordering.Query;
+import grapevine.ordering.Watched;
+import grapevine.protocol.Token;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SubscriptionsTest {
+  private static final Watched SESSION =
+      new Watched.AnswerTo(new Query.GetSession("s1", "a1"), List.of(1L));
+  private static final Watched BOARD = new Watched.Board("r1", Watched.Status.OPEN, 10);
+
+  private final Subscriptions subscriptions = new Subscriptions();
+
+  /** Otherwise a stream could get one more event after its session has ended. */
+  @Test
+  void what_an_answer_had_no_room_for_is_read_before_later_changes() {
+    watch(SESSION);
+    List<Subscriptions.Reading> unread = subscriptions.takeDue(0, 10, false);
+    watch(BOARD);
+
+    subscriptions.putBack(unread);
+
+    assertThat(subscriptions.takeDue(0, 10, false))
+        .extracting(reading -> reading.subscription().thing())
+        .containsExactly(SESSION, BOARD);
+  }
+
+  private void watch(Watched thing) {
+    Client client = new Client(Town.OPERATOR, Optional.empty(), Token.EMPTY);
+    List<Watch> watches = List.of(Watch.changes("it", thing));
+    subscriptions.add(
+        new LiveStream(new Town(), client, watches, new Screen(), 0).watchers().get(0), 0);
+  }
+}

@@ -9,8 +9,8 @@ find_flags() { # part; sets flags
     faults) flags="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
     # The JVM's second compiler would take processor time from the cluster that is measured.
     benchmark) flags="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
-    # Few objects live long, so a larger young generation would only use more memory (docs/operations.md, Memory).
-    replica) flags="-Xms320m -Xmx512m -Xmn64m $(server_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
+    # A larger young generation would leave too little for menus (docs/operations.md, Memory).
+    replica) flags="-Xms320m -Xmx512m -Xmn128m $(server_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
     # With as little inlining as a replica manager, a front end would stay a tenth slower.
     frontend) flags="-Xms256m -Xmx256m $(server_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
     # A client runs for seconds: the JVM's first compiler is enough and starts sooner.
@@ -23,9 +23,11 @@ server_flags() {
   echo -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xshare:auto
   # Out of memory, a process answers some calls and loses others. It exits instead, so that the others are asked.
   echo -XX:+ExitOnOutOfMemoryError
-  # Java's second compiler begins later, so that it leaves out code that runs only at the start, or in heartbeats.
-  echo -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=5000
-  echo -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000
+  # What survives two collections belongs to an open order or a stream. Copying it thirteen more times only lengthens the pauses.
+  echo -XX:MaxTenuringThreshold=2
+  # Java's second compiler begins later with loops, so that it leaves out code that runs only at the start.
+  echo -XX:Tier4InvocationThreshold=5000 -XX:Tier4MinInvocationThreshold=1500
+  echo -XX:Tier4CompileThreshold=30000 -XX:Tier4BackEdgeThreshold=400000
   # It spends most of its time on loops, and on huge methods into which it inlines all that they call. With less of both, new
   # processes reach their speed sooner.
   echo -XX:MaxInlineLevel=9 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-PartialPeelLoop -XX:-LoopUnswitching

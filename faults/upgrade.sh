@@ -6,12 +6,14 @@ usage='Usage: faults/upgrade.sh [COUNT]        default 1
 Starts a cluster of the released version, which the first run builds from the history of this checkout. COUNT times,
 ./launch.sh --upgrade replaces its processes one after the other with those of this version, and then back again. In between, a
 client of the released version places, lists and accepts orders through the new front ends. At the end all processes are new.
+RELEASED names the commit to start from: cb231e3 (the default) or 5558f39.
 
 Example:
   faults/upgrade.sh 2           about six minutes, and the first build'
 default_cycles=1 most_cycles=1000
 held_back=''
-readonly released=5558f39 # the version in use; this version must read its files and messages
+readonly released=${RELEASED:-cb231e3} # a version in use; this version must read its files and messages
+declare -Ar levels=([5558f39]=1 [cb231e3]=5)
 
 # shellcheck source=faults/lib.sh
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/lib.sh"
@@ -19,6 +21,7 @@ readonly old=$root/target/release-$released restaurant=dh1-3le-burger dish=class
 
 need_more() {
   need_command git git
+  [ -n "${levels[$released]-}" ] || wrong "RELEASED must be one of ${!levels[*]}"
   git -C "$root" cat-file -e "$released^{commit}" 2>/dev/null ||
     lacks "needs the released version $released, which the history of this checkout lacks: git fetch --unshallow"
 }
@@ -36,7 +39,7 @@ prepare() {
   # The same file that launch.sh of the released version writes.
   printf '%s\n' format=1 "port=$base" "frontends=$frontends" "replicas=$replicas" "fan_out=$fan_out" live=0 chaos=0 added= retired= >"$data/cluster.conf"
   # Once all members know a new feature level, the cluster rises to it, and nobody can go back. So the level is held down.
-  if grep -rqF '"--level-max"' "$root/replica/src/main/java"; then held_back=' --level-max 1'; fi
+  held_back=" --level-max ${levels[$released]}"
 }
 
 # A real cluster has run for long before its upgrade. Without a warm-up, slow answers of the first minute would be blamed on the
@@ -111,11 +114,9 @@ has_outcome() {
   esac
 }
 
-# Once the cluster has agreed on a feature level that the released version does not know, it must refuse that version. A version
-# that reports no level has none to agree on.
+# Once the cluster has agreed on a feature level that the released version does not know, it must refuse that version.
 refuse_old_release() {
   local name
-  [[ $(answers "$(url_of fe1)/v1/cluster") == *'"level":'* ]] || return 0
   await "the cluster agrees on the new feature level" is_level_agreed
   if GRAPEVINE_REPLICA_OPTIONS=--no-expiry "$root/launch.sh" --upgrade --release "$old" --data "$data" >>"$work/upgrade.log" 2>&1; then
     fail "the released version was let into a cluster with a feature level that it does not know"
@@ -124,6 +125,9 @@ refuse_old_release() {
   cycle_text+="; then the released version was refused"
 }
 
-is_level_agreed() { answers "$(url_of fe1)/v1/cluster" | tr -d ' \n' | sed 's/"frontEnds":.*//; s/"replicaManagers":.*//' | grep -q '"level":[2-9]'; }
+is_level_agreed() {
+  answers "$(url_of fe1)/v1/cluster" | tr -d ' \n' | sed 's/"frontEnds":.*//; s/"replicaManagers":.*//' |
+    grep -q "\"level\":[$((levels[$released] + 1))-9]"
+}
 
 main "$@"

@@ -2,6 +2,7 @@ package grapevine.common;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import grapevine.protocol.CallId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -88,6 +89,15 @@ public record Hash128(long high, long low) implements Comparable<Hash128> {
       return 0;
     }
     return (int) ((bit < 64 ? high >>> (63 - bit) : low >>> (127 - bit)) & 1);
+  }
+
+  /** The same bits as the protocol's type. */
+  public CallId toCallId() {
+    return new CallId(high, low);
+  }
+
+  public static Hash128 of(CallId callId) {
+    return new Hash128(callId.high(), callId.low());
   }
 
   /**

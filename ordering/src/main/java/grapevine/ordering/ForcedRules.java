@@ -67,7 +67,7 @@ public final class ForcedRules {
 
   // The order id must come from this call id. Otherwise two updates could place the same order.
   private static boolean isPossible(CallId callId, Operation.PlaceOrder order) {
-    String derived = CanonicalHash.orderId(new Hash128(callId.high(), callId.low()));
+    String derived = CanonicalHash.orderId(Hash128.of(callId));
     return derived.equals(order.orderId())
         && order.customerId() != null
         && order.restaurantId() != null

@@ -248,7 +248,7 @@ public sealed interface Operation {
     default Update toUpdate(String purpose) {
       byte[] body = Json.bytes(this);
       Hash128 hash = Hash128.of(purpose, body);
-      CallId callId = new CallId(hash.high(), hash.low());
+      CallId callId = hash.toCallId();
       return new Update(callId, Token.EMPTY, 1, hash.low(), Payload.of(body));
     }
   }

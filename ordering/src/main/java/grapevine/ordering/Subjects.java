@@ -65,6 +65,6 @@ public final class Subjects {
   /** The call id of a fact's row, derived from the fact's key. */
   public static CallId ofFact(String key) {
     Hash128 hash = Hash128.of("grapevine/fact/1", key.getBytes(StandardCharsets.UTF_8));
-    return new CallId(hash.high(), hash.low());
+    return hash.toCallId();
   }
 }

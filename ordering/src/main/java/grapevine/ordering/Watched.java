@@ -2,7 +2,6 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.Hash128;
-import grapevine.protocol.CallId;
 import java.util.List;
 
 /**
@@ -22,8 +21,7 @@ public sealed interface Watched {
     public List<Long> keys() {
       Hash128 id = CanonicalHash.parseOrderId(orderId).orElseThrow();
       return List.of(
-          Subjects.ofOrder(new CallId(id.high(), id.low())),
-          Subjects.ofFact(ForcedFacts.claimKey(orderId)).high());
+          Subjects.ofOrder(id.toCallId()), Subjects.ofFact(ForcedFacts.claimKey(orderId)).high());
     }
   }
 

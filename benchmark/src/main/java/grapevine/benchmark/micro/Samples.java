@@ -71,7 +71,7 @@ final class Samples {
   }
 
   private static Payload order(CallId callId) {
-    Hash128 hash = new Hash128(callId.high(), callId.low());
+    Hash128 hash = Hash128.of(callId);
     List<QuotedLine> lines =
         List.of(
             new QuotedLine("margherita", "Margherita", 2, 950, 1_900, List.of("Large")),

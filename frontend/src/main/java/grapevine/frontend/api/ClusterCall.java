@@ -14,7 +14,6 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.protocol.CallId;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Completion;
@@ -156,7 +155,7 @@ final class ClusterCall {
       return whenReadable(operation).thenCompose(ready -> update(callId, requestHash, operation));
     }
     return loop.update(
-            new CallId(callId.high(), callId.low()),
+            callId.toCallId(),
             token.orElse(Token.EMPTY),
             requestHash.low(),
             Payload.of(Json.bytes(operation)))
@@ -192,7 +191,7 @@ final class ClusterCall {
       return whenReadable(operation).thenCompose(ready -> force(callId, requestHash, operation));
     }
     return loop.force(
-            new CallId(callId.high(), callId.low()),
+            callId.toCallId(),
             token.orElse(Token.EMPTY),
             requestHash.low(),
             Payload.of(Json.bytes(operation)))

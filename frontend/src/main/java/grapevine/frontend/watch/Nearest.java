@@ -21,7 +21,7 @@ final class Nearest {
     /** Equal ranks are decided as replica managers do for a page. */
     CallId order() {
       Hash128 id = CanonicalHash.parseOrderId(offer.id()).orElseThrow();
-      return new CallId(id.high(), id.low());
+      return id.toCallId();
     }
   }
 

@@ -21,7 +21,6 @@ import grapevine.ordering.state.Filing;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
-import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +84,7 @@ final class AccountReader {
 
   private boolean isEnded(Query.GetSession get) throws CommittedState.Outdated {
     Hash128 callId = Session.endCallId(get.sessionId());
-    return committed.operation(new CallId(callId.high(), callId.low())).isPresent();
+    return committed.operation(callId.toCallId()).isPresent();
   }
 
   private Answer list(Query.ListAccounts list) throws CommittedState.Outdated {

@@ -1,5 +1,6 @@
 package grapevine.ordering.answer;
 
+import grapevine.common.Hash128;
 import grapevine.ordering.Message;
 import grapevine.ordering.MessagePage;
 import grapevine.ordering.Operation;
@@ -103,7 +104,7 @@ final class InboxReader {
     }
     TreeSet<String> read = read(viewer, rows);
     return rows.stream()
-        .map(row -> Message.idOf(TalkRows.callHash(row)))
+        .map(row -> Message.idOf(Hash128.of(row.callId())))
         .filter(id -> !read.contains(id))
         .toList();
   }

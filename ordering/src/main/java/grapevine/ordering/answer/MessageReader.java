@@ -10,7 +10,6 @@ import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.TalkFiling;
-import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +26,7 @@ final class MessageReader {
   /** A message, with data that clients do not see. */
   record Found(OperationRow row, Operation.PostMessage facts) {
     Message message() {
-      return Message.of(TalkRows.callHash(row), facts);
+      return Message.of(Hash128.of(row.callId()), facts);
     }
   }
 
@@ -35,9 +34,7 @@ final class MessageReader {
     Optional<Hash128> callId = Message.parseId(id);
     return callId.isEmpty()
         ? Optional.empty()
-        : committed
-            .operation(new CallId(callId.get().high(), callId.get().low()))
-            .flatMap(MessageReader::read);
+        : committed.operation(callId.get().toCallId()).flatMap(MessageReader::read);
   }
 
   /** The newest messages before the cursor, the oldest of them first. */

@@ -10,7 +10,6 @@ import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.TalkFiling;
-import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,9 +32,7 @@ final class NoticeReader {
             : Optional.empty();
     return callId.isEmpty()
         ? Optional.empty()
-        : committed
-            .operation(new CallId(callId.get().high(), callId.get().low()))
-            .flatMap(NoticeReader::read);
+        : committed.operation(callId.get().toCallId()).flatMap(NoticeReader::read);
   }
 
   /** The newest notices before the cursor, the oldest of them first. */
@@ -54,6 +51,6 @@ final class NoticeReader {
 
   private static Optional<Notice> read(OperationRow row) {
     return row.as(Operation.PostNotice.class)
-        .map(facts -> Notice.of(TalkRows.callHash(row), facts));
+        .map(facts -> Notice.of(Hash128.of(row.callId()), facts));
   }
 }

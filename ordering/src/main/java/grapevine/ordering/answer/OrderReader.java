@@ -90,7 +90,7 @@ final class OrderReader {
 
   /** The call id under which the order was placed. */
   static Optional<CallId> callIdOf(String orderId) {
-    return CanonicalHash.parseOrderId(orderId).map(id -> new CallId(id.high(), id.low()));
+    return CanonicalHash.parseOrderId(orderId).map(Hash128::toCallId);
   }
 
   /** Finds an order of this customer. Empty if it belongs to another customer. */

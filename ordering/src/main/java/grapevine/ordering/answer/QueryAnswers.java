@@ -18,7 +18,6 @@ import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.catalogue.Limits;
 import grapevine.ordering.catalogue.Restaurant;
 import grapevine.ordering.state.CommittedState;
-import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.Locale;
 import java.util.Optional;
@@ -206,7 +205,6 @@ public final class QueryAnswers {
    */
   private boolean isDecided(String orderId) throws CommittedState.Outdated {
     Optional<Hash128> callId = CanonicalHash.parseOrderId(orderId);
-    return callId.isPresent()
-        && facts.isDecided(new CallId(callId.get().high(), callId.get().low()));
+    return callId.isPresent() && facts.isDecided(callId.get().toCallId());
   }
 }

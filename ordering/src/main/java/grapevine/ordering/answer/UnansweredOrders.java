@@ -65,7 +65,7 @@ public final class UnansweredOrders implements AutoCloseable {
               null,
               dueAtMillis + ANSWER_MILLIS_MAX);
       return new Update(
-          new CallId(hash.high(), hash.low()),
+          hash.toCallId(),
           new Token(upTo(dot), List.of(), lamport),
           lamport,
           hash.low(),
@@ -96,7 +96,7 @@ public final class UnansweredOrders implements AutoCloseable {
 
   static Optional<Unanswered> find(CallId callId, CommittedState state)
       throws CommittedState.Outdated {
-    String orderId = CanonicalHash.orderId(new Hash128(callId.high(), callId.low()));
+    String orderId = CanonicalHash.orderId(Hash128.of(callId));
     Optional<Found> found =
         new OrderReader(state, NOT_SHOWN)
             .find(orderId)

@@ -75,8 +75,7 @@ public final class KitchenFiling {
    * The dish's id must be derived from this call id. Otherwise two updates could add the same dish.
    */
   private static Optional<Filing> added(FilingFields fields) {
-    String derived =
-        CanonicalHash.dishId(new Hash128(fields.callId().high(), fields.callId().low()));
+    String derived = CanonicalHash.dishId(Hash128.of(fields.callId()));
     return fields.restaurantId() != null && derived.equals(fields.itemId())
         ? Optional.of(
             new Filing(

@@ -23,7 +23,7 @@ public record Listing(long list, ListCursor place, long version, Position pickUp
   }
 
   public String orderId() {
-    return CanonicalHash.orderId(new Hash128(order().high(), order().low()));
+    return CanonicalHash.orderId(Hash128.of(order()));
   }
 
   boolean hasPlaceOf(Listing other) {

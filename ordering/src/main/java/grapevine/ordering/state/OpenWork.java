@@ -45,7 +45,7 @@ public final class OpenWork {
 
   /** The call id of the fact that says who has claimed this order. */
   public static CallId claimOf(CallId order) {
-    String orderId = CanonicalHash.orderId(new Hash128(order.high(), order.low()));
+    String orderId = CanonicalHash.orderId(Hash128.of(order));
     return Fact.callId(ForcedFacts.claimKey(orderId));
   }
 

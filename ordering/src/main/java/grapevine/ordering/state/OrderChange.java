@@ -28,7 +28,7 @@ record OrderChange(CallId order, OperationRow row, OrderStatus target) {
 
   private static Optional<OrderChange> of(String orderId, OperationRow row, OrderStatus target) {
     return CanonicalHash.parseOrderId(orderId)
-        .map(id -> new OrderChange(new CallId(id.high(), id.low()), row, target));
+        .map(id -> new OrderChange(id.toCallId(), row, target));
   }
 
   private static OrderStatus targetOf(Operation event) {

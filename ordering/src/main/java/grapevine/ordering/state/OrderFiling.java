@@ -21,8 +21,7 @@ final class OrderFiling {
     if (fields.customerId() == null || fields.placedAtMillis() == null) {
       return Optional.empty();
     }
-    String derived =
-        CanonicalHash.orderId(new Hash128(fields.callId().high(), fields.callId().low()));
+    String derived = CanonicalHash.orderId(Hash128.of(fields.callId()));
     // The order id must come from this call id. Otherwise two updates could place the same order.
     return derived.equals(fields.orderId())
         ? Optional.of(

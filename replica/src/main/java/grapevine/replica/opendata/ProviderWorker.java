@@ -193,7 +193,7 @@ public final class ProviderWorker implements AutoCloseable {
   }
 
   private Optional<UpdateReply> make(ProviderFact fact, Token prev) throws InterruptedException {
-    CallId callId = new CallId(fact.callId().high(), fact.callId().low());
+    CallId callId = fact.callId().toCallId();
     long lamport = Math.max(wants.lamport(), prev.lamport() + 1);
     Token stamped = new Token(prev.vector(), prev.pending(), lamport - 1);
     return updates.make(

@@ -51,7 +51,7 @@ public final class Racers {
 
     CallId callId() {
       Hash128 hash = CanonicalHash.callId(racer, key());
-      return new CallId(hash.high(), hash.low());
+      return hash.toCallId();
     }
   }
 

@@ -45,7 +45,7 @@ final class TokenHolder {
   /** An update with its call id. Each try creates new facts, but the request stays the same. */
   record Request(Hash128 hash, LongFunction<Operation> facts) {
     CallId callId() {
-      return new CallId(hash.high(), hash.low());
+      return hash.toCallId();
     }
   }
 

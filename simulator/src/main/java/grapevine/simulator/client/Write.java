@@ -28,17 +28,12 @@ record Write(String id, CallId callId, KnownOrder order, OrderMove move, String 
   static Write placing(String customer, String key, String body) {
     Hash128 callId = CanonicalHash.callId(customer, key);
     KnownOrder order = new KnownOrder(CanonicalHash.orderId(callId), customer);
-    return new Write(key, new CallId(callId.high(), callId.low()), order, null, body);
+    return new Write(key, callId.toCallId(), order, null, body);
   }
 
   static Write moving(String session, String key, KnownOrder order, OrderMove move) {
     Hash128 callId = CanonicalHash.callId(session, key);
-    return new Write(
-        key,
-        new CallId(callId.high(), callId.low()),
-        order,
-        move,
-        HistoryEvent.WriteInvoked.NO_BODY);
+    return new Write(key, callId.toCallId(), order, move, HistoryEvent.WriteInvoked.NO_BODY);
   }
 
   /** Returns a write with the same key but another request, which is an error of a client. */

@@ -107,7 +107,7 @@ final class CommittedOrders {
 
   private static boolean isPossible(CallId callId, Operation operation) {
     if (operation instanceof Operation.PlaceOrder order) {
-      Hash128 hash = new Hash128(callId.high(), callId.low());
+      Hash128 hash = Hash128.of(callId);
       return CanonicalHash.orderId(hash).equals(order.orderId()) && order.customerId() != null;
     }
     return (operation instanceof Operation.OrderCommand || operation instanceof ShortenOrder)
@@ -127,7 +127,7 @@ final class CommittedOrders {
 
   private Answer order(Query.GetOrder get, Safety safety) {
     return CanonicalHash.parseOrderId(get.orderId())
-        .map(hash -> facts.get(new CallId(hash.high(), hash.low())))
+        .map(hash -> facts.get(hash.toCallId()))
         .filter(fact -> isOrderOf(get.viewer().customerId(), fact))
         .<Answer>map(fact -> found(fact, safety))
         .orElse(new Answer.NotFound("ORDER_UNKNOWN", "you have no order with this id"));

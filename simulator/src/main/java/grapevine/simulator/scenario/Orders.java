@@ -32,7 +32,7 @@ final class Orders {
 
   CallId callId(String key) {
     Hash128 hash = CanonicalHash.callId(CUSTOMER, key);
-    CallId callId = new CallId(hash.high(), hash.low());
+    CallId callId = hash.toCallId();
     keys.put(callId, key);
     return callId;
   }
@@ -120,7 +120,7 @@ final class Orders {
   String keyOf(Payload query) {
     Query.GetOrder asked = (Query.GetOrder) Json.read(query.bytes(), Query.class);
     Hash128 hash = CanonicalHash.parseOrderId(asked.orderId()).orElseThrow();
-    return keyOf(new CallId(hash.high(), hash.low()));
+    return keyOf(hash.toCallId());
   }
 
   String text(Payload payload) {

@@ -1,5 +1,6 @@
 package grapevine.database;
 
+import grapevine.ordering.state.Filing;
 import grapevine.ordering.state.OpenWork;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -123,19 +124,24 @@ final class OpenWorkWriter {
     isIncomplete = false;
     lists.clear();
     long orders = 0;
-    long events = 0;
+    long changes = 0;
     TreeMap<Long, CallId> next = operations.orders(0, ORDERS_AT_ONCE);
     for (; !next.isEmpty(); next = operations.orders(next.lastKey(), ORDERS_AT_ONCE)) {
       for (CallId order : next.values()) {
         List<OperationRow> rows = rowsOfOrder(operations, order, OpenWork.claimOf(order));
         OrderProgress.of(order, rows).ifPresent(found -> found.listings().forEach(lists::put));
-        events +=
-            rows.stream().filter(row -> row.filing().kind() == OperationKind.ORDER_EVENT).count();
+        changes += rows.stream().filter(row -> isEventOrClaim(row.filing())).count();
         if (++orders % ORDERS_A_LOG_LINE == 0) {
           LOG.info("looking for open orders, which is needed once: {} orders were read", orders);
         }
       }
     }
-    hasOrphans |= events != operations.count(OperationKind.ORDER_EVENT);
+    hasOrphans |= changes != operations.countEventsAndClaims();
+  }
+
+  /** Of all facts, only claims are filed for an audience: their courier. */
+  private static boolean isEventOrClaim(Filing filing) {
+    return filing.kind() == OperationKind.ORDER_EVENT
+        || (filing.kind() == OperationKind.FACT && filing.audience() != null);
   }
 }

@@ -152,8 +152,14 @@ final class OperationTable implements WrittenRows {
     return orders;
   }
 
-  long count(OperationKind kind) {
-    return connection.number("SELECT count(*) FROM operation WHERE kind = " + kind.number());
+  long countEventsAndClaims() {
+    return connection
+        .first(
+            row -> row.getLong(1),
+            "SELECT count(*) FROM operation WHERE kind = ? OR (kind = ? AND audience IS NOT NULL)",
+            OperationKind.ORDER_EVENT.number(),
+            OperationKind.FACT.number())
+        .orElseThrow();
   }
 
   @Override

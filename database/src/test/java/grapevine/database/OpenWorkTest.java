@@ -74,6 +74,19 @@ class OpenWorkTest {
   }
 
   @Test
+  void an_order_finds_the_claim_that_came_before_it_also_after_the_lists_were_made_again() {
+    rows.claim("a", "bob");
+    rows.commit();
+    Samples.change(directory, "DELETE FROM open_work_mark");
+    rows.reopen();
+
+    rows.place("a", Service.DELIVERY, 1_000);
+    rows.commit();
+
+    assertThat(ids(new Query.ListClaimed("bob", 10, null))).containsExactly(id("a"));
+  }
+
+  @Test
   void a_start_reads_the_lists_and_not_the_orders() {
     accepted("a");
     Samples.change(directory, "DELETE FROM open_work");

@@ -3,7 +3,7 @@
 import {account, get, withQuery} from './api.js';
 import {postcodeField, suggested} from './customer-start.js';
 import {button, fill, h, notice, select} from './dom.js';
-import {distance} from './format.js';
+import {distance, tidyPostcode} from './format.js';
 import {forget, read, write} from './store.js';
 
 const METRES = [1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 30_000];
@@ -31,10 +31,10 @@ export function areaChoice(area, changed, leaving) {
     try {
       // Asks first, so that a wrong postcode does not replace an area that works.
       await get(withQuery('/v1/deliveries', {postcode: typed, withinMetres: metres, limit: 1}), {signal: leaving, patience: PATIENCE_MILLIS});
-      write(key(), {postcode: tidy(typed), metres});
+      write(key(), {postcode: tidyPostcode(typed), metres});
       changed();
     } catch (problem) {
-      fill(said, notice('bad', h('p', {}, problem.code === 'POSTCODE_INVALID' && 'This is not a UK postcode. ', problem.message), suggested(problem, meant => {
+      fill(said, notice('bad', h('p', {}, problem.code === 'POSTCODE_INVALID' && 'This is not a whole UK postcode. ', problem.message), suggested(problem, meant => {
         postcode.input.value = meant;
         return choose();
       })));
@@ -45,7 +45,7 @@ export function areaChoice(area, changed, leaving) {
     changed();
   };
   return h('details', {class: 'area'},
-    h('summary', {id: 'area'}, area ? `Nearest first, ${inWords(area)}` : 'From everywhere. Choose your area'),
+    h('summary', {id: 'area'}, area ? `Nearest first, ${inWords(area).replace(/ (?=...$)/, '\u00a0')}` : 'From everywhere. Choose your area'),
     h('form', {onsubmit: event => {
       event.preventDefault();
       choose();
@@ -53,6 +53,3 @@ export function areaChoice(area, changed, leaving) {
       h('button', {type: 'submit', class: 'main', id: 'choose-area'}, 'Show this area'),
       area && button('Clear', clear, {class: 'quiet', id: 'clear-area'}))));
 }
-
-/** Writes a valid postcode in the usual way: dh13le becomes DH1 3LE. */
-const tidy = typed => typed.normalize('NFKC').toUpperCase().replace(/[^A-Z0-9]/g, '').replace(/(?=...$)/, ' ');

@@ -85,23 +85,32 @@ function list(title, id, none, more, above = null) {
   };
 }
 
-const head = order => h('h3', {}, `${order.number} · ${typed(order.restaurantName)}`, h('span', {class: 'soft small'}, order.postcode ?? ''));
+/** Some postcodes are known only by their district, so a smaller distance means nothing. */
+const CLOSE_METRES = 100;
+
+const pickUp = metres => `Pick up ${metres < CLOSE_METRES ? 'close by' : `about ${distance(metres)} away`}`;
 
 /** A delivery to claim. Only one courier gets it. */
 function offer(order, said) {
   const element = h('li', {class: 'panel ticket', 'data-order': order.id});
   const wrong = h('div');
-  const command = commander(order.id, wrong, () => fill(said, notice('good', h('p', {}, `The delivery from ${order.restaurantName} is yours.`))));
+  const command = commander(order.id, wrong, () => {
+    fill(said, notice('good', h('p', {}, `The delivery from ${order.restaurantName} is yours.`)));
+    // Further down, the card would only vanish, as if another courier had got it.
+    said.scrollIntoView({block: 'nearest'});
+  });
   const state = h('p', {class: 'small'});
-  element.append(head(order), state, wrong, h('p', {class: 'actions'}, button('Claim', async () => {
+  element.append(h('h3', {}, `${order.number} · ${typed(order.restaurantName)}`), state, wrong, h('p', {class: 'actions'}, button('Claim', async () => {
     if (!(await command('claim')) && wrong.textContent) {
       // The card disappears with the offer, so the message moves to the top.
       fill(said, ...wrong.childNodes);
+      said.scrollIntoView({block: 'nearest'});
     }
   }, {class: 'main', 'data-do': 'claim', 'aria-label': `Claim the delivery from ${order.restaurantName}`})));
   return {
     element,
-    show: now => fill(state, Number.isFinite(now.distanceMetres) && [h('strong', {class: 'away'}, `${distance(now.distanceMetres)} away`), ' · '],
+    show: now => fill(state, Number.isFinite(now.distanceMetres) && [h('strong', {class: 'away'}, pickUp(now.distanceMetres)), ' · '],
+      now.postcode && `To ${now.postcode} · `,
       `${plural(now.lines.length, 'dish', 'dishes')}, ${money(now.totalPence)}, ${statusText(now.status).toLowerCase()}`,
       now.readyAt && `, ready at ${clock(now.readyAt)}`),
   };

@@ -4,7 +4,7 @@ import {get, withQuery} from './api.js';
 import {h, notice, select} from './dom.js';
 import {postcodeForm, rememberPostcode, suggested} from './customer-start.js';
 import {favouriteIds, heart} from './customer-favourites.js';
-import {distance, money, plural, rating, when, word} from './format.js';
+import {distance, money, plural, rating, tidyPostcode, when, word} from './format.js';
 import {openingOf} from './opening.js';
 import {address, failure, go} from './router.js';
 
@@ -33,7 +33,7 @@ export async function restaurantsView({query, again, leaving}) {
     rememberPostcode(asked.postcode);
   }
   return [
-    h('h1', {}, `Restaurants around ${asked.postcode}`),
+    h('h1', {}, `Restaurants around ${tidyPostcode(asked.postcode)}`),
     filters(asked),
     h('p', {role: 'status', id: 'found'}, summary(page, asked)),
     origin(page),

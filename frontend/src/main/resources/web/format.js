@@ -38,6 +38,9 @@ export function clockLeft(millis) {
 export const distance = metres =>
   metres === null ? '' : metres < 1000 ? `${metres} m` : `${(metres / 1000).toFixed(1)} km`;
 
+/** Writes a valid postcode in the usual way: dh13le becomes DH1 3LE. */
+export const tidyPostcode = typed => typed.normalize('NFKC').toUpperCase().replace(/[^A-Z0-9]/g, '').replace(/(?=...$)/, ' ');
+
 export const plural = (count, one, many = one + 's') => `${count} ${count === 1 ? one : many}`;
 
 export const rating = (value, count) => value === null ? 'No reviews yet' : `★ ${value.toFixed(1)} (${count})`;

@@ -94,10 +94,19 @@ class CourierAreaTest {
     for (JsonNode each : nearest) {
       int metres = each.path("distanceMetres").asInt();
       assertThat(browser.find(Workers.card(each.path("id").asText()) + " .away").getText())
-          .matches(metres < 1_000 ? metres + " m away" : metres / 1_000 + "\\.\\d km away");
+          .matches(
+              metres < 100
+                  ? "Pick up close by"
+                  : "Pick up about "
+                      + (metres < 1_000 ? metres + " m away" : metres / 1_000 + "\\.\\d km away"));
     }
 
+    assertThat(browser.find(Workers.card(second)).getText()).contains("To " + Customer.POSTCODE);
     browser.click(Workers.press(second, "claim"));
+    browser.awaitText("#said", "is yours");
+    assertThat(
+            browser.run("return document.querySelector('#said').getBoundingClientRect().top >= -1"))
+        .isEqualTo(true);
     browser.find("#mine " + Workers.card(second) + " .way:nth-of-type(2) a[target]");
     browser.driver().navigate().refresh();
     browser.find("#mine " + Workers.card(second) + " .way:nth-of-type(2) a[target]");
@@ -137,7 +146,7 @@ class CourierAreaTest {
     String durham = offer(Customer.POSTCODE);
     open(Browser.PHONE);
     choose("PL4 BAA 9", 2_000);
-    browser.awaitText("#area-said", "This is not a UK postcode. Write it like DH1 3LE.");
+    browser.awaitText("#area-said", "This is not a whole UK postcode. Write it like DH1 3LE.");
     awaitOffers(durham);
     browser.type("#postcode", "DHI 3LE" + Keys.ENTER);
     browser.awaitText("#suggested", "Use DH1 3LE");

@@ -50,6 +50,14 @@ class AreaCommandsTest {
   }
 
   @Test
+  void a_postcode_needs_no_quotes() throws Exception {
+    client.first.enqueue(json(200, NONE).build());
+    assertThat(deliveries("--postcode|DH1|3LE|--within|3km")).isZero();
+    assertThat(client.first.takeRequest().getTarget())
+        .isEqualTo("/v1/deliveries?postcode=DH1%203LE&withinMetres=3000");
+  }
+
+  @Test
   void an_area_needs_a_postcode_and_is_only_for_offers() {
     assertThat(deliveries("--within|3km")).isEqualTo(2);
     assertThat(client.errText).contains("--within needs --postcode");

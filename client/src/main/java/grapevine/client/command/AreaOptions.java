@@ -18,11 +18,14 @@ final class AreaOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
+  /** Two words, so that DH1 3LE needs no quotes. */
   @Option(
       names = "--postcode",
       paramLabel = "POSTCODE",
+      arity = "1..2",
+      hideParamSyntax = true,
       description = "Only deliveries from restaurants near here, the nearest first.")
-  private String postcode;
+  private List<String> postcode;
 
   /** Two words, so that 2 miles needs no quotes. */
   @Option(
@@ -47,7 +50,8 @@ final class AreaOptions {
     if (postcode == null && within != null) {
       throw usage("--within needs --postcode, the place to measure from");
     }
-    return Optional.ofNullable(postcode).map(centre -> new Area(centre.strip(), metres()));
+    return Optional.ofNullable(postcode)
+        .map(words -> new Area(String.join(" ", words).strip(), metres()));
   }
 
   private int metres() {

@@ -7,6 +7,7 @@ import grapevine.ordering.Quote;
 import grapevine.ordering.QuoteRequest;
 import grapevine.ordering.RestaurantSummary;
 import grapevine.ordering.Slot;
+import grapevine.ordering.text.TypedPostcode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +94,11 @@ public final class CatalogueQueries {
   }
 
   public static Answer postcodeUnknown(Postcode postcode) {
-    return new Answer.NotFound("POSTCODE_UNKNOWN", postcode + " is not known here; try DH1 3LE");
+    String other =
+        TypedPostcode.withLetterO(postcode.text())
+            .map(meant -> meant + ", with the letter O")
+            .orElse("DH1 3LE");
+    return new Answer.NotFound("POSTCODE_UNKNOWN", postcode + " is not known here; try " + other);
   }
 
   /** The position is not known yet, but a provider is being asked. */

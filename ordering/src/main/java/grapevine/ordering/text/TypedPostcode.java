@@ -56,6 +56,16 @@ public final class TypedPostcode {
     return Optional.ofNullable(best).map(TypedPostcode::spaced);
   }
 
+  /**
+   * The postcode with a letter O for its zero, if that cannot be one: no district begins with 0 and
+   * goes on.
+   */
+  public static Optional<String> withLetterO(String postcode) {
+    return Optional.of(postcode)
+        .filter(code -> code.matches("[A-Z]0[0-9] .*"))
+        .map(code -> code.replaceFirst("0", "O"));
+  }
+
   /** Capital letters without anything between them. Empty if this is too long for a postcode. */
   private static Optional<String> compact(String typed) {
     if (typed == null || typed.length() > CHARS_MAX) {

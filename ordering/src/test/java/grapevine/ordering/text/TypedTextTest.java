@@ -6,6 +6,7 @@ import grapevine.ordering.UniqueName;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -180,5 +181,12 @@ class TypedTextTest {
       }
     }
     return text == null ? null : characters.toString();
+  }
+
+  @Test
+  void a_zero_that_no_district_has_is_taken_for_the_letter() {
+    assertThat(TypedPostcode.withLetterO("Y01 7HH")).contains("YO1 7HH");
+    assertThat(TypedPostcode.withLetterO("S10 2TN")).isEmpty();
+    assertThat(TypedPostcode.withLetterO("BL0 9AA")).isEmpty();
   }
 }

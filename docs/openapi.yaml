@@ -2870,6 +2870,7 @@ components:
         radiusMetres: {type: integer}
         outcodes: {type: array, items: {type: string}, description: 'If it is empty, the radius decides'}
         preparationMinutes: {type: integer}
+        affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
     LeftRows:
       type: array
       description: Rows that did not become a dish
@@ -2920,7 +2921,21 @@ components:
       type: object
       additionalProperties: false
       required: [restaurantId, listed]
-      properties: {restaurantId: {$ref: '#/components/schemas/Id'}, listed: {type: boolean}}
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        listed: {type: boolean}
+        affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
+    AffectedOrders:
+      type: array
+      description: 'Only in the answer to a change: open orders that would no longer be taken. They stay until the owner rejects them'
+      items:
+        type: object
+        additionalProperties: false
+        required: [id, number, wantedAt]
+        properties:
+          id: {$ref: '#/components/schemas/Id'}
+          number: {$ref: '#/components/schemas/OrderNumber'}
+          wantedAt: {$ref: '#/components/schemas/TimeOrNull'}
     DishOptions:
       type: [array, 'null']
       maxItems: 20
@@ -3056,6 +3071,7 @@ components:
         restaurantId: {$ref: '#/components/schemas/Id'}
         dates: {$ref: '#/components/schemas/Dates'}
         lastOrdersMinutes: {type: [integer, 'null']}
+        affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
         hours:
           type: object
           additionalProperties: false
@@ -3081,6 +3097,7 @@ components:
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
         until: {$ref: '#/components/schemas/TimeOrNull'}
+        affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
     FeeBand:
       description: The delivery fee for baskets of at least this amount
       type: object
@@ -3240,6 +3257,7 @@ components:
         diet: {type: array, items: {type: string}, description: 'The diets that the dish suits with these choices'}
         allergens: {type: array, items: {type: string}, description: 'Those of the dish and its choices. Absent: ask the restaurant'}
         note: {type: string, description: 'Absent if there is none'}
+        heading: {type: string, description: 'The dish''s heading; only if another dish of the menu has the same name'}
         ordered: {type: integer, description: 'How many were ordered, if the kitchen has taken some off'}
     QuoteIssue:
       type: object
@@ -3315,6 +3333,7 @@ components:
         readyAt: {$ref: '#/components/schemas/TimeOrNull'}
         events: {type: array, minItems: 1, items: {$ref: '#/components/schemas/OrderEvent'}}
         courier: {type: [string, 'null'], description: 'The account of the courier who has the delivery'}
+        courierName: {type: string, description: 'The name of that account; absent while no courier has the delivery'}
         wantedAt: {$ref: '#/components/schemas/Time', description: 'Absent for an order for as soon as possible'}
         arrival: {$ref: '#/components/schemas/Arrival', description: 'Absent when it is not on its way any more'}
         distanceMetres: {type: integer, minimum: 0, description: 'From the postcode to the restaurant; only in the offers of an area'}

@@ -62,8 +62,14 @@ public final class EditedLines implements LineSource {
     JLINE_LOG.setLevel(Level.OFF);
     try {
       // The provider "exec" runs stty, so no native library is needed.
+      // JLine must not ask the terminal about graphemes: a late answer would be read as typing.
       Terminal terminal =
-          TerminalBuilder.builder().system(true).provider("exec").dumb(true).build();
+          TerminalBuilder.builder()
+              .system(true)
+              .provider("exec")
+              .dumb(true)
+              .graphemeCluster(false)
+              .build();
       // By default, JLine resets Ctrl-C after each line, and then no shutdown hook runs.
       terminal.handle(Terminal.Signal.INT, signal -> System.exit(ExitCode.INTERRUPTED.number()));
       return new EditedLines(terminal, history(environment));

@@ -15,6 +15,8 @@ import java.util.List;
  * @param note the customer's note for this dish; null, and then not written, if there is none
  * @param ordered how many were ordered, if the kitchen has taken some off; else null, and not
  *     written
+ * @param heading the dish's heading, if another dish of the menu has the same name; else null, and
+ *     not written
  */
 public record QuotedLine(
     String itemId,
@@ -28,8 +30,11 @@ public record QuotedLine(
     @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         List<String> allergens,
     @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL) String note,
-    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        Integer ordered) {
+    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL) Integer ordered,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading) {
+  /** The feature level from which on lines have headings. */
+  public static final int HEADING_LEVEL = 6;
+
   public QuotedLine {
     choices = Bounds.list("choices", choices, Bounds.CHOICES);
     diet = diet == null ? null : List.copyOf(diet);
@@ -44,7 +49,7 @@ public record QuotedLine(
       long unitPricePence,
       long linePence,
       List<String> choices) {
-    this(itemId, name, quantity, unitPricePence, linePence, choices, null, null, null, null);
+    this(itemId, name, quantity, unitPricePence, linePence, choices, null, null, null, null, null);
   }
 
   /** The line when only so many are left. The line that was ordered stays as it is. */
@@ -61,10 +66,14 @@ public record QuotedLine(
             diet,
             allergens,
             note,
-            ordered == null ? quantity : ordered);
+            ordered == null ? quantity : ordered,
+            heading);
   }
 
   int level() {
+    if (heading != null) {
+      return HEADING_LEVEL;
+    }
     if (note != null) {
       return Timing.LEVEL;
     }

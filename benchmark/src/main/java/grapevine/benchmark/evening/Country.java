@@ -171,6 +171,7 @@ final class Country {
         dish.diet(),
         dish.allergens(),
         null,
+        null,
         null);
   }
 

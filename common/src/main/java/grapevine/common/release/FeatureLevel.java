@@ -17,7 +17,8 @@ package grapevine.common.release;
  *       kitchens shorten orders, customers decline them, and operators cancel any.
  *   <li>4: processes have certificates, and encrypt all connections between them.
  *   <li>5: processes can be invited instead of having the cluster key, and be shut out again.
- *   <li>6: deliveries say where they are picked up; front ends read all that is watched in batches.
+ *   <li>6: deliveries say where they are picked up; front ends read all that is watched in batches;
+ *       lines of orders have headings.
  * </ul>
  */
 public final class FeatureLevel {
@@ -40,12 +41,16 @@ public final class FeatureLevel {
   /** Marks the fields of an answer that processes of level 2 would refuse. */
   public interface Third extends Second {}
 
+  /** Marks the fields of an answer that processes of level 5 would refuse. */
+  public interface Sixth extends Third {}
+
   /** The fields that processes of this level read. Every higher level reads more. */
   public static Class<?> viewOf(int level) {
     return switch (level) {
       case FIRST -> First.class;
       case 2 -> Second.class;
-      default -> Third.class;
+      case 3, 4, 5 -> Third.class;
+      default -> Sixth.class;
     };
   }
 

@@ -131,7 +131,8 @@ public final class Pricing {
             // Nobody must rely on what was invented for a real place.
             restaurant.hasInventedMenu() ? null : DishFacts.allergens(item, choices.chosen()),
             line.note(),
-            null));
+            null,
+            restaurant.headingIfNameIsShared(item).orElse(null)));
   }
 
   private static void checkDelivery(

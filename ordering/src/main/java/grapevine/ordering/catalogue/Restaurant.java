@@ -12,6 +12,7 @@ import grapevine.ordering.ProviderFact.RestaurantFound;
 import grapevine.ordering.RestaurantProfile;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
+import grapevine.ordering.text.FoldedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -252,6 +253,29 @@ public record Restaurant(
       }
     }
     return Optional.empty();
+  }
+
+  /** The dish's heading, if only that tells it from another dish of the menu. */
+  Optional<String> headingIfNameIsShared(Menu.Item dish) {
+    String name = FoldedText.of(dish.name());
+    String heading = null;
+    boolean isShared = false;
+    for (Menu.Category category : menu.categories()) {
+      for (Menu.Item item : category.items()) {
+        if (item.id().equals(dish.id())) {
+          heading = category.name();
+        } else if (mayFoldTo(name, item.name())) {
+          isShared |= FoldedText.of(item.name()).equals(name);
+        }
+      }
+    }
+    return isShared ? Optional.ofNullable(heading) : Optional.empty();
+  }
+
+  /** Saves folding the whole menu for each line: most names differ in their first letter. */
+  private static boolean mayFoldTo(String folded, String name) {
+    char first = name.isEmpty() ? ' ' : name.charAt(0);
+    return first < 'A' || first > 'Z' || folded.regionMatches(true, 0, name, 0, 1);
   }
 
   /** The delivery fee of the smallest order that is accepted at this distance. */

@@ -79,10 +79,10 @@ public sealed interface Operation {
       if (pickUp != null) {
         return OfferArea.LEVEL;
       }
-      if (timing != null) {
-        return Timing.LEVEL;
-      }
       int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);
+      if (timing != null) {
+        return Math.max(ofLines, Timing.LEVEL);
+      }
       return voucherUse == null ? Math.max(ofLines, NewRules.levelOf(this)) : VOUCHER_USE_LEVEL;
     }
   }

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param wantedAt null, and then not written, for as soon as possible
  * @param arrival null, and then not written, when it is not on its way any more, and for orders
  *     that were placed below feature level 3
+ * @param courierName null, and then not written, while no courier has it
  */
 public record Order(
     String id,
@@ -39,8 +40,9 @@ public record Order(
     List<Event> events,
     String courier,
     @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt,
-    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        Arrival arrival) {
+    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL) Arrival arrival,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        String courierName) {
   public Order {
     lines = List.copyOf(lines);
     events = List.copyOf(events);
@@ -96,39 +98,41 @@ public record Order(
             : Rfc3339.ofMillis(facts.timing().wantedAtMillis()),
         facts.timing() == null
             ? null
-            : facts.timing().arrival(status, facts.placedAtMillis(), null));
+            : facts.timing().arrival(status, facts.placedAtMillis(), null),
+        null);
   }
 
   /** The same order with new values of {@code settled} and {@code durability}. */
   public Order seenAs(boolean settledNow, int durabilityNow) {
-    return copy(status, settledNow, durabilityNow, readyAt, events, courier, arrival);
+    return copy(status, settledNow, durabilityNow, readyAt, events, courier, courierName, arrival);
   }
 
   /** The same order after one more event. */
   public Order after(OrderStatus next, Event event) {
     List<Event> all = new ArrayList<>(events);
     all.add(event);
-    return copy(next.publicName(), settled, durability, readyAt, all, courier, arrival);
+    return copy(
+        next.publicName(), settled, durability, readyAt, all, courier, courierName, arrival);
   }
 
   /** The same order with the time at which it will be ready, in RFC 3339. */
   public Order withReadyAt(String time) {
-    return copy(status, settled, durability, time, events, courier, arrival);
+    return copy(status, settled, durability, time, events, courier, courierName, arrival);
   }
 
   /** The same order with another time of arrival; null when it is not on its way any more. */
   public Order withArrival(Arrival expected) {
-    return copy(status, settled, durability, readyAt, events, courier, expected);
+    return copy(status, settled, durability, readyAt, events, courier, courierName, expected);
   }
 
   /** The same order with the courier who has claimed its delivery. */
-  public Order withCourier(String account) {
-    return copy(status, settled, durability, readyAt, events, account, arrival);
+  public Order withCourier(String account, String name) {
+    return copy(status, settled, durability, readyAt, events, account, name, arrival);
   }
 
   /**
-   * The same order when the kitchen has taken dishes off. Discount and fees stay as agreed, but
-   * nobody pays for an order without food.
+   * The same order when the kitchen has taken dishes off. The discount is at most the price of the
+   * dishes that are left. Fees and tip stay as agreed, but nobody pays for an order without food.
    *
    * @param left the quantities that are left, by the line's place
    */
@@ -143,7 +147,10 @@ public record Order(
       changed.add(line);
       subtotal = Money.sum(subtotal, line.linePence());
     }
-    long total = Money.sum(subtotal, deliveryFeePence, serviceFeePence, tipPence) - discountPence;
+    long discount = Math.min(discountPence, subtotal);
+    long deliveryFee = subtotal == 0 ? 0 : deliveryFeePence;
+    long serviceFee = subtotal == 0 ? 0 : serviceFeePence;
+    long tip = subtotal == 0 ? 0 : tipPence;
     return new Order(
         id,
         status,
@@ -155,11 +162,11 @@ public record Order(
         postcode,
         changed,
         subtotal,
-        discountPence,
-        deliveryFeePence,
-        serviceFeePence,
-        tipPence,
-        subtotal == 0 ? 0 : Math.max(0, total),
+        discount,
+        deliveryFee,
+        serviceFee,
+        tip,
+        Money.sum(subtotal, deliveryFee, serviceFee, tip) - discount,
         deliverTo,
         note,
         placedAt,
@@ -167,7 +174,8 @@ public record Order(
         events,
         courier,
         wantedAt,
-        arrival);
+        arrival,
+        courierName);
   }
 
   /** Whether the kitchen has taken dishes off. */
@@ -203,7 +211,8 @@ public record Order(
         events,
         courier,
         wantedAt,
-        arrival);
+        arrival,
+        courierName);
   }
 
   private Order copy(
@@ -213,6 +222,7 @@ public record Order(
       String newReadyAt,
       List<Event> newEvents,
       String newCourier,
+      String newCourierName,
       Arrival newArrival) {
     return new Order(
         id,
@@ -237,6 +247,7 @@ public record Order(
         newEvents,
         newCourier,
         wantedAt,
-        newArrival);
+        newArrival,
+        newCourierName);
   }
 }

@@ -314,6 +314,7 @@ class VocabularyJsonTest {
         List.of(new Order.Event("PLACED", at, "customer")),
         null,
         null,
+        null,
         null);
   }
 

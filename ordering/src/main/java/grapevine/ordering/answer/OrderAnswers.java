@@ -1,5 +1,6 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.Account;
 import grapevine.ordering.Actor;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Order;
@@ -136,6 +137,11 @@ final class OrderAnswers {
     Order order = found.order();
     Optional<FactReader.Claim> claim =
         order.service() == Service.DELIVERY ? facts.claimOf(order.id()) : Optional.empty();
-    return claim.map(it -> found.withCourier(it.courier(), it.forced())).orElse(found);
+    if (claim.isEmpty()) {
+      return found;
+    }
+    String courier = claim.get().courier();
+    String name = facts.account(courier).map(Account::name).orElse(null);
+    return found.withCourier(courier, name, claim.get().forced());
   }
 }

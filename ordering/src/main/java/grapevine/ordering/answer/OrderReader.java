@@ -66,9 +66,9 @@ final class OrderReader {
     /**
      * @param claimed the number of the forced command that gave it to the courier
      */
-    Found withCourier(String courier, long claimed) {
+    Found withCourier(String courier, String name, long claimed) {
       return new Found(
-          order.withCourier(courier),
+          order.withCourier(courier, name),
           exactStatus,
           customerId,
           requestHash,

@@ -696,6 +696,14 @@ paths:
         - {name: dryRun, in: query, schema: {type: boolean, default: false}, description: 'Only show what was understood. Otherwise the key is required.'}
         - {name: prices, in: query, schema: {enum: [pounds, pence]}, description: 'What whole numbers mean, if the file does not say it'}
         - {name: replace, in: query, schema: {type: boolean, default: false}, description: 'Take dishes that are not in the file off the menu'}
+        - {name: sheet, in: query, schema: {type: string}, description: 'The sheet to read: its name, or its number from 1. Otherwise the first with a menu'}
+        - name: column
+          in: query
+          schema: {type: array, maxItems: 50, items: {type: string}}
+          description: |
+            Corrects what a column is taken for, like `name=Entry`, `price=D`, `heading=1` or `diet=none`. Before the `=` stands name, price,
+            heading, description, size, diet, allergens or available; behind it the column's number, name or letter. Repeat `price` for a
+            column for each size.
       requestBody:
         required: true
         description: The file, of at most 2 MiB and 1,000 dishes.
@@ -2882,6 +2890,44 @@ components:
           row: {type: [integer, 'null'], description: 'As a spreadsheet numbers it'}
           name: {type: [string, 'null']}
           reason: {enum: [NOT_A_DISH, NAME_MISSING, PRICE_MISSING, PRICE_UNCLEAR]}
+          currency: {type: string, description: 'With PRICE_UNCLEAR, if the price is not in pounds'}
+    FileReading:
+      description: How a file was read, and what it has that the menu will not have, besides the rows in `left`
+      type: object
+      additionalProperties: false
+      required: [form, sheet, sheets, columns, unused, moreUnused]
+      properties:
+        form: {type: [string, 'null'], description: 'Whose export it is, like Square. Null for a list made by hand'}
+        sheet: {type: [string, 'null'], description: 'The sheet that was read'}
+        sheets: {type: array, items: {type: string}}
+        columns:
+          type: array
+          description: The columns of a table, or the fields of a plain list in JSON
+          items:
+            type: object
+            additionalProperties: false
+            required: [number, letter, name, example, use, guessed]
+            properties:
+              number: {type: integer, minimum: 1}
+              letter: {type: string}
+              name: {type: [string, 'null']}
+              example: {type: [string, 'null'], description: 'Its first filled cell'}
+              use: {enum: [name, price, heading, description, size, diet, allergens, available, currency, options, structure, null],
+                description: 'Null if it was not used. structure: it ties rows together, or says which are dishes'}
+              guessed: {type: boolean, description: 'Its name does not settle the use, so the owner should check it'}
+        unused:
+          type: array
+          maxItems: 2000
+          items:
+            type: object
+            additionalProperties: false
+            required: [kind, name, row]
+            properties:
+              kind: {enum: [SHEET, COLUMN, EMPTY_COLUMN, ROW, OPTION, VALUE, PART],
+                description: 'OPTION is a modifier set or a choice, VALUE what a cell says, PART a part of JSON or of a web page'}
+              name: {type: string}
+              row: {type: [integer, 'null']}
+        moreUnused: {type: integer, minimum: 0, description: 'How many did not fit into `unused`'}
     Imported:
       type: object
       additionalProperties: false
@@ -2893,13 +2939,16 @@ components:
         removed: {type: integer, minimum: 0, description: 'Dishes that were taken off the menu'}
         unchanged: {type: integer, minimum: 0}
         left: {$ref: '#/components/schemas/LeftRows'}
-    FileRefusal: {enum: [PRICES_AMBIGUOUS, NO_PRICE_COLUMN, NOT_A_MENU, ENCODING_UNKNOWN, TOO_LARGE, TOO_MANY_DISHES]}
+        reading: {$ref: '#/components/schemas/FileReading'}
+    FileRefusal: {enum: [PRICES_AMBIGUOUS, NO_PRICE_COLUMN, NOT_A_MENU, ENCODING_UNKNOWN, TOO_LARGE, TOO_MANY_DISHES, OTHER_CURRENCY,
+      NO_SUCH_SHEET, NO_SUCH_COLUMN]}
     MenuFile:
       description: The dishes of a file, or why it was refused
       type: object
       additionalProperties: false
       properties:
         refused: {$ref: '#/components/schemas/FileRefusal'}
+        reading: {$ref: '#/components/schemas/FileReading'}
         left: {$ref: '#/components/schemas/LeftRows'}
         dishes:
           type: array

@@ -53,10 +53,10 @@ final class OpenWorkWriter {
   }
 
   /** As {@link grapevine.ordering.state.RowsOnDisk#rowsOfOrder}. Any thread. */
-  List<OperationRow> rowsOfOrder(OperationTable from, CallId order, CallId claim) {
+  List<OperationRow> rowsOfOrder(OperationTable from, CallId order, List<CallId> facts) {
     try {
       List<OperationRow> rows = from.orderAndEvents(order);
-      from.find(claim).ifPresent(rows::add);
+      facts.forEach(fact -> from.find(fact).ifPresent(rows::add));
       return rows;
     } catch (DamagedRecordException e) {
       LOG.warn("an order is listed anew when its rows are repaired: {}", e.finding());
@@ -128,7 +128,7 @@ final class OpenWorkWriter {
     TreeMap<Long, CallId> next = operations.orders(0, ORDERS_AT_ONCE);
     for (; !next.isEmpty(); next = operations.orders(next.lastKey(), ORDERS_AT_ONCE)) {
       for (CallId order : next.values()) {
-        List<OperationRow> rows = rowsOfOrder(operations, order, OpenWork.claimOf(order));
+        List<OperationRow> rows = rowsOfOrder(operations, order, OpenWork.factsOf(order));
         OrderProgress.of(order, rows).ifPresent(found -> found.listings().forEach(lists::put));
         changes += rows.stream().filter(row -> isEventOrClaim(row.filing())).count();
         if (++orders % ORDERS_A_LOG_LINE == 0) {

@@ -1,6 +1,7 @@
 package grapevine.database;
 
 import grapevine.ordering.ProviderMode;
+import grapevine.ordering.answer.Adjustments;
 import grapevine.ordering.answer.ProviderWants;
 import grapevine.ordering.answer.QueryAnswering;
 import grapevine.ordering.answer.RestaurantMemory;
@@ -235,6 +236,10 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
 
   public UnansweredOrders unansweredOrders() {
     return new UnansweredOrders(newReader());
+  }
+
+  public Adjustments adjustments() {
+    return new Adjustments(newReader());
   }
 
   public ProviderWants providerWants() {

@@ -51,8 +51,8 @@ final class ValueTable implements RowsOnDisk {
   }
 
   @Override
-  public List<OperationRow> rowsOfOrder(CallId order, CallId claim) {
-    return openWork.rowsOfOrder(reads, order, claim);
+  public List<OperationRow> rowsOfOrder(CallId order, List<CallId> facts) {
+    return openWork.rowsOfOrder(reads, order, facts.stream().filter(this::mayContain).toList());
   }
 
   @Override

@@ -4,13 +4,17 @@ import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.Actor;
+import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.NameKind;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.OrderMove;
 import grapevine.ordering.PasswordHash;
+import grapevine.ordering.Quarter;
 import grapevine.ordering.QuotedLine;
 import grapevine.ordering.RaiseLevel;
+import grapevine.ordering.ReservePlaces;
+import grapevine.ordering.Reserved;
 import grapevine.ordering.RetireProcess;
 import grapevine.ordering.Role;
 import grapevine.ordering.Service;
@@ -54,6 +58,22 @@ final class OperationKinds {
                 List.of(new ShortenOrder.Left(some.below(2), some.below(3))),
                 some.chance(0.5) ? some.text() : null,
                 some.millis()));
+    all.put(
+        AdjustReservation.class,
+        (some, call) ->
+            new AdjustReservation(
+                some.order(),
+                1 + some.below(2),
+                some.pick(Arrays.asList(Reserved.values())),
+                new TreeMap<>(),
+                some.chance(0.5),
+                some.millis()));
+    all.put(
+        ReservePlaces.class,
+        (some, call) ->
+            new ReservePlaces(
+                some.pick(Universe.RESTAURANTS),
+                List.of(new ReservePlaces.Place(some.order(), Quarter.of(some.millis())))));
     all.put(Operation.RegisterName.class, (some, call) -> registerName(some));
     all.put(
         Operation.ClaimDelivery.class,

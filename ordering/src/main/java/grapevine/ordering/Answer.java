@@ -193,6 +193,14 @@ public sealed interface Answer {
   }
 
   /**
+   * What has to happen to an order's reservation (R27).
+   *
+   * @param adjustment null if it is right, or the order has none
+   * @param isReady false while the order has to settle first
+   */
+  record FoundAdjustment(AdjustReservation adjustment, boolean isReady) implements Answer {}
+
+  /**
    * An answer from the data that is known now. Providers could be asked for better data, because
    * this replica manager uses them.
    *

@@ -1,6 +1,7 @@
 package grapevine.ordering;
 
 import grapevine.common.Hash128;
+import grapevine.protocol.CallId;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -52,6 +53,11 @@ public final class CanonicalHash {
   /** Whether {@link #restaurantId} can have made this id. */
   public static boolean isOwnRestaurant(String restaurantId) {
     return restaurantId.startsWith(RESTAURANT_PREFIX);
+  }
+
+  /** The call id under which the order was placed. Empty if this is no id of an order. */
+  public static Optional<CallId> callIdOf(String orderId) {
+    return parseOrderId(orderId).map(Hash128::toCallId);
   }
 
   /** The call id inside an order id; empty when no order can have this id. */

@@ -50,9 +50,10 @@ public final class ForcedFacts {
       return new TreeMap<>(portions);
     }
 
-    /** Null if the dish is not limited. */
+    /** Null if the dish is not limited. The count itself is below 0 if portions are owed (R27). */
     public Integer left(String itemId) {
-      return portions.get(itemId);
+      Integer count = portions.get(itemId);
+      return count == null ? null : Integer.valueOf(Math.max(0, count));
     }
 
     StockFact with(String itemId, Integer left) {
@@ -74,6 +75,9 @@ public final class ForcedFacts {
       return changed;
     }
   }
+
+  /** How often a restaurant has set the portions of a dish. */
+  public record StocktakeFact(int number) {}
 
   /**
    * The account that owns a restaurant.
@@ -147,8 +151,8 @@ public final class ForcedFacts {
       return Math.min(discountPence, subtotalPence);
     }
 
-    VoucherFact usedOnceMore() {
-      return new VoucherFact(discountPence, limit, used + 1, each);
+    VoucherFact plus(int uses) {
+      return new VoucherFact(discountPence, limit, used + uses, each);
     }
   }
 
@@ -178,9 +182,9 @@ public final class ForcedFacts {
       return orders.getOrDefault(Quarter.inDay(quarter), 0);
     }
 
-    QuartersFact plusOne(long quarter) {
+    QuartersFact plus(long quarter, int count) {
       QuartersFact changed = new QuartersFact(orders);
-      changed.orders.merge(Quarter.inDay(quarter), 1, Integer::sum);
+      changed.orders.merge(Quarter.inDay(quarter), count, Integer::sum);
       return changed;
     }
   }
@@ -231,7 +235,20 @@ public final class ForcedFacts {
 
   /** The order id in the key of a claim. Empty for any other key. */
   public static Optional<String> orderOfClaim(String key) {
-    String prefix = key("claim", "");
+    return orderOf("claim", key);
+  }
+
+  public static String reservationKey(String orderId) {
+    return key("reservation", orderId);
+  }
+
+  /** The order id in the key of a {@link Reservation}. Empty for any other key. */
+  public static Optional<String> orderOfReservation(String key) {
+    return orderOf("reservation", key);
+  }
+
+  private static Optional<String> orderOf(String kind, String key) {
+    String prefix = key(kind, "");
     return key.startsWith(prefix) ? Optional.of(key.substring(prefix.length())) : Optional.empty();
   }
 
@@ -241,6 +258,10 @@ public final class ForcedFacts {
 
   public static String stockKey(String restaurantId) {
     return key("stock", restaurantId);
+  }
+
+  static String stocktakeKey(String restaurantId, String itemId) {
+    return key("stocktake", restaurantId, itemId);
   }
 
   public static String quarterLimitKey(String restaurantId) {
@@ -301,6 +322,10 @@ public final class ForcedFacts {
 
   public static String decisionKey(CallId callId) {
     return key("decision", callId.toString());
+  }
+
+  static int level(ForcedState state) {
+    return find(state, levelKey(), LevelFact.class).orElse(LevelFact.FIRST).level();
   }
 
   public static <T> Optional<T> find(ForcedState state, String key, Class<T> type) {

@@ -6,12 +6,9 @@ import grapevine.ordering.ForcedFacts.ClaimFact;
 import grapevine.ordering.ForcedFacts.LevelFact;
 import grapevine.ordering.ForcedFacts.NameFact;
 import grapevine.ordering.ForcedFacts.RetiredFact;
-import grapevine.ordering.ForcedFacts.StockFact;
 import grapevine.ordering.ForcedFacts.VoucherFact;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -36,9 +33,9 @@ public final class ForcedRules {
   /**
    * A decision.
    *
-   * @param isOrderPlaced whether the operation is an order that is now placed, and gets a row
+   * @param getsRow whether the operation is now an order, or an event of one
    */
-  public record Ruling(ForcedResult result, boolean isOrderPlaced) {
+  public record Ruling(ForcedResult result, boolean getsRow) {
     static Ruling of(ForcedResult result) {
       return new Ruling(result, false);
     }
@@ -81,7 +78,13 @@ public final class ForcedRules {
   // Every forced operation needs a rule here. ConcurrentOperationsTest fails if one has none.
   private Ruling decide(Operation operation) {
     if (operation instanceof Operation.PlaceOrder order) {
-      return place(order);
+      return new ReservationRules(state).place(order);
+    }
+    if (operation instanceof AdjustReservation adjust) {
+      return new ReservationRules(state).adjust(adjust);
+    }
+    if (operation instanceof ReservePlaces reserve) {
+      return Ruling.of(new ReservationRules(state).reserve(reserve));
     }
     if (operation instanceof Operation.RegisterName register) {
       return Ruling.of(register(register));
@@ -93,7 +96,7 @@ public final class ForcedRules {
       return Ruling.of(release(release));
     }
     if (operation instanceof Operation.SetStock set) {
-      return Ruling.of(setStock(set));
+      return Ruling.of(new StockRules(state).set(set));
     }
     if (operation instanceof Operation.OfAccounts ofAccounts) {
       return Ruling.of(new AccountRules(state).decide(ofAccounts));
@@ -114,10 +117,8 @@ public final class ForcedRules {
   }
 
   private ForcedResult raise(RaiseLevel raise) {
-    String key = ForcedFacts.levelKey();
-    LevelFact before = find(key, LevelFact.class).orElse(LevelFact.FIRST);
-    if (raise.to() > before.level()) {
-      put(key, new LevelFact(raise.to()));
+    if (raise.to() > ForcedFacts.level(state)) {
+      put(ForcedFacts.levelKey(), new LevelFact(raise.to()));
     }
     return DONE;
   }
@@ -166,17 +167,6 @@ public final class ForcedRules {
     return DONE;
   }
 
-  private ForcedResult setStock(Operation.SetStock set) {
-    String key = ForcedFacts.stockKey(set.restaurantId());
-    StockFact before = find(key, StockFact.class).orElse(StockFact.NONE);
-    StockFact after = before.with(set.itemId(), set.portions());
-    if (after.portions().size() > Bounds.LIMITED_ITEMS) {
-      return new ForcedResult.NotUnderstood();
-    }
-    putIfChanged(key, before, after);
-    return DONE;
-  }
-
   private ForcedResult limit(SetQuarterLimit set) {
     put(
         ForcedFacts.quarterLimitKey(set.restaurantId()),
@@ -188,6 +178,9 @@ public final class ForcedRules {
     String key = ForcedFacts.voucherKey(issue.code());
     Optional<VoucherFact> before = find(key, VoucherFact.class);
     if (before.isEmpty()) {
+      if (issue.spelled() != null && !VoucherSpelling.claim(state, issue.code())) {
+        return new ForcedResult.VoucherTaken(issue.code());
+      }
       put(key, new VoucherFact(issue.discountPence(), issue.limit(), 0, issue.each()));
       return DONE;
     }
@@ -196,31 +189,6 @@ public final class ForcedRules {
             && before.get().limit() == issue.limit()
             && Objects.equals(before.get().each(), issue.each());
     return isSame ? DONE : new ForcedResult.VoucherTaken(issue.code());
-  }
-
-  /** Takes all portions, the voucher and the place of an order, or nothing. */
-  private Ruling place(Operation.PlaceOrder order) {
-    String stockKey = ForcedFacts.stockKey(order.restaurantId());
-    StockFact stock = find(stockKey, StockFact.class).orElse(StockFact.NONE);
-    Map<String, Long> ordered = new LinkedHashMap<>();
-    order.lines().forEach(line -> ordered.merge(line.itemId(), (long) line.quantity(), Long::sum));
-    for (Map.Entry<String, Long> item : ordered.entrySet()) {
-      Integer left = stock.left(item.getKey());
-      if (left != null && left < item.getValue()) {
-        return Ruling.of(new ForcedResult.SoldOut(item.getKey(), left));
-      }
-    }
-    VoucherRules voucher = new VoucherRules(state, order);
-    Optional<ForcedResult> refusal = voucher.refusal();
-    QuarterRules quarter = new QuarterRules(state, order);
-    refusal = refusal.isPresent() ? refusal : quarter.refusal();
-    if (refusal.isPresent()) {
-      return Ruling.of(refusal.get());
-    }
-    putIfChanged(stockKey, stock, stock.minus(ordered));
-    voucher.count();
-    quarter.count();
-    return new Ruling(DONE, true);
   }
 
   private <T> Optional<T> find(String key, Class<T> type) {

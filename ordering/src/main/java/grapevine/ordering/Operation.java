@@ -207,13 +207,17 @@ public sealed interface Operation {
    * Forced: creates a voucher that all customers together may use {@code limit} times.
    *
    * @param each how often one customer may use it; null, and then not written, for no limit
+   * @param spelled true if the code is also kept without its dashes; else null, and not written
    */
   record IssueVoucher(
       String code,
       long discountPence,
       int limit,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Integer each)
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer each,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean spelled)
       implements Operation {
+    public static final int SPELLED_LEVEL = 6;
+
     public IssueVoucher {
       code = VoucherCode.require(code);
       Bounds.number("discountPence", discountPence, 1, Bounds.PENCE);
@@ -225,17 +229,24 @@ public sealed interface Operation {
       this(code, discountPence, limit, null);
     }
 
+    public IssueVoucher(String code, long discountPence, int limit, Integer each) {
+      this(code, discountPence, limit, each, null);
+    }
+
     @Override
     public int level() {
+      if (spelled != null) {
+        return SPELLED_LEVEL;
+      }
       return each == null ? FeatureLevel.FIRST : VOUCHER_USE_LEVEL;
     }
   }
 
   /** Changes of an order besides its status. */
-  sealed interface OfOrders extends Operation permits ShortenOrder {}
+  sealed interface OfOrders extends Operation permits ShortenOrder, AdjustReservation {}
 
   /** How many orders a restaurant takes at a time. */
-  sealed interface OfQuarters extends Operation permits SetQuarterLimit {}
+  sealed interface OfQuarters extends Operation permits SetQuarterLimit, ReservePlaces {}
 
   /** Operations on the cluster itself. */
   sealed interface OfCluster extends Operation permits RaiseLevel, RetireProcess {

@@ -7,42 +7,52 @@ import java.util.Optional;
 
 /**
  * Decides whether a restaurant takes one more order for a quarter of an hour, and counts it (R23).
- * Orders are counted only while the restaurant has a limit. A cancelled order keeps its place.
+ * New orders are counted only while the restaurant has a limit; see {@link ReservePlaces}.
  */
 final class QuarterRules {
   private final ForcedState state;
-  private final String key;
-  private final Optional<Long> quarter;
-  private final Optional<Integer> limit;
 
-  QuarterRules(ForcedState state, Operation.PlaceOrder order) {
+  QuarterRules(ForcedState state) {
     this.state = state;
-    this.quarter =
-        Optional.ofNullable(order.timing()).map(timing -> timing.quarter(order.placedAtMillis()));
-    this.key = ForcedFacts.quartersKey(order.restaurantId(), Quarter.dayOf(quarter.orElse(0L)));
-    this.limit =
-        ForcedFacts.find(
-                state, ForcedFacts.quarterLimitKey(order.restaurantId()), QuarterLimitFact.class)
-            .map(QuarterLimitFact::perQuarter);
+  }
+
+  /** Empty unless the order is to be counted. */
+  Optional<Long> quarterOf(Operation.PlaceOrder order) {
+    return Optional.ofNullable(order.timing())
+        .filter(timing -> limit(order.restaurantId()).isPresent())
+        .map(timing -> timing.quarter(order.placedAtMillis()));
   }
 
   /** Empty if there is a place for the order. */
-  Optional<ForcedResult> refusal() {
-    boolean isFull = isCounted() && orders().taken(quarter.get()) >= limit.get();
-    return isFull ? Optional.of(new ForcedResult.QuarterFull(quarter.get())) : Optional.empty();
+  Optional<ForcedResult> refusal(Reservation wanted) {
+    Long quarter = wanted.quarter();
+    Optional<Integer> limit = quarter == null ? Optional.empty() : limit(wanted.restaurantId());
+    boolean isFull = limit.isPresent() && orders(wanted).taken(quarter) >= limit.get();
+    return isFull ? Optional.of(new ForcedResult.QuarterFull(quarter)) : Optional.empty();
   }
 
-  void count() {
-    if (isCounted()) {
-      state.put(key, Json.bytes(orders().plusOne(quarter.get())));
+  /**
+   * @param times 1 to take the place, -1 to give it back, or 0
+   */
+  void take(Reservation reservation, int times) {
+    if (reservation.quarter() != null && times != 0) {
+      state.put(
+          key(reservation), Json.bytes(orders(reservation).plus(reservation.quarter(), times)));
     }
   }
 
-  private boolean isCounted() {
-    return quarter.isPresent() && limit.isPresent();
+  private Optional<Integer> limit(String restaurantId) {
+    return ForcedFacts.find(
+            state, ForcedFacts.quarterLimitKey(restaurantId), QuarterLimitFact.class)
+        .map(QuarterLimitFact::perQuarter);
   }
 
-  private QuartersFact orders() {
-    return ForcedFacts.find(state, key, QuartersFact.class).orElse(QuartersFact.NONE);
+  private QuartersFact orders(Reservation reservation) {
+    return ForcedFacts.find(state, key(reservation), QuartersFact.class).orElse(QuartersFact.NONE);
+  }
+
+  private static String key(Reservation reservation) {
+    return ForcedFacts.quartersKey(
+        reservation.restaurantId(), Quarter.dayOf(reservation.quarter()));
   }
 }

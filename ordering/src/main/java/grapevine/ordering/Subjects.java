@@ -50,6 +50,11 @@ public final class Subjects {
     return ofCustomer("unanswered");
   }
 
+  /** The key of the orders whose reservations have to be adjusted. */
+  public static long ofAdjustments() {
+    return ofCustomer("adjustments");
+  }
+
   /**
    * @param inbox the name of an inbox, from {@link Threads}
    */

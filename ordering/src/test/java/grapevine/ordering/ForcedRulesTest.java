@@ -220,7 +220,7 @@ class ForcedRulesTest {
     for (String payload : payloads) {
       ForcedRules.Ruling ruling = ForcedRules.decide(callId("k"), Payload.of(payload), facts);
       assertThat(ruling.result()).as(payload).isEqualTo(new NotUnderstood());
-      assertThat(ruling.isOrderPlaced()).isFalse();
+      assertThat(ruling.getsRow()).isFalse();
     }
     CallId another = callId("another");
     assertThat(ForcedRules.decide(another, Payload.of(good), facts).result())

@@ -56,6 +56,7 @@ import grapevine.replica.repair.OperationSource;
 import grapevine.replica.repair.PeerOperations;
 import grapevine.replica.repair.Scrubber;
 import grapevine.replica.repair.SnapshotStore;
+import grapevine.replica.reservation.Adjuster;
 import grapevine.replica.status.ReplicaMetrics;
 import grapevine.replica.status.StatusGauge;
 import java.io.IOException;
@@ -103,6 +104,7 @@ final class ReplicaParts {
   private final Scrubber scrubber;
   private final FenceWatch fenceWatch;
   private final Expiry expiry;
+  private final Adjuster adjuster;
   private final LiveProviders providers;
   private final List<ProviderWorker> workers = new ArrayList<>();
   private final Chaos chaos;
@@ -224,6 +226,7 @@ final class ReplicaParts {
             database.unansweredOrders(),
             () -> configuration.isExpiring() && !resubmission.isPending() && !space.isShort(),
             System::currentTimeMillis);
+    adjuster = new Adjuster(name, view, queue, database.adjustments());
     providers.sources().forEach(source -> workers.add(worker(source)));
     gauges();
   }
@@ -337,6 +340,7 @@ final class ReplicaParts {
     opened.push(fenceWatch);
     opened.push(resubmission);
     opened.push(expiry);
+    opened.push(adjuster);
     opened.push(releases);
     workers.forEach(opened::push);
     opened.push(providers.stop()::run);
@@ -353,6 +357,7 @@ final class ReplicaParts {
     resubmission.start();
     fenceWatch.start();
     expiry.start();
+    adjuster.start();
     releases.start();
     workers.forEach(ProviderWorker::start);
   }

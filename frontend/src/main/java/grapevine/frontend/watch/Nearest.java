@@ -1,6 +1,5 @@
 package grapevine.frontend.watch;
 
-import grapevine.common.Hash128;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.OfferArea;
 import grapevine.protocol.CallId;
@@ -20,8 +19,7 @@ final class Nearest {
   private record Near(long rank, Item offer, int metres) {
     /** Equal ranks are decided as replica managers do for a page. */
     CallId order() {
-      Hash128 id = CanonicalHash.parseOrderId(offer.id()).orElseThrow();
-      return id.toCallId();
+      return CanonicalHash.callIdOf(offer.id()).orElseThrow();
     }
   }
 

@@ -2,6 +2,7 @@ package grapevine.ordering.answer;
 
 import grapevine.common.LastUsed;
 import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.Watched;
 import grapevine.ordering.answer.OrderReader.Safety;
@@ -92,7 +93,7 @@ final class OrderMemory {
 
   /** The order and its events have one key. Its courier and its restaurant's owner are facts. */
   private static List<Long> rowsOf(Answer.FoundOrder found) {
-    CallId order = OrderReader.callIdOf(found.order().id()).orElseThrow();
+    CallId order = CanonicalHash.callIdOf(found.order().id()).orElseThrow();
     return List.of(
         order.high(),
         Fact.callId(ForcedFacts.claimKey(found.order().id())).high(),

@@ -1,6 +1,7 @@
 package grapevine.ordering.answer;
 
 import grapevine.common.Hash128;
+import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Order;
@@ -88,11 +89,6 @@ final class OrderReader {
     return safety;
   }
 
-  /** The call id under which the order was placed. */
-  static Optional<CallId> callIdOf(String orderId) {
-    return CanonicalHash.parseOrderId(orderId).map(Hash128::toCallId);
-  }
-
   /** Finds an order of this customer. Empty if it belongs to another customer. */
   Optional<Found> find(String orderId, String customerId) throws CommittedState.Outdated {
     return find(orderId, Optional.of(customerId));
@@ -105,7 +101,7 @@ final class OrderReader {
 
   private Optional<Found> find(String orderId, Optional<String> customerId)
       throws CommittedState.Outdated {
-    Optional<CallId> id = callIdOf(orderId);
+    Optional<CallId> id = CanonicalHash.callIdOf(orderId);
     if (id.isEmpty()) {
       return Optional.empty();
     }
@@ -130,7 +126,7 @@ final class OrderReader {
         committed.ofSubject(Filing.subjectOf(row.callId()), OperationKind.ORDER_EVENT));
   }
 
-  /** A command or a {@link ShortenOrder}. */
+  /** A command, a {@link ShortenOrder} or an {@link AdjustReservation}. */
   private record Event(OperationRow row, Operation operation, long atMillis) {}
 
   private Optional<Found> assemble(
@@ -158,6 +154,11 @@ final class OrderReader {
       if (event.operation instanceof ShortenOrder shorten) {
         shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
         shown.add(shorten.event());
+        continue;
+      }
+      if (event.operation instanceof AdjustReservation adjust) {
+        status = status.join(AdjustReservation.CANCELLED);
+        shown.add(adjust.event());
         continue;
       }
       Operation.OrderCommand command = (Operation.OrderCommand) event.operation;
@@ -194,6 +195,8 @@ final class OrderReader {
         events.add(new Event(row, command, command.atMillis()));
       } else if (operation instanceof ShortenOrder shorten) {
         events.add(new Event(row, shorten, shorten.atMillis()));
+      } else if (operation instanceof AdjustReservation adjust) {
+        events.add(new Event(row, adjust, adjust.atMillis()));
       }
     }
     events.sort(BY_TIME);

@@ -1,6 +1,5 @@
 package grapevine.ordering.answer;
 
-import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.JsonRefused;
 import grapevine.ordering.Answer;
@@ -18,6 +17,7 @@ import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.catalogue.Limits;
 import grapevine.ordering.catalogue.Restaurant;
 import grapevine.ordering.state.CommittedState;
+import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.Locale;
 import java.util.Optional;
@@ -204,7 +204,7 @@ public final class QueryAnswers {
    * a refusal and nothing in the basket is limited any more.
    */
   private boolean isDecided(String orderId) throws CommittedState.Outdated {
-    Optional<Hash128> callId = CanonicalHash.parseOrderId(orderId);
-    return callId.isPresent() && facts.isDecided(callId.get().toCallId());
+    Optional<CallId> callId = CanonicalHash.callIdOf(orderId);
+    return callId.isPresent() && facts.isDecided(callId.get());
   }
 }

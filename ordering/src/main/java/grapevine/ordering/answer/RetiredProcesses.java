@@ -19,9 +19,7 @@ public final class RetiredProcesses implements AutoCloseable {
     RetiredFact fact =
         states.newest(
             state ->
-                new FactReader(state, new FactMemory(new LastRows()))
-                    .find(ForcedFacts.retiredKey(), RetiredFact.class)
-                    .orElse(RetiredFact.NONE));
+                state.fact(ForcedFacts.retiredKey(), RetiredFact.class).orElse(RetiredFact.NONE));
     return fact.processes().entrySet().stream()
         .collect(Collectors.toUnmodifiableMap(it -> identity(it.getKey()), Map.Entry::getValue));
   }

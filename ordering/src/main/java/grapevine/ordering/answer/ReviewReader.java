@@ -1,5 +1,6 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Review;
 import grapevine.ordering.ReviewPage;
@@ -99,7 +100,7 @@ final class ReviewReader {
   }
 
   private boolean counts(Written written) throws CommittedState.Outdated {
-    CallId order = OrderReader.callIdOf(written.facts.orderId()).orElseThrow();
+    CallId order = CanonicalHash.callIdOf(written.facts.orderId()).orElseThrow();
     return newest(order, written.facts.orderId())
         .filter(newest -> newest.row.callId().equals(written.row.callId()))
         .isPresent();

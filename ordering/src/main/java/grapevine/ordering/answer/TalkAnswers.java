@@ -1,6 +1,7 @@
 package grapevine.ordering.answer;
 
 import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
 import grapevine.ordering.Threads;
 import grapevine.ordering.answer.OrderAnswers.Part;
@@ -107,7 +108,7 @@ final class TalkAnswers {
         found.exactStatus(),
         part.get().actors(),
         reviews
-            .find(OrderReader.callIdOf(get.orderId()).orElseThrow(), get.orderId())
+            .find(CanonicalHash.callIdOf(get.orderId()).orElseThrow(), get.orderId())
             .orElse(null));
   }
 }

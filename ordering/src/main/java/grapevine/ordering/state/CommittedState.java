@@ -1,5 +1,6 @@
 package grapevine.ordering.state;
 
+import grapevine.common.Json;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
 import java.util.ArrayList;
@@ -44,6 +45,11 @@ public final class CommittedState {
   public Optional<OperationRow> operation(CallId callId) throws Outdated {
     Optional<OperationRow> recent = view.recent().find(callId, view.sequence());
     return recent.isPresent() ? recent : tables().find(callId);
+  }
+
+  /** A fact that forced updates have left. */
+  public <T> Optional<T> fact(String key, Class<T> type) throws Outdated {
+    return operation(Fact.callId(key)).map(row -> Json.readOwn(Fact.valueIn(row, key), type));
   }
 
   /** The operation of this call id, if it is there, and the events filed under it. */

@@ -43,10 +43,12 @@ public final class OpenWork {
     return hasOrphans;
   }
 
-  /** The call id of the fact that says who has claimed this order. */
-  public static CallId claimOf(CallId order) {
+  /** The call ids of the facts about an order: its claim and its reservation. */
+  public static List<CallId> factsOf(CallId order) {
     String orderId = CanonicalHash.orderId(Hash128.of(order));
-    return Fact.callId(ForcedFacts.claimKey(orderId));
+    return List.of(
+        Fact.callId(ForcedFacts.claimKey(orderId)),
+        Fact.callId(ForcedFacts.reservationKey(orderId)));
   }
 
   /**
@@ -100,13 +102,13 @@ public final class OpenWork {
   }
 
   private Optional<OrderProgress> read(CallId order, long upTo, RecentRows recent) {
-    CallId claim = claimOf(order);
+    List<CallId> facts = factsOf(order);
     List<OperationRow> rows =
         recent.filedUnder(
             FiledUnder.SUBJECT, Filing.subjectOf(order), OperationKind.ORDER_EVENT, upTo);
     recent.find(order, upTo).ifPresent(rows::add);
-    recent.find(claim, upTo).ifPresent(rows::add);
-    for (OperationRow written : disk.rowsOfOrder(order, claim)) {
+    facts.forEach(fact -> recent.find(fact, upTo).ifPresent(rows::add));
+    for (OperationRow written : disk.rowsOfOrder(order, facts)) {
       if (recent.find(written.callId(), upTo).isEmpty()) {
         rows.add(written);
       }

@@ -1,37 +1,75 @@
 package grapevine.ordering.state;
 
 import grapevine.common.Json;
+import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OrderStatus;
+import grapevine.ordering.Reservation;
+import grapevine.ordering.Reserved;
 import grapevine.protocol.CallId;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * A row that changes an order: one of its events, or the fact that says who has claimed it.
+ * A row that changes an order: one of its events, the fact that says who has claimed it, or its
+ * reservation.
  *
  * @param target the status to join with the order's; the lowest if the row leaves it as it is
+ * @param reserved null unless the row is the order's reservation
  */
-record OrderChange(CallId order, OperationRow row, OrderStatus target) {
+record OrderChange(
+    CallId order, OperationRow row, OrderStatus target, Cooking cooking, Reserved reserved) {
+  private static final Set<OrderStatus> COOKED =
+      EnumSet.of(
+          OrderStatus.PREPARING,
+          OrderStatus.READY,
+          OrderStatus.OUT_FOR_DELIVERY,
+          OrderStatus.DELIVERY_FAILED,
+          OrderStatus.COMPLETED);
+
+  /** What an event says about the order's portions. Of two, the later constant counts. */
+  enum Cooking {
+    NOT_BEGUN,
+    BEGUN,
+    /** The kitchen began too late: another order had got the portions. */
+    STOPPED
+  }
+
   /** Empty for any other row, and for one that this release cannot read. */
   static Optional<OrderChange> of(OperationRow row) {
     if (row.filing().kind() == OperationKind.FACT) {
-      return ForcedFacts.orderOfClaim(Json.readOwn(row.body().bytes(), Fact.class).key())
-          .flatMap(orderId -> of(orderId, row, OrderStatus.PLACED));
+      return ofFact(row, Json.readOwn(row.body().bytes(), Fact.class));
     }
     if (row.filing().kind() != OperationKind.ORDER_EVENT) {
       return Optional.empty();
     }
-    return row.as(Operation.class).flatMap(event -> of(event.orderId(), row, targetOf(event)));
+    return row.as(Operation.class).flatMap(event -> ofEvent(row, event));
   }
 
-  private static Optional<OrderChange> of(String orderId, OperationRow row, OrderStatus target) {
-    return CanonicalHash.parseOrderId(orderId)
-        .map(id -> new OrderChange(id.toCallId(), row, target));
+  private static Optional<OrderChange> ofFact(OperationRow row, Fact fact) {
+    Optional<String> reserving = ForcedFacts.orderOfReservation(fact.key());
+    Reserved reserved =
+        reserving.isEmpty()
+            ? null
+            : Json.readOwn(Json.bytes(fact.value()), Reservation.class).reserved();
+    return reserving
+        .or(() -> ForcedFacts.orderOfClaim(fact.key()))
+        .flatMap(CanonicalHash::callIdOf)
+        .map(order -> new OrderChange(order, row, OrderStatus.PLACED, Cooking.NOT_BEGUN, reserved));
   }
 
-  private static OrderStatus targetOf(Operation event) {
-    return event instanceof Operation.OrderCommand command ? command.target() : OrderStatus.PLACED;
+  private static Optional<OrderChange> ofEvent(OperationRow row, Operation event) {
+    Optional<CallId> order = CanonicalHash.callIdOf(event.orderId());
+    if (event instanceof AdjustReservation) {
+      return order.map(
+          id -> new OrderChange(id, row, AdjustReservation.CANCELLED, Cooking.STOPPED, null));
+    }
+    OrderStatus target =
+        event instanceof Operation.OrderCommand command ? command.target() : OrderStatus.PLACED;
+    Cooking cooking = COOKED.contains(target) ? Cooking.BEGUN : Cooking.NOT_BEGUN;
+    return order.map(id -> new OrderChange(id, row, target, cooking, null));
   }
 }

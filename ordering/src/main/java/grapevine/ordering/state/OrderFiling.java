@@ -1,6 +1,7 @@
 package grapevine.ordering.state;
 
 import grapevine.common.Hash128;
+import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.ShortenOrder;
@@ -13,7 +14,8 @@ final class OrderFiling {
       List.of(
           new FilingRule(Operation.PlaceOrder.class, OrderFiling::placed),
           new FilingRule(Operation.OrderCommand.class, OrderFiling::event),
-          new FilingRule(ShortenOrder.class, OrderFiling::event));
+          new FilingRule(ShortenOrder.class, OrderFiling::event),
+          new FilingRule(AdjustReservation.class, OrderFiling::event));
 
   private OrderFiling() {}
 

@@ -4,12 +4,14 @@ import grapevine.ordering.OfferCell;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OrderStatus;
 import grapevine.ordering.Position;
+import grapevine.ordering.Reserved;
 import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Timing;
 import grapevine.protocol.CallId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +23,20 @@ import java.util.Set;
  *
  * @param acceptedAtMillis the time under which its first acceptance is filed; null before that
  * @param claim the filing of its claim; null while no courier has it
+ * @param reserved what it has of its reservation; null without one
  * @param rowsHash the sum of the content hashes of the order and its events
  */
 public record OrderProgress(
-    Placed placed, OrderStatus status, Long acceptedAtMillis, Filing claim, long rowsHash) {
+    Placed placed,
+    OrderStatus status,
+    Long acceptedAtMillis,
+    Filing claim,
+    OrderChange.Cooking cooking,
+    Reserved reserved,
+    long rowsHash) {
   private static final long DELIVERIES = Subjects.ofDeliveries();
   private static final long UNANSWERED = Subjects.ofUnanswered();
+  private static final long TO_ADJUST = Subjects.ofAdjustments();
   private static final Set<OrderStatus> OFFERED =
       EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
 
@@ -43,7 +53,7 @@ public record OrderProgress(
   record Delivery(long offers, long cell, Position pickUp) {}
 
   /**
-   * @param rows the order, its events and its claim, as far as they are there
+   * @param rows the order, its events and its facts, as far as they are there
    * @return empty without the order
    */
   public static Optional<OrderProgress> of(CallId order, List<OperationRow> rows) {
@@ -87,15 +97,27 @@ public record OrderProgress(
                         order.pickUp()))
             .orElse(null);
     Placed placed = new Placed(row.callId(), row.filing(), isForLater, delivery);
-    return new OrderProgress(placed, OrderStatus.PLACED, null, null, row.contentHash());
+    return new OrderProgress(
+        placed,
+        OrderStatus.PLACED,
+        null,
+        null,
+        OrderChange.Cooking.NOT_BEGUN,
+        null,
+        row.contentHash());
   }
 
-  /** With one more event, or with the newest claim. */
+  /** With one more event, or with the newest claim or reservation. */
   OrderProgress after(OrderChange change) {
     Filing filing = change.row().filing();
+    if (change.reserved() != null) {
+      return new OrderProgress(
+          placed, status, acceptedAtMillis, claim, cooking, change.reserved(), rowsHash);
+    }
     if (filing.kind() == OperationKind.FACT) {
       Filing newClaim = filing.audience() == null ? null : filing;
-      return new OrderProgress(placed, status, acceptedAtMillis, newClaim, rowsHash);
+      return new OrderProgress(
+          placed, status, acceptedAtMillis, newClaim, cooking, reserved, rowsHash);
     }
     boolean isFirstAcceptance =
         change.target() == OrderStatus.ACCEPTED
@@ -105,16 +127,29 @@ public record OrderProgress(
         status.join(change.target()),
         isFirstAcceptance ? Long.valueOf(filing.atMillis()) : acceptedAtMillis,
         claim,
+        Collections.max(List.of(cooking, change.cooking())),
+        reserved,
         rowsHash + change.row().contentHash());
   }
 
-  /** Where the order stands now: nowhere, once it is finished. */
+  /** What the order should have of its reservation (R27). */
+  public Reserved rightlyReserved() {
+    if (!status.isFinal() || status == OrderStatus.COMPLETED) {
+      return Reserved.ALL;
+    }
+    return cooking == OrderChange.Cooking.BEGUN ? Reserved.PORTIONS : Reserved.NOTHING;
+  }
+
+  /** Where the order stands now: nowhere, once it is finished and its reservation is right. */
   public List<Listing> listings() {
     List<Listing> listings = new ArrayList<>();
+    long dueAtMillis = placed.filing.atMillis();
+    if (reserved != null && reserved != rightlyReserved()) {
+      listings.add(listing(TO_ADJUST, dueAtMillis, null));
+    }
     if (status.isFinal()) {
       return listings;
     }
-    long dueAtMillis = placed.filing.atMillis();
     if (placed.filing.audience() != null) {
       listings.add(whenDue(placed.filing.audience(), dueAtMillis, null));
     }

@@ -116,10 +116,11 @@ public final class OrderingState implements Value, ExecutedOperations {
         ForcedRules.decide(record.callId(), record.update().operation(), facts);
     DecisionFact decision = new DecisionFact(record.update().requestHash(), ruling.result());
     facts.put(ForcedFacts.decisionKey(record.callId()), Json.bytes(decision));
-    facts.all().forEach((key, value) -> putFact(key, value, record));
-    if (ruling.isOrderPlaced()) {
-      placeOrder(record);
+    // The order comes before its reservation, which OpenWork would otherwise take for an orphan.
+    if (ruling.getsRow()) {
+      putDecided(record);
     }
+    facts.all().forEach((key, value) -> putFact(key, value, record));
     executedSinceCommit.add(record);
     return decision(decision);
   }
@@ -152,10 +153,11 @@ public final class OrderingState implements Value, ExecutedOperations {
   }
 
   /**
-   * Adds the row of an order that a forced update has placed. If a causal update with the same call
-   * id was executed too, the smaller of the two rows is kept, whichever came first (R10, R23).
+   * Adds the row of an order or event that a forced update has made. If a causal update with the
+   * same call id was executed too, the smaller of the two rows is kept, whichever came first (R10,
+   * R23).
    */
-  private void placeOrder(LogRecord record) {
+  private void putDecided(LogRecord record) {
     Optional<OperationRow> kept = row(record.callId());
     if (kept.isEmpty()) {
       put(OperationRow.of(sequence + 1, record), kept);

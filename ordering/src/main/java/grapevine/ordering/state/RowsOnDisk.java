@@ -11,8 +11,8 @@ public interface RowsOnDisk {
 
   Optional<OperationRow> find(CallId callId);
 
-  /** The rows of an order, its events and its claim. Damaged ones may be missing. */
-  default List<OperationRow> rowsOfOrder(CallId order, CallId claim) {
+  /** The rows of an order, its events and these facts. Damaged ones may be missing. */
+  default List<OperationRow> rowsOfOrder(CallId order, List<CallId> facts) {
     return List.of();
   }
 

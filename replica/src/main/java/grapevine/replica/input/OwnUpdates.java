@@ -31,16 +31,24 @@ public final class OwnUpdates implements Caller {
    * Waits until the update is on the disk. Empty if it was refused, or if the outcome is unknown.
    */
   public Optional<UpdateReply> make(Update update) throws InterruptedException {
-    long call = ++calls;
-    if (!queue.offer(
-        Arrival.call(new ReplicaCall.UpdateCall(call, update, DEADLINE_TICKS), this))) {
+    return call(new ReplicaCall.UpdateCall(++calls, update, DEADLINE_TICKS))
+        .map(UpdateReply.class::cast);
+  }
+
+  /** Waits until the forced update is decided. False if it was not, or if that is unknown. */
+  public boolean force(Update update) throws InterruptedException {
+    return call(new ReplicaCall.ForcedCall(++calls, update, DEADLINE_TICKS)).isPresent();
+  }
+
+  private Optional<ReplicaReply> call(ReplicaCall call) throws InterruptedException {
+    if (!queue.offer(Arrival.call(call, this))) {
       return Optional.empty();
     }
     ReplicaReply reply = replies.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
-    while (reply != null && reply.call() != call) {
+    while (reply != null && reply.call() != call.call()) {
       reply = replies.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
     }
-    return Optional.ofNullable((UpdateReply) reply).filter(done -> done.outcome() == Outcome.DONE);
+    return Optional.ofNullable(reply).filter(done -> done.outcome() == Outcome.DONE);
   }
 
   @Override

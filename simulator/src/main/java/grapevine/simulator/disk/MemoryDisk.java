@@ -204,7 +204,7 @@ public final class MemoryDisk implements Disk {
           new Decision(record.update().requestHash(), Payload.of(Json.bytes(ruling.result())));
       newDecisions.put(record.callId(), decision);
       addToDigest(Payload.of(record.callId() + " " + decision.result()).fingerprint(0));
-      if (ruling.isOrderPlaced()) {
+      if (ruling.getsRow()) {
         keep(record);
       }
       return decision;

@@ -1,0 +1,26 @@
+package grapevine.ordering;
+
+import java.util.List;
+
+/**
+ * Forced: counts orders that were placed while their restaurant had no limit for a quarter of an
+ * hour. An order that is counted already is not counted again.
+ */
+public record ReservePlaces(String restaurantId, List<Place> places)
+    implements Operation.OfQuarters {
+  public record Place(String orderId, long quarter) {
+    public Place {
+      Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+    }
+  }
+
+  public ReservePlaces {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    places = Bounds.list("places", places, Query.MAX_LIMIT);
+  }
+
+  @Override
+  public int level() {
+    return Reservation.LEVEL;
+  }
+}

@@ -1,0 +1,2 @@
+/** Keeps the reservations of orders in line with their statuses. */
+package grapevine.replica.reservation;

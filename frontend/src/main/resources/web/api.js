@@ -2,6 +2,7 @@
 // is repeated, at another front end if there is one. A write is repeated with the same key.
 
 import {answered, base, failed} from './frontends.js';
+import {timeLimit} from './old-browsers.js';
 import {forget, onChange, read, write} from './store.js';
 import {words} from './words.js';
 
@@ -118,7 +119,6 @@ async function attempt(call, signal) {
     ...(call.key && {'Idempotency-Key': call.key}),
     ...(call.body !== undefined && {'Content-Type': isFile ? 'application/octet-stream' : 'application/json'}),
   });
-  const limit = AbortSignal.timeout(call.millis);
   let answer;
   let document;
   try {
@@ -128,7 +128,7 @@ async function attempt(call, signal) {
       body: call.body === undefined || isFile ? call.body : JSON.stringify(call.body),
       credentials: 'omit',
       cache: 'no-store',
-      signal: signal ? AbortSignal.any([signal, limit]) : limit,
+      signal: timeLimit(call.millis, signal),
     });
     document = await (call.wantsFile && answer.ok ? answer.blob() : answer.json());
   } catch {

@@ -1,6 +1,7 @@
 // The operators' controls: the status of a replica manager, and injected faults.
 
 import {$, el, say} from './cluster-dom.js';
+import {timeLimit} from './old-browsers.js';
 
 const KEPT = 'grapevine.operator';
 const SURE_MILLIS = 4000;
@@ -197,7 +198,7 @@ async function send(method, path, body, rights) {
   }
   try {
     const answer = await fetch(path, {method, headers, body: JSON.stringify(body),
-      credentials: 'omit', signal: AbortSignal.timeout(SEND_MILLIS)});
+      credentials: 'omit', signal: timeLimit(SEND_MILLIS)});
     const json = await answer.json();
     return {isDone: answer.ok, status: answer.status, body: json, text: answer.ok ? '' : `${json.title}. ${json.detail}`};
   } catch {

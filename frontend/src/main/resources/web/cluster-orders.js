@@ -1,6 +1,7 @@
 // Places test orders, which no kitchen sees and which count nowhere.
 
 import {newKey} from './api.js';
+import {timeLimit} from './old-browsers.js';
 import {read, write} from './store.js';
 
 const TRIES = 3;
@@ -71,7 +72,7 @@ export class TestOrders {
     for (let left = TRIES; ; left--) {
       try {
         const answer = await fetch(path, {method, headers: sent, credentials: 'omit', cache: 'no-store',
-          body: method === 'POST' ? '{}' : undefined, signal: AbortSignal.timeout(ANSWER_MILLIS)});
+          body: method === 'POST' ? '{}' : undefined, signal: timeLimit(ANSWER_MILLIS)});
         const body = await answer.json();
         if (answer.ok) {
           if (isMine) {

@@ -1,5 +1,7 @@
 // Fetches the newest messages and records from the replica managers, and turns them into a space-time diagram.
 
+import {lastOf, timeLimit} from './old-browsers.js';
+
 const ASK_MILLIS = 700;
 const ANSWER_MILLIS = 2000;
 const EVENTS_MAX = 250;
@@ -42,7 +44,7 @@ export class LiveSteps {
       return;
     }
     try {
-      const answer = await fetch('/v1/cluster/steps', {credentials: 'omit', cache: 'no-store', signal: AbortSignal.timeout(ANSWER_MILLIS)});
+      const answer = await fetch('/v1/cluster/steps', {credentials: 'omit', cache: 'no-store', signal: timeLimit(ANSWER_MILLIS)});
       if (answer.ok) {
         this.#take(await answer.json());
       }
@@ -55,7 +57,7 @@ export class LiveSteps {
     const fresh = [];
     for (const replica of page.replicaManagers.filter(it => it.steps.length > 0)) {
       // Numbers start again when the process does.
-      const last = replica.steps.at(-1).number;
+      const last = lastOf(replica.steps).number;
       const known = (this.#newest.get(replica.name) ?? 0) > last ? 0 : this.#newest.get(replica.name) ?? 0;
       for (const step of replica.steps.filter(it => it.number > known)) {
         fresh.push({...step, who: replica.name, key: `${replica.name} ${step.atMicros} ${step.number}`});

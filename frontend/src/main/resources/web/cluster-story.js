@@ -3,6 +3,7 @@
 import {el, isMotionReduced, say} from './cluster-dom.js';
 import {isHeard} from './cluster-frames.js';
 import {linkOf, mostOf} from './cluster-graph.js';
+import {lastOf} from './old-browsers.js';
 import {read, write} from './store.js';
 
 const SPLIT_ORDERS = 3;
@@ -125,7 +126,7 @@ function differ(one, other) {
   return names.some(name => gap(name) > 0) && names.some(name => gap(name) < 0);
 }
 
-const and = names => names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+const and = names => names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${lastOf(names)}`;
 
 const START = {
   title: read(KEPT) === 'read' ? 'Break it again' : 'Break it, and lose nothing',

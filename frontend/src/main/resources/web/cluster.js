@@ -13,6 +13,7 @@ import {TestOrders, testerTokens} from './cluster-orders.js';
 import {LiveSteps, travels} from './cluster-steps.js';
 import {Story} from './cluster-story.js';
 import {legend, Player} from './diagram-player.js';
+import {timeLimit} from './old-browsers.js';
 import {read} from './store.js';
 
 const TOKEN_MILLIS = 2000;
@@ -131,7 +132,7 @@ async function readToken() {
     const tokens = [...read('tokens', []), ...testerTokens()];
     const headers = {Accept: 'application/json', ...(tokens.length && {'Causal-Token': tokens.join(',')})};
     const answer = await fetch('/v1/cluster/token',
-      {headers, credentials: 'omit', cache: 'no-store', signal: AbortSignal.timeout(TOKEN_MILLIS)});
+      {headers, credentials: 'omit', cache: 'no-store', signal: timeLimit(TOKEN_MILLIS)});
     token = answer.ok ? await answer.json() : null;
   } catch {
     // The page already reports a lost connection.

@@ -4,6 +4,7 @@ import {account, get, withQuery} from './api.js';
 import {postcodeField, suggested} from './customer-start.js';
 import {button, fill, h, notice, select} from './dom.js';
 import {distance, tidyPostcode} from './format.js';
+import {lastOf} from './old-browsers.js';
 import {forget, read, write} from './store.js';
 
 const METRES = [1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 30_000];
@@ -18,7 +19,7 @@ export const chosenArea = () => read(key());
 export const inWords = area => `within ${distance(area.metres)} of ${area.postcode}`;
 
 export const nothingIn = area => `None ${inWords(area)} at the moment. `
-  + `Try ${area.metres < METRES.at(-1) ? 'a larger distance' : 'another postcode'}, or wait: new ones appear here.`;
+  + `Try ${area.metres < lastOf(METRES) ? 'a larger distance' : 'another postcode'}, or wait: new ones appear here.`;
 
 /** Names the area, and opens a form to change it. Calls changed() when another one is stored. */
 export function areaChoice(area, changed, leaving) {

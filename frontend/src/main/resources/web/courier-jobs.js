@@ -10,6 +10,7 @@ import {clock, distance, money, plural, statusText, typed} from './format.js';
 import {cards, commander, linesOf, liveLine, withReason} from './kitchen-cards.js';
 import {whoIsIn} from './login.js';
 import {mapLink} from './map.js';
+import {lastOf} from './old-browsers.js';
 import {address, failure} from './router.js';
 import {follow} from './stream-lists.js';
 
@@ -134,7 +135,7 @@ function ownCard(first) {
   // After a command that was not sent yet, the card goes on as if it was.
   const show = () => {
     const waits = pressed(first.id);
-    const status = waits.length ? LATER[waits.at(-1)] : now.status;
+    const status = waits.length ? LATER[lastOf(waits)] : now.status;
     fill(state, statusText(now.status), now.readyAt && `, ready at ${clock(now.readyAt)}`);
     fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be, as soon as there is a connection.`);
     if (shown !== status) {

@@ -11,7 +11,7 @@ const PATIENCE_MILLIS = 1_000;
 const known = new Map();
 
 /** Restaurants use the same ids for different dishes. */
-const keyOf = (restaurantId, itemId, choiceNames) => [restaurantId, itemId, ...choiceNames.toSorted()].join('|');
+const keyOf = (restaurantId, itemId, choiceNames) => [restaurantId, itemId, ...[...choiceNames].sort()].join('|');
 
 /** What a restaurant says of itself. Before an upgrade has ended, restaurants have neither services nor a profile. */
 export const profileOf = ({id, services}) => services ? profile(id) : {};

@@ -10,6 +10,7 @@ import {reviewForm, talk} from './customer-talk.js';
 import {button, fill, h, notice, parts} from './dom.js';
 import {askBy, facts} from './dish-facts.js';
 import {clock, isOver, money, statusText, typed, when} from './format.js';
+import {lastOf} from './old-browsers.js';
 import {failure} from './router.js';
 import {follow} from './stream-lists.js';
 
@@ -107,9 +108,9 @@ function expected({status, arrival, readyAt, service}) {
 }
 
 function trouble(order) {
-  const last = order.events.at(-1);
+  const last = lastOf(order.events);
   if (isOver(order.status) && order.status !== 'COMPLETED') {
-    const reason = order.events.findLast(event => event.status === order.status)?.reason;
+    const reason = lastOf(order.events.filter(event => event.status === order.status))?.reason;
     return notice('bad', h('p', {class: 'typed'}, statusText(order.status), reason ? `: ${reason}` : '.'));
   }
   if (last.status === 'SHORTENED') {

@@ -1,5 +1,7 @@
 // Builds elements without markup, so that names of restaurants and people are never read as HTML.
 
+import {showModal} from './old-browsers.js';
+
 const PROPERTIES = new Set(['checked', 'disabled', 'value', 'hidden', 'required', 'open', 'selected', 'multiple']);
 
 /**
@@ -98,8 +100,7 @@ export function answerOf(dialog) {
       dialog.remove();
       decide(dialog.returnValue);
     }, {once: true});
-    document.body.append(dialog);
-    dialog.showModal();
+    showModal(dialog);
   });
 }
 

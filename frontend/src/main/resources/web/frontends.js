@@ -1,6 +1,7 @@
 // Chooses the front end that this page calls: at first its own, and another one if that does not answer. The
 // list comes from GET /v1/cluster and is kept for the next load.
 
+import {timeLimit} from './old-browsers.js';
 import {read, write} from './store.js';
 
 const KNOWN_MAX = 16;
@@ -71,7 +72,7 @@ async function refresh() {
   const from = current;
   try {
     const answer = await fetch(from + '/v1/cluster',
-      {credentials: 'omit', cache: 'no-store', signal: AbortSignal.timeout(ASK_MILLIS)});
+      {credentials: 'omit', cache: 'no-store', signal: timeLimit(ASK_MILLIS)});
     if (answer.ok) {
       const cluster = await answer.json();
       const urls = cluster.frontEnds.map(frontEnd => originOf(frontEnd.url)).filter(Boolean);

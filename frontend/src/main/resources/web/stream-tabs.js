@@ -4,7 +4,8 @@
 // over: the new connection then begins with whole lists, and with the tokens of everything that this tab has seen. The others
 // also take it over when the holder leaves or falls silent. If several do that at once, the latest term wins.
 //
-// It uses a BroadcastChannel, because Web Locks need TLS and many Android browsers have no SharedWorker.
+// It uses a BroadcastChannel, because Web Locks need TLS and many Android browsers have no SharedWorker. Safari has none before
+// 15.4. There each tab holds its own stream, and lets go of it while it is hidden, unless it has to ring.
 
 import {headers, newKey, onSession} from './api.js';
 import {readStream, SILENT_MILLIS} from './stream.js';
@@ -19,6 +20,7 @@ const WATCHES_MAX = 16;
 const STREAMS_MAX = 3;
 const TOO_MANY = {code: 'TOO_MANY_TABS', message: 'Too many tabs are open to keep this one up to date. Close some, then try again.'};
 
+const Channel = window.BroadcastChannel ?? null;
 const me = newKey();
 /** This tab's listeners: {watch, hear}. */
 const listeners = new Set();
@@ -49,14 +51,15 @@ export function listen(watch, hear) {
 
 /** Takes the stream over, so that every list comes again. */
 export function renew() {
-  if (listeners.size === 0 || channel?.name !== channelName()) {
+  const isIdle = listeners.size === 0 || mayRest();
+  if (isIdle || channel?.name !== channelName()) {
     leave();
   }
-  if (listeners.size === 0) {
+  if (isIdle) {
     return;
   }
   if (!channel) {
-    channel = new BroadcastChannel(channelName());
+    channel = Channel ? new Channel(channelName()) : {name: channelName(), postMessage() {}, close() {}};
     channel.onmessage = ({data}) => receive(data);
   }
   clearTimeout(takeover);
@@ -72,6 +75,8 @@ function channelName() {
 }
 
 const mine = () => [...listeners].map(listener => listener.watch);
+
+const mayRest = () => !Channel && document.hidden && !mine().some(watch => watch.startsWith('orders:'));
 
 const send = message => channel.postMessage({...message, term});
 
@@ -155,7 +160,7 @@ function deliver(news) {
       isThere && listener.hear(news);
     } catch (failure) {
       // A fault in one view must not end the stream of all tabs.
-      reportError(failure);
+      console.error(failure);
     }
   }
 }
@@ -167,7 +172,9 @@ document.addEventListener('freeze', leave);
 document.addEventListener('resume', renew);
 // Some browsers stop a hidden tab without telling it, so a tab that comes into view checks that the holder still answers.
 document.addEventListener('visibilitychange', () => {
-  if (!document.hidden && channel && !held) {
+  if (mayRest() || (!Channel && !held)) {
+    renew();
+  } else if (!document.hidden && channel && !held) {
     send({kind: 'want', watches: mine()});
     expectNews(ANSWER_MILLIS);
   }

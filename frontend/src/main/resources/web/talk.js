@@ -3,6 +3,7 @@
 import {get, newKey, post} from './api.js';
 import {button, field, fill, h, notice} from './dom.js';
 import {when} from './format.js';
+import {lastOf} from './old-browsers.js';
 
 const LOOK_MILLIS = 5_000;
 
@@ -31,7 +32,7 @@ export function messageList(path, leaving, roles, isMine, heard = undefined) {
         last = newest;
         fill(list, page.items.length === 0 ? h('li', {class: 'soft'}, 'No messages yet.') : page.items.map(shown));
         list.scrollTop = list.scrollHeight;
-        page.items.length > 0 && heard?.(page.items.at(-1).id);
+        page.items.length > 0 && heard?.(lastOf(page.items).id);
       }
     } catch {
       // It polls again soon, and the banner reports connection problems.

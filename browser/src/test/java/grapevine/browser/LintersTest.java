@@ -10,10 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** ShellCheck reads the shell scripts, and ESLint the JavaScript of the pages. */
+/** ShellCheck reads the shell scripts, and ESLint the JavaScript and CSS of the pages. */
 class LintersTest {
   private static final Path MODULE = Path.of("").toAbsolutePath();
   private static final Path PROJECT = MODULE.getParent();
@@ -29,20 +33,72 @@ class LintersTest {
 
   @Test
   void eslint_finds_nothing_in_the_pages() throws Exception {
+    run(PROJECT, eslint("frontend/src/main/resources/web", "common/src/main/resources/web"));
+  }
+
+  @Test
+  void eslint_finds_what_safari_15_or_chromium_100_lacks(@TempDir Path folder) throws Exception {
+    List<String> scripts =
+        List.of(
+            "AbortSignal.any([])",
+            "AbortSignal.timeout(1)",
+            "list => list.findLast(Boolean)",
+            "list => list?.at(-1)",
+            "list => list.toSorted()",
+            "Object.hasOwn({}, 'a')",
+            "structuredClone({})",
+            "new window.BroadcastChannel('a')",
+            "navigator.locks.request('a')",
+            "crypto.randomUUID()",
+            "dialog => dialog.showModal()",
+            "document.querySelector('p:has(a)')",
+            "/(?<=a)b/",
+            "/a/v",
+            "await fetch('/')",
+            "class { static { fetch('/'); } }");
+    List<String> styles =
+        List.of(
+            "p:has(a) { margin: 0; }",
+            ":focus-visible { margin: 0; }",
+            "p { height: 100dvh; }",
+            "p { color: color-mix(in srgb, red, blue); }",
+            "p { overflow-wrap: anywhere; }",
+            "p { container-type: size; }",
+            "p { & a { margin: 0; } }",
+            "@layer a { p { margin: 0; } }",
+            "@media (width < 40rem) { p { margin: 0; } }");
+    Map<String, String> seeded = new TreeMap<>();
+    scripts.forEach(each -> seeded.put(seeded.size() + ".js", "export default " + each + ";"));
+    styles.forEach(each -> seeded.put(seeded.size() + ".css", each));
+    for (Map.Entry<String, String> file : seeded.entrySet()) {
+      Files.writeString(folder.resolve(file.getKey()), file.getValue());
+    }
+    Files.writeString(folder.resolve("asked.js"), "navigator.wakeLock?.request('screen');");
+    Files.writeString(folder.resolve("asked.css"), "p { height: 100vh; height: 100dvh; }");
+
+    String found = run(folder, eslint("."), 1);
+
+    seeded.forEach((name, text) -> assertThat(found).as(text).contains(File.separator + name));
+    assertThat(found).doesNotContain("asked.", "no-undef", "no-unused-vars");
+  }
+
+  @BeforeAll
+  static void installEslint() throws Exception {
     need("node", "nodejs");
     need("npm", "npm");
     run(
         MODULE,
         List.of("npm", "ci", "--engine-strict", "--prefer-offline", "--no-audit", "--no-fund"));
-    run(
-        PROJECT,
-        List.of(
+  }
+
+  private static List<String> eslint(String... folders) {
+    Stream<String> command =
+        Stream.of(
             "node",
-            "browser/node_modules/eslint/bin/eslint.js",
-            "--config=browser/eslint.config.js",
-            "--max-warnings=0",
-            "frontend/src/main/resources/web",
-            "common/src/main/resources/web"));
+            MODULE.resolve("node_modules/eslint/bin/eslint.js").toString(),
+            "--config=" + MODULE.resolve("eslint.config.js"),
+            "--max-warnings=0");
+    return Stream.concat(command, Stream.of(folders)).toList();
   }
 
   private static void need(String program, String debianPackage) {
@@ -72,9 +128,16 @@ class LintersTest {
   }
 
   private static void run(Path folder, List<String> command) throws Exception {
+    run(folder, command, 0);
+  }
+
+  private static String run(Path folder, List<String> command, int exitCode) throws Exception {
     Process process =
         new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as("%s%n%s", String.join(" ", command), output).isZero();
+    assertThat(process.waitFor())
+        .as("%s%n%s", String.join(" ", command), output)
+        .isEqualTo(exitCode);
+    return output;
   }
 }

@@ -97,6 +97,13 @@ public sealed interface Query<A extends Answer> {
    */
   record GetClaim(String orderId) implements Query<Answer.FoundClaim> {}
 
+  /** What has to happen to an order's reservation. Needs {@link Reservation#LEVEL}. */
+  record GetAdjustment(String orderId) implements Query<Answer.FoundAdjustment> {
+    public GetAdjustment {
+      Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+    }
+  }
+
   /** How many portions are left of these dishes. Without ids: of all dishes that are limited. */
   record GetStock(String restaurantId, List<String> itemIds) implements Query<Answer.FoundStock> {
     public GetStock {

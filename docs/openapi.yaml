@@ -43,6 +43,7 @@ info:
     keep their meaning. Later releases may add some. So ignore fields that you do not know, and treat an unknown code by its status.
 
     **HTTP.** Every answer has `X-Content-Type-Options: nosniff`, and all except the pages and their files have `Cache-Control: no-store`.
+    Event streams have `X-Accel-Buffering: no`, so that nginx passes each event on at once.
     Unknown paths get 404 `NOT_FOUND`, and unknown methods 405 `METHOD_NOT_ALLOWED` with `Allow`. HEAD works like GET, except for event
     streams. Bodies are JSON in UTF-8, with at most 64 KiB. Unknown fields and unknown query parameters are refused. Control characters are dropped.
     All amounts are in pence.
@@ -870,7 +871,7 @@ paths:
         - {name: postcode, in: query, schema: {type: string}, description: 'Where the food is delivered to. Leave it out for COLLECTION.'}
       responses:
         '200':
-          description: The quarters that have a place.
+          description: The quarters that have a place. None if the restaurant does not offer the service, or does not deliver there.
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Slots'}}}
@@ -885,7 +886,7 @@ paths:
       tags: [scarce]
       summary: Limit the orders for each quarter of an hour (owner, operators)
       x-roles: [its-owner, OPERATOR]
-      description: Orders that were placed while there was no limit are not counted. A cancelled order keeps its place.
+      description: Open orders count, also those from before the limit. An order that comes to nothing gives its place back.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -2050,7 +2051,7 @@ components:
     PostcodeInPath: {name: postcode, in: path, required: true, description: 'A UK postcode in any spelling', schema: {type: string, maxLength: 400}, example: DH1 3LE}
     PostcodePrefix: {name: prefix, in: query, required: true, description: 'The start of a postcode: letters, digits and spaces', schema: {type: string, maxLength: 8}, example: DH1}
     Cuisine: {name: cuisine, in: query, schema: {type: string, maxLength: 100}}
-    Search: {name: q, in: query, description: 'Words from names, dishes and cuisines', schema: {type: string, maxLength: 100}}
+    Search: {name: q, in: query, description: 'Words from names, headings, dishes, their diets and cuisines', schema: {type: string, maxLength: 100}}
     OpenNow: {name: openNow, in: query, schema: {type: boolean, default: false}}
     Sort: {name: sort, in: query, schema: {enum: [distance, rating, fee], default: distance}}
     OrdersStatus: {name: status, in: query, schema: {enum: [open, later, all], default: open},
@@ -2976,7 +2977,7 @@ components:
         affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
     AffectedOrders:
       type: array
-      description: 'Only in the answer to a change: open orders that would no longer be taken. They stay until the owner rejects them'
+      description: 'Only in the answer to a change: open orders that this setting would no longer take, the next one first. They stay until the owner rejects them'
       items:
         type: object
         additionalProperties: false
@@ -3337,14 +3338,14 @@ components:
         expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, another total is refused'}
         wantedAt: {$ref: '#/components/schemas/WantedAt'}
       if: {properties: {service: {const: DELIVERY}}}
-      then: {required: [deliverTo], properties: {deliverTo: {type: object}}}
+      then: {required: [deliverTo], properties: {deliverTo: {type: object, required: [line1], properties: {line1: {type: string, minLength: 1}}}}}
     DeliverTo:
       type: object
       additionalProperties: false
-      required: [name, line1]
+      required: [name]
       properties:
         name: {$ref: '#/components/schemas/ShortText', minLength: 1}
-        line1: {$ref: '#/components/schemas/ShortText', minLength: 1}
+        line1: {type: [string, 'null'], maxLength: 100, description: 'The number or name of the house, and the street. Only DELIVERY needs it; without it, an order says "Collection".'}
         line2: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}]}
         phone: {type: [string, 'null'], maxLength: 100, description: 'For people, so an extension or a second number is fine. Needs 7 digits.'}
     Order:
@@ -3416,7 +3417,12 @@ components:
             type: object
             additionalProperties: false
             required: [name, quantity, totalPence]
-            properties: {name: {type: string}, quantity: {type: integer}, totalPence: {type: integer}}
+            properties:
+              itemId: {$ref: '#/components/schemas/Id', description: 'Absent below feature level 6'}
+              name: {type: string, description: 'As in its newest order'}
+              heading: {type: string, description: 'Only if another dish of the menu had the same name'}
+              quantity: {type: integer}
+              totalPence: {type: integer}
     OrderNumber: {type: string, pattern: '^[DFHKMRWX]{2} [0-9]{3}$', description: 'For people, who call it out. Two orders can have the same one'}
     OrderEvent:
       type: object

@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Forced: an order gives back what it took, or takes it again (R27). All fields follow from the
- * order's rows, so all who propose it make the same update.
+ * Forced: an order gives back what it took, or takes it again (invariant 31). All fields follow
+ * from the order's rows, so all who propose it make the same update.
  *
  * @param turn of the {@link Reservation} that is meant. A later one is left as it is
  * @param left by dish, if the kitchen has taken some off: how many portions are left in the order

@@ -193,7 +193,7 @@ public sealed interface Answer {
   }
 
   /**
-   * What has to happen to an order's reservation (R27).
+   * What has to happen to an order's reservation (invariant 31).
    *
    * @param adjustment null if it is right, or the order has none
    * @param isReady false while the order has to settle first

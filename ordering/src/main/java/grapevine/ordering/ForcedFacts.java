@@ -50,7 +50,10 @@ public final class ForcedFacts {
       return new TreeMap<>(portions);
     }
 
-    /** Null if the dish is not limited. The count itself is below 0 if portions are owed (R27). */
+    /**
+     * Null if the dish is not limited. The count itself is below 0 if portions are owed (invariant
+     * 31).
+     */
     public Integer left(String itemId) {
       Integer count = portions.get(itemId);
       return count == null ? null : Integer.valueOf(Math.max(0, count));

@@ -39,6 +39,11 @@ public enum OrderStatus {
         || this == CANCELLED_BY_OPERATOR;
   }
 
+  /** Whether the order has come to nothing. */
+  public boolean isLost() {
+    return isFinal() && this != COMPLETED;
+  }
+
   /** No legal move leads out of it. */
   public boolean isFinal() {
     return switch (this) {

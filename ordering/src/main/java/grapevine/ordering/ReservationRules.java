@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes the limited things that an order needs, and gives them back (R27). Below {@link
+ * Takes the limited things that an order needs, and gives them back (invariant 31). Below {@link
  * Reservation#LEVEL} it writes only the facts that earlier releases write.
  */
 final class ReservationRules {

@@ -6,6 +6,8 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.tls.ProcessIdentity;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -211,6 +213,7 @@ class VocabularyJsonTest {
             new Query.ListOrders("c", 20, null),
             new Query.GetName(NameKind.RESTAURANT, "Chana House"),
             new Query.GetClaim("o-1"),
+            new Query.GetAdjustment("o-1"),
             new Query.GetStock("r", List.of("chana")),
             new Query.GetVoucher("LUCKY"),
             new Query.ListInbox("r", Viewer.guest("c"), true, 20, null),
@@ -248,6 +251,10 @@ class VocabularyJsonTest {
                 new Position(54.77, -1.57)),
             new Answer.FoundName(NameKind.ACCOUNT, "Ann", null),
             new Answer.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c"),
+            new Answer.FoundAdjustment(
+                new AdjustReservation(
+                    "o-1", 1, Reserved.PORTIONS, new TreeMap<>(Map.of("pie", 1L)), false, 2),
+                true),
             new Answer.FoundStock("r", List.of(new Answer.StockLevel("chana", null))),
             new Answer.FoundVoucher("LUCKY", false, 300, 10, 1),
             new Answer.FoundSlots("r", 4, List.of(new Slot("2026-12-24T18:00:00.000Z", 3))),

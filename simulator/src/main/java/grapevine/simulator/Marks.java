@@ -57,6 +57,9 @@ public final class Marks implements Probe {
     reached(Mark.KITCHEN_EDITED, seen.kitchenEdits());
     reached(Mark.QUARTER_FULL, seen.quartersFull());
     reached(Mark.ORDER_SHORTENED, seen.ordersShortened());
+    reached(Mark.GIVEN_BACK, seen.givenBack());
+    reached(Mark.TAKEN_AGAIN, seen.takenAgain());
+    reached(Mark.COOKING_STOPPED, seen.stopped());
   }
 
   /** Adds the marks of an order that a replica manager has changed. */

@@ -5,6 +5,7 @@ import grapevine.common.Json;
 import grapevine.common.JsonRefused;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.Authenticator.Customer;
+import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
@@ -201,6 +202,11 @@ final class ClusterCall {
   /** The feature level that the cluster has agreed on, as far as this front end knows. */
   int level() {
     return loop.level().agreed();
+  }
+
+  /** Whether this front end hears all replica managers. */
+  CompletableFuture<Boolean> isEverybodyHeard() {
+    return loop.view().thenApply(view -> view.replicas().stream().allMatch(ClusterView::isHeard));
   }
 
   /** Called when an answer shows that the cluster has agreed on this feature level. */

@@ -150,10 +150,15 @@ final class CommandOrder {
                 OrderApi.pathOf(command.orderId) + "/" + command.kind.word(),
                 Json.bytes(command.body.body())),
             facts)
-        .thenApply(
-            acknowledged ->
-                Reply.json(
-                    200, ShownOrder.changed(after(found, facts), acknowledged.durability())));
+        .thenCompose(
+            acknowledged -> {
+              Reply reply =
+                  Reply.json(
+                      200, ShownOrder.changed(after(found, facts), acknowledged.durability()));
+              return facts.target().isLost()
+                  ? GivingBack.of(call, command.orderId).thenApply(done -> reply)
+                  : CompletableFuture.completedFuture(reply);
+            });
   }
 
   private static OrderStatus first(OrderCommandKind kind, Actor by) {

@@ -24,8 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds orders that have to give back what they took, or to take it again (R27). Used by one
- * thread.
+ * Finds orders that have to give back what they took, or to take it again (invariant 31). Used by
+ * one thread.
  */
 public final class Adjustments implements AutoCloseable {
   /** While a member is silent, the list grows, and a look at it must stay cheap. */
@@ -53,7 +53,7 @@ public final class Adjustments implements AutoCloseable {
         .toList();
   }
 
-  static Answer.FoundAdjustment find(String orderId, CommittedState state)
+  public static Answer.FoundAdjustment find(String orderId, CommittedState state)
       throws CommittedState.Outdated {
     Optional<Reservation> reservation =
         state.fact(ForcedFacts.reservationKey(orderId), Reservation.class);

@@ -27,6 +27,7 @@ import java.util.Optional;
  * causal and of forced updates.
  */
 public final class QueryAnswers {
+  private final CommittedState committed;
   private final OrderReader orders;
   private final FactReader facts;
   private final AccountReader accounts;
@@ -48,6 +49,7 @@ public final class QueryAnswers {
       CatalogueQueries catalogue,
       RestaurantMemory memory,
       ProviderMode providers) {
+    this.committed = committed;
     this.orders = new OrderReader(committed, safety);
     this.facts = new FactReader(committed, memory.facts());
     this.accounts = new AccountReader(committed, facts);
@@ -93,6 +95,9 @@ public final class QueryAnswers {
     }
     if (query instanceof Query.GetOrder get) {
       return orderAnswers.order(get);
+    }
+    if (query instanceof Query.GetAdjustment get) {
+      return Adjustments.find(get.orderId(), committed);
     }
     if (query instanceof Query.ListOrders list) {
       return orderAnswers.own(list);

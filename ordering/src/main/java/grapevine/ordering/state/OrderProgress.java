@@ -132,9 +132,9 @@ public record OrderProgress(
         rowsHash + change.row().contentHash());
   }
 
-  /** What the order should have of its reservation (R27). */
+  /** What the order should have of its reservation (invariant 31). */
   public Reserved rightlyReserved() {
-    if (!status.isFinal() || status == OrderStatus.COMPLETED) {
+    if (!status.isLost()) {
       return Reserved.ALL;
     }
     return cooking == OrderChange.Cooking.BEGUN ? Reserved.PORTIONS : Reserved.NOTHING;

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets orders give back what they took, or take it again, on a thread of its own (R27). A front end
- * does it at once for the orders that it ends. This is for all others, such as expired ones. Every
- * replica manager tries, because the same update counts once.
+ * Lets orders give back what they took, or take it again, on a thread of its own (invariant 31). A
+ * front end does it at once for the orders that it ends. This is for all others, such as expired
+ * ones. Every replica manager tries, because the same update counts once.
  */
 public final class Adjuster implements AutoCloseable {
   private static final long PAUSE_MILLIS = 250;

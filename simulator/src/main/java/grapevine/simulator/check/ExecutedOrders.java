@@ -1,7 +1,6 @@
 package grapevine.simulator.check;
 
 import grapevine.ordering.Operation;
-import grapevine.ordering.ShortenOrder;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
@@ -64,7 +63,7 @@ final class ExecutedOrders {
   static boolean isOfAnOrder(Operation operation) {
     return operation instanceof Operation.PlaceOrder
         || operation instanceof Operation.OrderCommand
-        || operation instanceof ShortenOrder
+        || operation instanceof Operation.OfOrders
         || operation instanceof Operation.ClaimDelivery
         || operation instanceof Operation.ReleaseDelivery;
   }
@@ -82,7 +81,7 @@ final class ExecutedOrders {
     }
   }
 
-  /** For a forced update that was not refused. Only the first of a call id has an effect. */
+  /** For a forced update that changes an order. Only the first of a call id has an effect. */
   void grant(LogRecord record, Operation operation) {
     if (!decided.add(record.callId())) {
       return;

@@ -1,6 +1,7 @@
 package grapevine.simulator.check;
 
 import grapevine.common.Json;
+import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.state.CommittedState;
@@ -131,8 +132,10 @@ public final class SameAsScan implements Probe {
   public void decided(MemberId member, LogRecord record, Value.Decision decision) {
     Replica replica = of(member);
 
+    // An adjustment is an event only when it is refused, because that cancels the order.
     ofAnOrder(record)
-        .filter(operation -> decision.result().equals(DONE))
+        .filter(
+            operation -> decision.result().equals(DONE) != (operation instanceof AdjustReservation))
         .ifPresent(operation -> replica.uncommitted.add(orders -> orders.grant(record, operation)));
   }
 

@@ -1,5 +1,6 @@
 package grapevine.simulator.check;
 
+import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.OfferCell;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OrderCommandKind;
@@ -19,7 +20,7 @@ import java.util.List;
  * An order as a scan of all executed operations finds it. It follows the contract but does not use
  * the code that keeps the real lists, so that the two can be compared.
  *
- * @param events its commands and {@link ShortenOrder}s
+ * @param events its commands, {@link ShortenOrder}s and refused {@link AdjustReservation}s
  * @param claim null while no courier has it
  */
 public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
@@ -49,6 +50,8 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
     for (Row event : events) {
       if (event.operation instanceof Operation.OrderCommand command) {
         status = status.join(command.target());
+      } else if (event.operation instanceof AdjustReservation) {
+        status = status.join(AdjustReservation.CANCELLED);
       }
     }
     return status;

@@ -22,6 +22,7 @@ public final class Business {
   private final Kitchen kitchen;
   private final Owners owners;
   private final Diners diners;
+  private final Pantry pantry;
   private final List<Party> parties;
 
   /** Counts of events that a campaign must reach. */
@@ -34,7 +35,10 @@ public final class Business {
       int expiredThoughAccepted,
       int kitchenEdits,
       int quartersFull,
-      int ordersShortened) {}
+      int ordersShortened,
+      int givenBack,
+      int takenAgain,
+      int stopped) {}
 
   /**
    * @param isOneDiskEnough as for {@link Workload}
@@ -51,11 +55,13 @@ public final class Business {
             new TokenHolder("cook", world, dice.fork("cook"), isOneDiskEnough));
     this.owners = new Owners(world, dice.fork("owners"), isOneDiskEnough);
     this.diners = new Diners(world, dice.fork("diners"), isOneDiskEnough);
+    this.pantry = new Pantry(world, dice.fork("pantry"), isOneDiskEnough);
     this.parties = new ArrayList<>();
     List<Party> all = new ArrayList<>(List.of(talkers, registrar, kitchen, owners, diners));
     for (int i = 1; i <= DELIVERY_CREWS; i++) {
       all.add(new Deliveries("crew " + i, world, dice.fork("crew " + i), isOneDiskEnough));
     }
+    all.add(pantry);
     for (Party party : all) {
       // Only some take part in a run: each costs time, and many together may hide a bug.
       if (dice.chance(PRESENT)) {
@@ -102,6 +108,9 @@ public final class Business {
         kitchen.expiredThoughAccepted(),
         owners.edits(),
         diners.refused(),
-        diners.shortened());
+        diners.shortened(),
+        pantry.givenBack(),
+        pantry.takenAgain(),
+        pantry.stopped());
   }
 }

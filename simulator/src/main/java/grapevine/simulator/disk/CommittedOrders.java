@@ -3,6 +3,7 @@ package grapevine.simulator.disk;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Actor;
+import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
@@ -90,6 +91,9 @@ final class CommittedOrders {
       if (known instanceof Operation.PlaceOrder order) {
         return order.placedAtMillis();
       }
+      if (known instanceof AdjustReservation adjust) {
+        return adjust.atMillis();
+      }
       return known instanceof ShortenOrder shorten
           ? shorten.atMillis()
           : ((Operation.OrderCommand) known).atMillis();
@@ -110,7 +114,7 @@ final class CommittedOrders {
       Hash128 hash = Hash128.of(callId);
       return CanonicalHash.orderId(hash).equals(order.orderId()) && order.customerId() != null;
     }
-    return (operation instanceof Operation.OrderCommand || operation instanceof ShortenOrder)
+    return (operation instanceof Operation.OrderCommand || operation instanceof Operation.OfOrders)
         && CanonicalHash.parseOrderId(operation.orderId()).isPresent();
   }
 
@@ -163,6 +167,9 @@ final class CommittedOrders {
       if (given.operation.orElseThrow() instanceof ShortenOrder shorten) {
         shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
         events.add(shorten.event());
+      } else if (given.operation.get() instanceof AdjustReservation adjust) {
+        status = status.join(AdjustReservation.CANCELLED);
+        events.add(adjust.event());
       } else {
         Operation.OrderCommand command = (Operation.OrderCommand) given.operation.get();
         status = status.join(command.target());

@@ -4,6 +4,7 @@ import grapevine.ordering.answer.UnansweredOrders.Unanswered;
 import grapevine.protocol.Input;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;
+import grapevine.protocol.Update;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.TreeMap;
 
@@ -22,7 +23,7 @@ final class PendingCalls {
     }
   }
 
-  private static final int EXPIRY_TICKS = 500;
+  private static final int OWN_TICKS = 500;
 
   private final TreeMap<Long, Origin> waiting = new TreeMap<>();
   private long last;
@@ -34,7 +35,12 @@ final class PendingCalls {
   /** Returns the call that lets an order expire. Only the time is simulated, the update is real. */
   static ReplicaMachine.Arrival expiry(Unanswered order) {
     return new ReplicaMachine.Arrival(
-        new Input.Call(new ReplicaCall.UpdateCall(0, order.expiry(), EXPIRY_TICKS)), Origin.OWN);
+        new Input.Call(new ReplicaCall.UpdateCall(0, order.expiry(), OWN_TICKS)), Origin.OWN);
+  }
+
+  static ReplicaMachine.Arrival forced(Update update) {
+    return new ReplicaMachine.Arrival(
+        new Input.Call(new ReplicaCall.ForcedCall(0, update, OWN_TICKS)), Origin.OWN);
   }
 
   Input numbered(ReplicaMachine.Arrival arrival) {

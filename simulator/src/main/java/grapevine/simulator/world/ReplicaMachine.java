@@ -1,5 +1,6 @@
 package grapevine.simulator.world;
 
+import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DiskFullException;
@@ -125,6 +126,14 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     if (state != null && !state.isStarting()) {
       openDisk.unanswered(order).map(PendingCalls::expiry).ifPresent(this::receive);
     }
+  }
+
+  void force(Update update) {
+    receive(PendingCalls.forced(update));
+  }
+
+  <T> Optional<T> read(CommittedStates.Reading<T> reading) {
+    return state == null ? Optional.empty() : Optional.of(openDisk.lists().read(reading));
   }
 
   @Override

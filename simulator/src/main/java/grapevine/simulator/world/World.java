@@ -1,5 +1,6 @@
 package grapevine.simulator.world;
 
+import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Effect;
@@ -19,6 +20,7 @@ import grapevine.simulator.disk.Disk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -257,6 +259,16 @@ public final class World implements AutoCloseable {
   /** Makes this replica manager let an order expire, if no kitchen has answered the order there. */
   public void expire(String replica, CallId order) {
     replicas.get(replica).expire(order);
+  }
+
+  /** Makes this replica manager propose a forced update of its own. */
+  public void force(String replica, Update update) {
+    replicas.get(replica).force(update);
+  }
+
+  /** Reads a replica manager's committed state. Empty unless it runs. */
+  public <T> Optional<T> read(String replica, CommittedStates.Reading<T> reading) {
+    return replicas.get(replica).read(reading);
   }
 
   /** Answers a query directly from a replica manager's disk. */

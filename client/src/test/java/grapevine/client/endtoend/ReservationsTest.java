@@ -1,0 +1,48 @@
+package grapevine.client.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import grapevine.client.api.GrapevineApi;
+import grapevine.ordering.BasketLine;
+import grapevine.ordering.OrderRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real replica managers give portions back by themselves, but only when all know why. */
+class ReservationsTest {
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+
+  @Test
+  void portions_come_back_when_the_member_that_was_away_has_the_cancellation() {
+    String fe1 = cluster.frontEnd(1);
+    Customer customer = new Customer(folder.resolve("session.json"));
+    GrapevineApi api = customer.through(fe1);
+    OrderRequest basket = customer.basket(fe1);
+    BasketLine line = basket.lines().get(0);
+    api.setStock(
+        basket.restaurantId(),
+        line.itemId(),
+        line.quantity(),
+        "stock",
+        RunningCluster.KEY.linkCredential());
+    String orderId = api.place(basket, "first").json().path("id").asText();
+
+    cluster.close("rm3");
+    api.cancel(orderId, null, "cancel");
+    assertThat(api.quote(basket.toQuoteRequest()).json().at("/issues/0/code").asText())
+        .isEqualTo("SOLD_OUT");
+
+    cluster.restart("rm3");
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> api.quote(basket.toQuoteRequest()).json().path("orderable").asBoolean());
+    assertThat(api.place(basket, "second").status()).isEqualTo(201);
+  }
+}

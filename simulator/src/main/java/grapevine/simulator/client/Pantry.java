@@ -1,0 +1,361 @@
+package grapevine.simulator.client;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.AdjustReservation;
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedFacts.QuartersFact;
+import grapevine.ordering.ForcedFacts.StockFact;
+import grapevine.ordering.ForcedFacts.VoucherFact;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Order;
+import grapevine.ordering.OrderMove;
+import grapevine.ordering.OrderStatus;
+import grapevine.ordering.Quarter;
+import grapevine.ordering.Query;
+import grapevine.ordering.QuotedLine;
+import grapevine.ordering.Reservation;
+import grapevine.ordering.Reserved;
+import grapevine.ordering.Service;
+import grapevine.ordering.SetQuarterLimit;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Timing;
+import grapevine.ordering.answer.Adjustments;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.client.TokenHolder.Request;
+import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Invariant 31. Customers compete for a few pies, a voucher and the places of one quarter of an
+ * hour, and cancel while a slow cook begins. Replica managers give back what the orders took. In
+ * the end the counts are what the orders really have, and nothing is sold twice.
+ */
+final class Pantry implements Party {
+  private static final String RESTAURANT = "pantry";
+  private static final String PIE = "pie";
+  private static final String VOUCHER = "PANTRY";
+  private static final long PAUSE_MICROS = 100 * Timeline.MILLI;
+  private static final long LOOK_MICROS = 30 * Timeline.MILLI;
+  private static final long QUARTER = Quarter.of(1_700_020_000_000L);
+  private static final int PIES = 6;
+  private static final int USES = 1;
+  private static final int PLACES = 3;
+  private static final int ORDERS_MAX = 60;
+  private static final long PRICE = 500;
+  private static final long DISCOUNT = 100;
+
+  private static final List<Operation> LIMITS =
+      List.of(
+          new Operation.SetStock(RESTAURANT, PIE, PIES),
+          new Operation.IssueVoucher(VOUCHER, DISCOUNT, USES),
+          new SetQuarterLimit(RESTAURANT, PLACES));
+
+  private final World world;
+  private final TokenHolder owner;
+  private final List<TokenHolder> customers = new ArrayList<>();
+  // By order id: all that were sent, whatever became of them.
+  private final TreeMap<String, Operation.PlaceOrder> orders = new TreeMap<>();
+  // By order id: commands that arrive only after the order has given everything back.
+  private final TreeMap<String, Runnable> lateCooks = new TreeMap<>();
+  private final Set<String> givenBack = new TreeSet<>();
+  private final Set<String> takenAgain = new TreeSet<>();
+  private final boolean isOneDiskEnough;
+  private boolean isOpen;
+  private boolean isInspected;
+  private int underWay;
+  private int stopped;
+
+  Pantry(World world, Dice dice, boolean isOneDiskEnough) {
+    this.world = world;
+    this.isOneDiskEnough = isOneDiskEnough;
+    owner = new TokenHolder("pantry's owner", world, dice.fork("owner"), isOneDiskEnough);
+    for (String name : List.of("p1", "p2")) {
+      customers.add(new TokenHolder(name, world, dice.fork(name), isOneDiskEnough));
+    }
+  }
+
+  @Override
+  public void begin() {
+    owner.after(PAUSE_MICROS, () -> prepare(0));
+  }
+
+  /** Sets the limits one by one, when the cluster knows reservations (R26). */
+  private void prepare(int step) {
+    if (owner.isOver()) {
+      return;
+    }
+    if (step == LIMITS.size()) {
+      isOpen = true;
+      customers.forEach(this::think);
+      keepLooking();
+    } else if (!isLevelAgreed()) {
+      begin();
+    } else {
+      underWay++;
+      owner.force(
+          new Request(CanonicalHash.callId(owner.name, "limit " + step), at -> LIMITS.get(step)),
+          result -> {
+            underWay--;
+            if (result.isPresent()) {
+              prepare(step + 1);
+            } else {
+              owner.after(PAUSE_MICROS, () -> prepare(step));
+            }
+          });
+    }
+  }
+
+  private boolean isLevelAgreed() {
+    return world.replicaNames().stream()
+        .flatMap(replica -> world.read(replica, CommittedState::level).stream())
+        .anyMatch(level -> level >= Reservation.LEVEL);
+  }
+
+  /** Does what a thread of the real process does. It goes on to the end: commands can be late. */
+  private void keepLooking() {
+    if (isInspected) {
+      return;
+    }
+    String replica = owner.dice().pick(world.replicaNames());
+    for (Answer.FoundAdjustment found : world.read(replica, this::due).orElse(List.of())) {
+      if (found.isReady()) {
+        AdjustReservation adjustment = found.adjustment();
+        (adjustment.to() == Reserved.ALL ? takenAgain : givenBack).add(adjustment.orderId());
+        Optional.ofNullable(lateCooks.remove(adjustment.orderId()))
+            .ifPresent(cook -> owner.after(2 * PAUSE_MICROS, cook));
+        world.force(replica, adjustment.toUpdate());
+      }
+    }
+    owner.after(LOOK_MICROS, this::keepLooking);
+  }
+
+  private List<Answer.FoundAdjustment> due(CommittedState state) throws CommittedState.Outdated {
+    List<Answer.FoundAdjustment> due = new ArrayList<>();
+    for (Listing listing :
+        state.listed(ListRange.all(Subjects.ofAdjustments()), Integer.MAX_VALUE)) {
+      if (orders.containsKey(listing.orderId())) {
+        Answer.FoundAdjustment found = Adjustments.find(listing.orderId(), state);
+        require(found.adjustment() != null, listing.orderId() + " is listed without a reason");
+        due.add(found);
+      }
+    }
+    return due;
+  }
+
+  private void think(TokenHolder customer) {
+    customer.after(PAUSE_MICROS, () -> order(customer));
+  }
+
+  private void order(TokenHolder customer) {
+    if (customer.isOver() || orders.size() == ORDERS_MAX) {
+      return;
+    }
+    underWay++;
+    Hash128 hash = CanonicalHash.callId(customer.name, "pie " + orders.size());
+    Operation.PlaceOrder order = newOrder(hash, customer);
+    orders.put(order.orderId(), order);
+    customer.force(
+        new Request(hash, now -> order),
+        result -> {
+          underWay--;
+          if (result.isPresent() && result.get() instanceof ForcedResult.Done) {
+            if (customer.dice().chance(0.7)) {
+              cook(customer, order);
+            }
+            move(customer, order, OrderMove.CUSTOMER_CANCELS, () -> think(customer));
+          } else {
+            think(customer);
+          }
+        });
+  }
+
+  private static Operation.PlaceOrder newOrder(Hash128 hash, TokenHolder customer) {
+    int pies = customer.dice().between(1, 2);
+    long discount = customer.dice().chance(0.5) ? DISCOUNT : 0;
+    return new Operation.PlaceOrder(
+        CanonicalHash.orderId(hash),
+        customer.name,
+        hash,
+        customer.nowMillis(),
+        RESTAURANT,
+        "The Pantry",
+        Service.COLLECTION,
+        null,
+        List.of(new QuotedLine(PIE, PIE, pies, PRICE, pies * PRICE, List.of())),
+        pies * PRICE,
+        discount,
+        0,
+        0,
+        0,
+        pies * PRICE - discount,
+        discount == 0 ? null : VOUCHER,
+        null,
+        null,
+        null,
+        new Timing(20, 0, QUARTER),
+        null);
+  }
+
+  /** The cook saw the order before its cancellation, and the command may take long to arrive. */
+  private void cook(TokenHolder customer, Operation.PlaceOrder order) {
+    Dice dice = customer.dice().fork(order.orderId());
+    TokenHolder cook = new TokenHolder("cook", world, dice, isOneDiskEnough);
+    customer.shareToken(cook);
+    Runnable finish =
+        () -> {
+          if (dice.chance(0.9)) {
+            OrderMove last =
+                dice.chance(0.1) ? OrderMove.CUSTOMER_COLLECTS : OrderMove.RESTAURANT_CANCELS;
+            cook.after(PAUSE_MICROS, () -> move(cook, order, last, () -> {}));
+          }
+        };
+    Runnable begin = () -> move(cook, order, OrderMove.KITCHEN_STARTS, finish);
+    if (dice.chance(0.7)) {
+      lateCooks.put(order.orderId(), begin);
+    } else {
+      cook.after(PAUSE_MICROS, begin);
+    }
+  }
+
+  private void move(TokenHolder who, Operation.PlaceOrder order, OrderMove move, Runnable then) {
+    if (owner.isOver()) {
+      return;
+    }
+    underWay++;
+    who.update(
+        new Request(
+            CanonicalHash.callId(move.name(), order.orderId()),
+            at ->
+                new Operation.OrderCommand(
+                    order.orderId(), order.customerId(), move.actor(), move.command(), null, at)),
+        isDone -> {
+          underWay--;
+          then.run();
+        });
+  }
+
+  @Override
+  public void end() {
+    customers.forEach(TokenHolder::end);
+    owner.end();
+  }
+
+  @Override
+  public boolean isIdle() {
+    return underWay == 0;
+  }
+
+  @Override
+  public void settle(Runnable whenDone) {
+    whenDone.run();
+  }
+
+  /** What orders have of the three limited things. */
+  private static final class Count {
+    private int pies;
+    private int uses;
+    private int places;
+
+    void add(Order order) {
+      pies += order.lines().get(0).quantity();
+      uses += order.discountPence() > 0 ? 1 : 0;
+      places++;
+    }
+
+    @Override
+    public String toString() {
+      return pies + " pies, " + uses + " uses and " + places + " places";
+    }
+  }
+
+  @Override
+  public void inspect(Witnesses witnesses) {
+    isInspected = true;
+    if (!isOpen) {
+      return;
+    }
+    Count taken = new Count();
+    Count sold = new Count();
+    for (Operation.PlaceOrder sent : orders.values()) {
+      Query.GetOrder get = new Query.GetOrder(sent.orderId(), sent.customerId());
+      if (witnesses.all(get) instanceof Answer.FoundOrder found) {
+        count(found, taken, sold);
+      }
+    }
+    require(sold.pies <= PIES && sold.uses <= USES && sold.places <= PLACES, sold + " are sold");
+    for (String replica : world.replicaNames()) {
+      Count counted = world.read(replica, Pantry::counted).orElseThrow();
+      require(
+          counted.toString().equals(taken.toString()),
+          replica + " counts " + counted + ", not " + taken);
+    }
+  }
+
+  private void count(Answer.FoundOrder found, Count taken, Count sold) {
+    Order order = found.order();
+    boolean isStopped = order.events().stream().anyMatch(event -> event.by().equals("system"));
+    boolean isCooked =
+        order.events().stream().anyMatch(event -> event.status().equals("PREPARING"));
+    stopped += isStopped ? 1 : 0;
+    if (!found.exactStatus().isCancelled()) {
+      taken.add(order);
+      // The invariant's exception: food that was handed over after its order had given everything
+      // back.
+      if (!(found.exactStatus() == OrderStatus.COMPLETED && givenBack.contains(order.id()))) {
+        sold.add(order);
+      }
+    } else if (isCooked && !isStopped) {
+      taken.pies += order.lines().get(0).quantity();
+    }
+  }
+
+  private static Count counted(CommittedState state) throws CommittedState.Outdated {
+    Count count = new Count();
+    count.pies =
+        PIES
+            - state
+                .fact(ForcedFacts.stockKey(RESTAURANT), StockFact.class)
+                .orElseThrow()
+                .portions()
+                .get(PIE);
+    count.uses =
+        state.fact(ForcedFacts.voucherKey(VOUCHER), VoucherFact.class).orElseThrow().used();
+    count.places =
+        state
+            .fact(ForcedFacts.quartersKey(RESTAURANT, Quarter.dayOf(QUARTER)), QuartersFact.class)
+            .orElse(QuartersFact.NONE)
+            .taken(QUARTER);
+    return count;
+  }
+
+  private static void require(boolean isRight, String otherwise) {
+    if (!isRight) {
+      throw new InvariantViolated("reservations", otherwise);
+    }
+  }
+
+  int givenBack() {
+    return givenBack.size();
+  }
+
+  int takenAgain() {
+    return takenAgain.size();
+  }
+
+  int stopped() {
+    return stopped;
+  }
+}

@@ -5,12 +5,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import okhttp3.ConnectionPool;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -42,23 +45,29 @@ final class FrontEndConnection {
   private static final Duration SILENCE_LIMIT = Duration.ofSeconds(25);
 
   private final Object joining = new Object();
-  private final OkHttpClient http;
+  private final AtomicReference<OkHttpClient> http;
   private final CurrentSession session;
   private final Consumer<String> verbose;
 
   FrontEndConnection(CurrentSession session, Duration timeout, Consumer<String> verbose) {
+    this(new OkHttpClient.Builder(), session, timeout, verbose);
+  }
+
+  FrontEndConnection(
+      OkHttpClient.Builder client,
+      CurrentSession session,
+      Duration timeout,
+      Consumer<String> verbose) {
     this.session = session;
     this.verbose = verbose;
-    this.http =
-        new OkHttpClient.Builder()
-            // Without a call timeout, a front end that hangs would block the user for ever.
-            .callTimeout(timeout)
-            .connectTimeout(
-                Math.min(timeout.toMillis(), CONNECT_LIMIT_MILLIS), TimeUnit.MILLISECONDS)
-            .readTimeout(timeout)
-            .followRedirects(false) // never send the session to another host
-            .eventListenerFactory(call -> new SentWatch())
-            .build();
+    client
+        // Without a call timeout, a front end that hangs would block the user for ever.
+        .callTimeout(timeout)
+        .connectTimeout(Math.min(timeout.toMillis(), CONNECT_LIMIT_MILLIS), TimeUnit.MILLISECONDS)
+        .readTimeout(timeout)
+        .followRedirects(false) // never send the session to another host
+        .eventListenerFactory(call -> new SentWatch());
+    this.http = new AtomicReference<>(client.build());
   }
 
   Attempt attempt(HttpUrl frontEnd, Call call) {
@@ -89,10 +98,11 @@ final class FrontEndConnection {
   }
 
   private Attempt attemptOnce(HttpUrl frontEnd, Call call) {
-    AtomicBoolean sent = new AtomicBoolean();
+    AtomicInteger sends = new AtomicInteger();
     Session shown = session.session().withTokensMax(TOKENS_MAX);
     long startNanos = System.nanoTime();
-    try (Response response = http.newCall(request(frontEnd, call, shown, sent)).execute()) {
+    OkHttpClient client = http.get();
+    try (Response response = client.newCall(request(frontEnd, call, shown, sends)).execute()) {
       long millis = (System.nanoTime() - startNanos) / 1_000_000;
       verbose.accept(
           frontEnd
@@ -110,21 +120,46 @@ final class FrontEndConnection {
       if (attempt instanceof Attempt.Answered answered) {
         reportStorage(answered.answer().json());
       }
-      return attempt;
+      return call.writes() && sends.get() > 1 ? afterLostSend(attempt) : attempt;
     } catch (IOException e) {
+      if (e instanceof InterruptedIOException && sends.get() > 0) {
+        leaveConnections(client);
+      }
       Problem problem =
           Problem.madeHere(
               Problem.UNREACHABLE, "No answer", "%s: %s".formatted(frontEnd, reason(e)));
-      return sent.get() && call.writes()
+      return sends.get() > 0 && call.writes()
           ? new Attempt.Lost(problem)
           : new Attempt.NotTaken(problem, null);
     }
   }
 
+  /**
+   * OkHttp sends a request again by itself when a connection that it has used before breaks. The
+   * first one may have been carried out, so only a success is certain.
+   */
+  private static Attempt afterLostSend(Attempt attempt) {
+    if (attempt instanceof Attempt.NotTaken notTaken) {
+      return new Attempt.Lost(notTaken.problem());
+    }
+    return attempt instanceof Attempt.Refused refused
+        ? new Attempt.Lost(refused.problem())
+        : attempt;
+  }
+
+  /**
+   * An HTTP/2 connection stays in the pool when a call on it times out, although the network may
+   * have lost it. So later calls get a new pool. Calls and streams that are under way go on.
+   */
+  private void leaveConnections(OkHttpClient client) {
+    http.compareAndSet(client, client.newBuilder().connectionPool(new ConnectionPool()).build());
+    client.connectionPool().evictAll();
+  }
+
   /** Gives up all calls that are under way, and closes the connections. */
   void close() {
-    http.dispatcher().cancelAll();
-    http.connectionPool().evictAll();
+    http.get().dispatcher().cancelAll();
+    http.get().connectionPool().evictAll();
   }
 
   /** With --verbose, prints where an order is stored. Does nothing for other answers. */
@@ -139,24 +174,24 @@ final class FrontEndConnection {
    */
   okhttp3.Call stream(HttpUrl frontEnd, Call call, String after) throws IOException {
     Request.Builder request =
-        request(frontEnd, call, session.session().withTokensMax(TOKENS_MAX), new AtomicBoolean())
+        request(frontEnd, call, session.session().withTokensMax(TOKENS_MAX), new AtomicInteger())
             .newBuilder()
             .header("Accept", "text/event-stream");
     if (after != null) {
       request.header("Last-Event-ID", after);
     }
     OkHttpClient patient =
-        http.newBuilder().callTimeout(Duration.ZERO).readTimeout(SILENCE_LIMIT).build();
+        http.get().newBuilder().callTimeout(Duration.ZERO).readTimeout(SILENCE_LIMIT).build();
     return patient.newCall(request.build());
   }
 
-  private Request request(HttpUrl frontEnd, Call call, Session shown, AtomicBoolean sent)
+  private Request request(HttpUrl frontEnd, Call call, Session shown, AtomicInteger sends)
       throws IOException {
     HttpUrl url = frontEnd.resolve(call.relative());
     Request.Builder request =
         new Request.Builder()
             .url(url)
-            .tag(AtomicBoolean.class, sent)
+            .tag(AtomicInteger.class, sends)
             .header("Accept", call.isDownload() ? "*/*" : "application/json");
     if (shown.guest() != null) {
       request.header("Grapevine-Guest", shown.guest());

@@ -1,19 +1,19 @@
 package grapevine.api.internal;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import okhttp3.Call;
 import okhttp3.EventListener;
 
 /**
- * Records whether a request was sent. Only a request that was never sent has certainly changed
- * nothing. The flag is a tag of the request, because one HTTP client handles many calls.
+ * Counts how often a request was sent. Only a request that was never sent has certainly changed
+ * nothing. The count is a tag of the request, because one HTTP client handles many calls.
  */
 final class SentWatch extends EventListener {
   @Override
   public void requestHeadersStart(Call call) {
-    AtomicBoolean sent = call.request().tag(AtomicBoolean.class);
-    if (sent != null) {
-      sent.set(true);
+    AtomicInteger sends = call.request().tag(AtomicInteger.class);
+    if (sends != null) {
+      sends.incrementAndGet();
     }
   }
 }

@@ -1,7 +1,7 @@
 // The dialog for the choices of a dish.
 
 import {answerOf, h, notice} from './dom.js';
-import {added, allergensOf, askBy, facts} from './dish-facts.js';
+import {added, allergensOf, aloneHint, askBy, facts} from './dish-facts.js';
 import {money, plural} from './format.js';
 
 let dialogs = 0;
@@ -28,7 +28,8 @@ export async function dishDialog(dish, phone) {
     dialog.close();
   }},
   h('h2', {id}, dish.name), dish.description && h('p', {}, dish.description), h('p', {}, facts(dish.diet, allergensOf(dish), askBy(phone))),
-  dish.options.map(option => optionChoices(`${id}-${option.id}`, option, chosen.get(option.id), sum)),
+  aloneHint(dish),
+  dish.options.map(option => optionChoices(`${id}-${option.id}`, dish, option, chosen.get(option.id), sum)),
   h('div', {class: 'field'}, h('label', {for: `${id}-quantity`}, 'Quantity'), quantity),
   wrong,
   h('p', {class: 'actions'},
@@ -39,7 +40,7 @@ export async function dishDialog(dish, phone) {
   return line;
 }
 
-function optionChoices(id, option, chosen, changed) {
+function optionChoices(id, dish, option, chosen, changed) {
   const isOne = option.max === 1;
   const boxes = option.choices.map(choice => {
     const box = h('input', {type: isOne && option.min === 1 ? 'radio' : 'checkbox', name: id, value: choice.id});
@@ -59,7 +60,7 @@ function optionChoices(id, option, chosen, changed) {
   });
   return h('fieldset', {id}, h('legend', {}, option.name, ' ', h('span', {class: 'soft small'}, rule(option))),
     option.choices.map((choice, index) => h('label', {class: 'choice'}, boxes[index], h('span', {}, choice.name,
-      choice.pricePence > 0 && h('span', {class: 'soft'}, ` + ${money(choice.pricePence)}`), ' ', added(choice)))));
+      choice.pricePence > 0 && h('span', {class: 'soft'}, ` + ${money(choice.pricePence)}`), ' ', added(dish, choice)))));
 }
 
 function rule({min, max}) {

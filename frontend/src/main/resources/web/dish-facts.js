@@ -25,11 +25,22 @@ export function facts(diet, allergens, unstated = 'Allergens: ask the restaurant
       : h('span', {class: 'ask'}, unstated));
 }
 
-/** What a choice adds to its dish. */
-export function added(choice) {
-  const allergens = choice.allergens ?? null;
-  return h('span', {class: 'facts soft small'}, choice.diet?.length > 0 && `${choice.diet.map(word).join(', ')} · `,
-    allergens === null ? 'allergens: ask the restaurant' : allergens.length ? `adds ${allergens.join(', ')}` : 'adds no allergens');
+/** What a choice adds to its dish; nothing if it states nothing. A vegan sauce does not make a sausage vegan. */
+export function added(dish, choice) {
+  if (!choice.diet && !choice.allergens) {
+    return null;
+  }
+  const {allergens} = choice;
+  const diet = (choice.diet ?? []).filter(each => dish.diet.includes(each) || (each === 'vegetarian' && dish.diet.includes('vegan')));
+  return h('span', {class: 'facts soft small'}, diet.length > 0 && `${diet.map(word).join(', ')} · `,
+    !allergens ? 'allergens: ask the restaurant' : allergens.length ? `adds ${allergens.join(', ')}` : 'adds no allergens');
+}
+
+/** A warning that what a dish states need not hold with its choices; nothing if there is no doubt. */
+export function aloneHint(dish) {
+  const statesAny = dish.diet.length > 0 || allergensOf(dish) !== null;
+  const isOpen = dish.options.some(option => option.choices.some(choice => !choice.diet || !choice.allergens));
+  return statesAny && isOpen && h('p', {class: 'hint'}, 'This is for the dish alone. The basket says what holds with your choices.');
 }
 
 /** A link that calls the number, or only the text if it has none. */

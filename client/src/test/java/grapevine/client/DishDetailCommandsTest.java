@@ -14,8 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What owners type about options, dates and distances, and what the API gets. */
 class DishDetailCommandsTest {
-  private static final String ALL_DIETS = "['vegetarian','vegan','halal','kosher']";
-
   @TempDir Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
 
@@ -29,12 +27,7 @@ class DishDetailCommandsTest {
             + "{'allergens':[],'allergensStated':true,'description':'With gravy'}",
         "dish  edit  r-1  d-1  --option  Size: Small, Large +1.50;menu/items/d-1;"
             + "{'options':[{'name':'Size','min':1,'max':1,'choices':["
-            + "{'name':'Small','diet':"
-            + ALL_DIETS
-            + ",'allergens':[]},"
-            + "{'name':'Large','pricePence':150,'diet':"
-            + ALL_DIETS
-            + ",'allergens':[]}]}]}",
+            + "{'name':'Small'},{'name':'Large','pricePence':150}]}]}",
         "dish  edit  r-1  d-1  --option  Sauce: Mayo (eggs, mustard), Coke 330ml + \u00a30.50;"
             + "menu/items/d-1;{'options':[{'name':'Sauce','min':1,'max':1,'choices':["
             + "{'name':'Mayo','allergens':['eggs','mustard']},"

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -66,21 +64,15 @@ public record Kitchen(
    * them.
    */
   public List<Menu.Category> categories() {
-    Map<String, List<Menu.Item>> byCategory = new LinkedHashMap<>();
-    for (KitchenDish dish : dishes) {
-      List<Menu.Item> items =
-          byCategory.computeIfAbsent(dish.category(), category -> new ArrayList<>());
-      if (dish.onMenu()) {
-        items.add(dish.item());
+    List<Menu.Category> categories = new ArrayList<>();
+    for (List<KitchenDish> all : MenuOrder.byHeading(dishes, KitchenDish::category).values()) {
+      List<KitchenDish> shown = all.stream().filter(KitchenDish::onMenu).toList();
+      if (!shown.isEmpty()) {
+        categories.add(
+            new Menu.Category(
+                shown.get(0).category(), shown.stream().map(KitchenDish::item).toList()));
       }
     }
-    List<Menu.Category> categories = new ArrayList<>();
-    byCategory.forEach(
-        (name, items) -> {
-          if (!items.isEmpty()) {
-            categories.add(new Menu.Category(name, items));
-          }
-        });
     return categories;
   }
 }

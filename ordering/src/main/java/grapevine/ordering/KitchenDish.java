@@ -29,7 +29,7 @@ public record KitchenDish(
   public KitchenDish {
     diet = List.copyOf(diet);
     allergens = List.copyOf(allergens);
-    options = List.copyOf(options);
+    options = Sizes.withoutMadeUpClaims(options);
   }
 
   /** A dish that is on the menu. */

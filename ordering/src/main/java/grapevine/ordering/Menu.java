@@ -63,7 +63,7 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
     public Item {
       diet = List.copyOf(diet);
       allergens = List.copyOf(allergens);
-      options = List.copyOf(options);
+      options = Sizes.withoutMadeUpClaims(options);
     }
 
     /** A dish without a limit on its portions, whose allergens are stated. */

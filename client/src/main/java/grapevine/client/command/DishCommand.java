@@ -164,7 +164,8 @@ public final class DishCommand implements Runnable {
         "    --extra \"Cheese +0.80 (vegetarian, milk)\" --extra \"Chilli (vegan, none)\"",
         "",
         "Prices in options are pounds on top. Brackets have the choice's diets and",
-        "allergens, or none. Without them, customers are told to ask you."
+        "allergens, or none. Without them, customers are told to ask you.",
+        "A plain size, such as Large or 12 inch, has those of its dish."
       })
   static final class Add extends WriteCommand {
     @Mixin private RestaurantArgument restaurant;

@@ -13,7 +13,7 @@ import picocli.CommandLine.ParameterException;
 
 /**
  * Parses the choices of a dish as cooks write them: {@code Size: Small, Large +1.50} and {@code
- * Cheese +0.80 (milk)}. Without brackets, nothing is stated about the allergens of a choice.
+ * Cheese +0.80 (milk)}. Without brackets, nothing is stated about a choice.
  */
 record DishOptionArgument(CommandSpec command) {
   private static final String NONE = "none";
@@ -56,16 +56,11 @@ record DishOptionArgument(CommandSpec command) {
     ArrayNode choices =
         all.addObject().put("name", name).put("min", 1).put("max", 1).putArray("choices");
     for (String choice : BETWEEN_CHOICES.split(text.substring(colon + 1), -1)) {
-      ObjectNode added = addChoice(choices, "--option", choice, text);
-      if (name.toLowerCase(Locale.ROOT).matches("sizes?") && !added.has("allergens")) {
-        // More or less of the same food suits the same people.
-        DishDetails.DIETS.forEach(added.putArray("diet")::add);
-        added.putArray("allergens");
-      }
+      addChoice(choices, "--option", choice, text);
     }
   }
 
-  private ObjectNode addChoice(ArrayNode choices, String option, String text, String whole) {
+  private void addChoice(ArrayNode choices, String option, String text, String whole) {
     Matcher choice = CHOICE.matcher(text.strip());
     if (!choice.matches() || ENDS_WITH_PRICE.matcher(choice.group("name")).matches()) {
       throw unclear(option, whole);
@@ -77,7 +72,6 @@ record DishOptionArgument(CommandSpec command) {
     if (choice.group("words") != null) {
       addWords(added, choice.group("words"));
     }
-    return added;
   }
 
   private void addWords(ObjectNode choice, String words) {

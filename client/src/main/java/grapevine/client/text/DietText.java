@@ -26,23 +26,57 @@ final class DietText {
     return joined(words(line, "diet"), line.path("allergens").isArray() ? allergens(line) : ASK);
   }
 
-  /** What a choice changes; empty if it changes nothing, as most sizes do. */
+  /** What a choice changes; empty if it changes nothing, or states nothing, as most sizes do. */
   static String ofChoice(JsonNode dish, JsonNode choice) {
-    Set<String> lost = new HashSet<>(words(dish, "diet"));
-    List<String> suited = words(choice, "diet");
-    suited.forEach(lost::remove);
-    if (suited.contains("vegan")) {
-      lost.remove("vegetarian");
+    if (statesNothing(choice)) {
+      return "";
     }
-    List<String> notes = new ArrayList<>();
-    if (!lost.isEmpty()) {
-      notes.addAll(suited);
-      words(dish, "diet").stream().filter(lost::contains).map("not "::concat).forEach(notes::add);
-    }
+    List<String> notes = choice.path("diet").isArray() ? changedDiets(dish, choice) : List.of();
     if (!choice.path("allergens").isArray()) {
       return joined(notes, ASK);
     }
     return joined(notes, choice.path("allergens").isEmpty() ? "" : allergens(choice));
+  }
+
+  /** A warning that what a dish states need not hold with its choices; else empty. */
+  static String ofChoices(JsonNode dish) {
+    boolean statesAny =
+        !dish.path("diet").isEmpty()
+            || !dish.path("allergens").isEmpty()
+            || dish.path("allergensStated").asBoolean(false);
+    for (JsonNode option : dish.path("options")) {
+      for (JsonNode choice : option.path("choices")) {
+        if (statesAny && !(choice.path("diet").isArray() && choice.path("allergens").isArray())) {
+          return "This is for the dish alone; the basket says what holds with your choices.";
+        }
+      }
+    }
+    return "";
+  }
+
+  private static boolean statesNothing(JsonNode choice) {
+    return !choice.path("diet").isArray() && !choice.path("allergens").isArray();
+  }
+
+  /** Empty if the dish keeps its diets. No choice gives a dish a diet that it does not have. */
+  private static List<String> changedDiets(JsonNode dish, JsonNode choice) {
+    Set<String> suited = implied(words(choice, "diet"));
+    List<String> stated = words(dish, "diet");
+    if (suited.containsAll(stated)) {
+      return List.of();
+    }
+    List<String> notes = new ArrayList<>(words(choice, "diet"));
+    notes.retainAll(implied(stated));
+    stated.stream().filter(diet -> !suited.contains(diet)).map("not "::concat).forEach(notes::add);
+    return notes;
+  }
+
+  private static Set<String> implied(List<String> diets) {
+    Set<String> all = new HashSet<>(diets);
+    if (all.contains("vegan")) {
+      all.add("vegetarian");
+    }
+    return all;
   }
 
   private static String allergens(JsonNode food) {

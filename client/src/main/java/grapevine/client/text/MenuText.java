@@ -66,6 +66,7 @@ public final class MenuText {
     List<String> lines = new ArrayList<>();
     lines.addAll(screen.indented(DISH_MARGIN, Printable.of(item, "description")));
     lines.addAll(screen.indented(DISH_MARGIN, DietText.ofDish(item)));
+    lines.addAll(screen.indented(DISH_MARGIN, DietText.ofChoices(item)));
     String backAt = Printable.of(item, "backAt");
     if (!backAt.isEmpty()) {
       lines.addAll(

@@ -2,8 +2,10 @@ package grapevine.frontend.api;
 
 import grapevine.ordering.Bounds;
 import grapevine.ordering.DishDetails;
+import grapevine.ordering.Kitchen;
 import grapevine.ordering.KitchenDish;
 import grapevine.ordering.Menu;
+import grapevine.ordering.MenuOrder;
 import grapevine.ordering.Slug;
 import grapevine.ordering.text.TypedText;
 import java.util.ArrayList;
@@ -42,6 +44,9 @@ record DishRequest(
       List<String> allergens,
       Boolean onMenu) {}
 
+  /**
+   * @param now empty for a new dish
+   */
   DishDetails onto(Optional<KitchenDish> now) {
     List<String> kept = now.map(KitchenDish::allergens).orElse(List.of());
     return new DishDetails(
@@ -53,7 +58,34 @@ record DishRequest(
         onMenu == null ? now.map(KitchenDish::onMenu).orElse(true) : onMenu,
         describedAs(now),
         isNoneStated(now),
-        options == null ? null : parsedOptions());
+        options == null ? keptOptions(now) : parsedOptions());
+  }
+
+  /** The same request with its heading as another dish of the menu spells it. */
+  DishRequest within(Kitchen kitchen, String itemId) {
+    if (category == null) {
+      return this;
+    }
+    String key = MenuOrder.key(category);
+    String heading =
+        kitchen.dishes().stream()
+            .filter(dish -> dish.onMenu() && !dish.id().equals(itemId))
+            .map(KitchenDish::category)
+            .filter(other -> MenuOrder.key(other).equals(key))
+            .findFirst()
+            .orElse(category);
+    return new DishRequest(
+        heading, name, description, pricePence, diet, allergens, allergensStated, onMenu, options);
+  }
+
+  /**
+   * Only the newest edit of a dish counts, so it has to repeat the options of an earlier one. A
+   * cluster of feature level 1 has no such edits, and does not say whether allergens are stated.
+   */
+  private static List<Menu.Option> keptOptions(Optional<KitchenDish> now) {
+    return now.filter(dish -> dish.allergensStated() != null)
+        .map(KitchenDish::options)
+        .orElse(null);
   }
 
   private String describedAs(Optional<KitchenDish> now) {

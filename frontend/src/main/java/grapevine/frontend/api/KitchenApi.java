@@ -71,7 +71,7 @@ final class KitchenApi {
           DishRequest body = JsonBody.read(request, DishRequest.class);
           String restaurantId = RestaurantApi.restaurantId(request);
           String itemId = CanonicalHash.dishId(call.callId(key));
-          DishDetails details = body.onto(Optional.empty());
+
           return kitchen(call, restaurantId)
               .thenCompose(
                   kitchen -> {
@@ -79,6 +79,7 @@ final class KitchenApi {
                     if (kitchen.dish(itemId).isEmpty() && kitchen.added() >= Bounds.DISHES_ADDED) {
                       throw Problem.of(ProblemCode.MENU_FULL).refused();
                     }
+                    DishDetails details = body.within(kitchen, itemId).onto(Optional.empty());
                     KitchenEdit edit =
                         new KitchenEdit.AddDish(restaurantId, itemId, details, now());
                     return make(call, key, body, edit);
@@ -96,7 +97,7 @@ final class KitchenApi {
         DishRequest.class,
         (body, kitchen) -> {
           KitchenDish dish = dish(request, kitchen);
-          DishDetails details = body.onto(Optional.of(dish));
+          DishDetails details = body.within(kitchen, dish.id()).onto(Optional.of(dish));
           return new KitchenEdit.EditDish(kitchen.restaurantId(), dish.id(), details, now());
         },
         kitchen -> dish(request, kitchen));

@@ -8,10 +8,12 @@ import grapevine.ordering.Kitchen;
 import grapevine.ordering.KitchenDish;
 import grapevine.ordering.KitchenEdit.MenuDish;
 import grapevine.ordering.Menu;
+import grapevine.ordering.MenuOrder;
 import grapevine.ordering.Slug;
-import java.util.ArrayDeque;
+import grapevine.ordering.text.TypedText;
+import java.text.Normalizer;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,43 +21,38 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Puts the dishes of a file into a restaurant's menu. A dish of the same heading and name stays the
- * same dish with the same id. The file's dishes come first, in its order.
+ * same dish with the same id. The file's headings and dishes get its order, and all others keep
+ * their places.
  */
 final class MenuMerge {
   private static final String NO_HEADING = "Menu";
 
-  /** Names that say only how much there is. Such a choice changes neither diets nor allergens. */
-  private static final Pattern SIZE =
-      Pattern.compile(
-          "(extra |x)?(small|medium|large|regular|standard|single|double|half|full|whole|mini|kids"
-              + "|pint|half pint|glass|bottle|can|mug|cup|bowl|plate|portion|slice)"
-              + "|\\d+([.,]\\d+)?\\s?(\"|''|in|inch|inches|cm|ml|cl|l|g|kg|oz|pieces|pcs)");
+  private final Kitchen kitchen;
 
-  private final Map<String, KitchenDish> byId = new LinkedHashMap<>();
-  private final Map<String, Deque<KitchenDish>> byName = new HashMap<>();
-  private final Slug ids;
-  private final List<MenuDish> merged = new ArrayList<>();
-  private int added;
-  private int changed;
-  private int removed;
-  private int unchanged;
+  /** The dishes that the file has not named so far, by id and by name. */
+  private final Map<String, KitchenDish> unnamed = new LinkedHashMap<>();
+
+  private final Map<String, List<KitchenDish>> byName = new HashMap<>();
+
+  private final Map<String, String> headings = new HashMap<>();
 
   private MenuMerge(Kitchen kitchen) {
+    this.kitchen = kitchen;
     for (KitchenDish dish : kitchen.dishes()) {
-      byId.put(dish.id(), dish);
-      byName
-          .computeIfAbsent(key(dish.category(), dish.name()), any -> new ArrayDeque<>())
-          .add(dish);
+      unnamed.put(dish.id(), dish);
+      byName.computeIfAbsent(key(dish.name()), any -> new ArrayList<>()).add(dish);
     }
-    ids = new Slug(byId.keySet());
   }
 
-  /** The whole menu after the import, and how many dishes of which kind there were. */
+  /**
+   * The whole menu after the import, and how many dishes of which kind there were.
+   *
+   * @param changed also counts the dishes that have only moved
+   */
   record Merged(List<MenuDish> dishes, int added, int changed, int removed, int unchanged) {
     boolean changesNothing() {
       return added + changed + removed == 0;
@@ -67,61 +64,114 @@ final class MenuMerge {
    */
   static Merged of(Kitchen kitchen, List<ImportedDish> file, boolean replaces) {
     MenuMerge merge = new MenuMerge(kitchen);
-    file.forEach(merge::add);
-    Set<String> inFile = new TreeSet<>();
-    merge.merged.forEach(dish -> inFile.add(dish.itemId()));
-    for (KitchenDish dish : kitchen.dishes()) {
-      if (!inFile.contains(dish.id())) {
-        merge.keep(dish, replaces);
-      }
+    List<Optional<KitchenDish>> found = file.stream().map(merge::find).toList();
+    Collection<KitchenDish> others = merge.unnamed.values();
+    if (!replaces) {
+      others.stream().filter(KitchenDish::onMenu).forEach(dish -> merge.spelled(dish.category()));
     }
-    return new Merged(merge.merged, merge.added, merge.changed, merge.removed, merge.unchanged);
+    List<MenuDish> named = merge.named(file, found);
+    Map<String, MenuDish> all = new HashMap<>();
+    named.forEach(dish -> all.put(dish.itemId(), dish));
+    for (KitchenDish dish : others) {
+      DishDetails now = dish.detailsWithOptions();
+      all.put(dish.id(), new MenuDish(dish.id(), replaces ? now.offMenu() : now));
+    }
+    int added = (int) found.stream().filter(Optional::isEmpty).count();
+    int removed = replaces ? (int) others.stream().filter(KitchenDish::onMenu).count() : 0;
+    List<MenuDish> dishes = merge.inOrder(named, all);
+    int unchanged = merge.unchanged(dishes);
+    return new Merged(dishes, added, file.size() - added - unchanged, removed, unchanged);
   }
 
-  private void add(ImportedDish dish) {
-    String category = dish.section() == null ? NO_HEADING : dish.section();
-    Optional<KitchenDish> before = find(dish, category);
-    DishDetails details = details(dish, category, before);
-    String id = before.map(KitchenDish::id).orElseGet(() -> ids.unique(dish.name()));
-    merged.add(new MenuDish(id, details));
-    if (before.isEmpty()) {
-      added++;
-    } else if (before.get().detailsWithOptions().sorted().equals(details)) {
-      unchanged++;
-    } else {
-      changed++;
+  /**
+   * Each dish is found once: a file can have two dishes of one name. Without a heading, the name
+   * alone will do if no other dish has it.
+   */
+  private Optional<KitchenDish> find(ImportedDish dish) {
+    Optional<KitchenDish> found = Optional.ofNullable(dish.id()).map(unnamed::get);
+    if (found.isEmpty()) {
+      List<KitchenDish> alike = byName.getOrDefault(key(dish.name()), List.of());
+      boolean isOnlyOne = dish.section() == null && alike.size() == 1;
+      String heading = MenuOrder.key(dish.section() == null ? NO_HEADING : dish.section());
+      found =
+          alike.stream()
+              .filter(each -> unnamed.containsKey(each.id()))
+              .filter(each -> isOnlyOne || MenuOrder.key(each.category()).equals(heading))
+              .findFirst();
     }
+    found.ifPresent(each -> unnamed.remove(each.id()));
+    return found;
   }
 
-  private void keep(KitchenDish dish, boolean replaces) {
-    boolean leaves = replaces && dish.onMenu();
-    DishDetails now = dish.detailsWithOptions();
-    merged.add(new MenuDish(dish.id(), leaves ? now.offMenu() : now));
-    if (leaves) {
-      removed++;
-    }
+  /** Accents count: in some languages they are all that tells two dishes apart. */
+  static String key(String name) {
+    String composed = Normalizer.normalize(name, Normalizer.Form.NFC);
+    return TypedText.plain(composed).toLowerCase(Locale.ROOT);
   }
 
-  /** Each dish is found once: a file can have two dishes of one name. */
-  private Optional<KitchenDish> find(ImportedDish dish, String category) {
-    KitchenDish byItsId = dish.id() == null ? null : byId.get(dish.id());
-    Deque<KitchenDish> alike =
-        byName.getOrDefault(
-            byItsId == null ? key(category, dish.name()) : key(byItsId.category(), byItsId.name()),
-            new ArrayDeque<>());
-    if (byItsId != null) {
-      return alike.remove(byItsId) ? Optional.of(byItsId) : Optional.empty();
-    }
-    return Optional.ofNullable(alike.poll());
+  /** The first spelling of a heading counts: that of the dishes that stay, or else the file's. */
+  private String spelled(String heading) {
+    return headings.computeIfAbsent(MenuOrder.key(heading), any -> heading);
   }
 
-  private static String key(String category, String name) {
-    return category.toLowerCase(Locale.ROOT) + "\n" + name.toLowerCase(Locale.ROOT);
+  private List<MenuDish> named(List<ImportedDish> file, List<Optional<KitchenDish>> found) {
+    Slug ids = new Slug(kitchen.dishes().stream().map(KitchenDish::id).collect(Collectors.toSet()));
+    boolean hasSizes = file.stream().anyMatch(OptionMerge::hasSizes);
+    List<MenuDish> named = new ArrayList<>();
+    for (int i = 0; i < file.size(); i++) {
+      ImportedDish dish = file.get(i);
+      Optional<KitchenDish> before = found.get(i);
+      String heading =
+          dish.section() != null
+              ? dish.section()
+              : before.map(KitchenDish::category).orElse(NO_HEADING);
+      named.add(
+          new MenuDish(
+              before.map(KitchenDish::id).orElseGet(() -> ids.unique(dish.name())),
+              details(dish, spelled(heading), before, OptionMerge.of(dish, before, hasSizes))));
+    }
+    return named;
+  }
+
+  private List<MenuDish> inOrder(List<MenuDish> named, Map<String, MenuDish> all) {
+    Map<String, List<KitchenDish>> before =
+        MenuOrder.byHeading(kitchen.dishes(), KitchenDish::category);
+    Map<String, List<MenuDish>> inFile = MenuOrder.byHeading(named, dish -> dish.dish().category());
+    List<MenuDish> dishes = new ArrayList<>();
+    for (String heading : MenuOrder.woven(before.keySet(), inFile.keySet())) {
+      List<String> staying =
+          before.getOrDefault(heading, List.of()).stream()
+              .map(KitchenDish::id)
+              .filter(id -> MenuOrder.key(all.get(id).dish().category()).equals(heading))
+              .toList();
+      List<String> ids =
+          inFile.getOrDefault(heading, List.of()).stream().map(MenuDish::itemId).toList();
+      MenuOrder.woven(staying, ids).forEach(id -> dishes.add(all.get(id)));
+    }
+    return dishes;
+  }
+
+  /** How many of the file's dishes are as they were, and where they were among the old ones. */
+  private int unchanged(List<MenuDish> dishes) {
+    List<KitchenDish> before =
+        MenuOrder.byHeading(kitchen.dishes(), KitchenDish::category).values().stream()
+            .flatMap(List::stream)
+            .toList();
+    Set<String> old = before.stream().map(KitchenDish::id).collect(Collectors.toSet());
+    List<MenuDish> after = dishes.stream().filter(dish -> old.contains(dish.itemId())).toList();
+    int unchanged = 0;
+    for (int i = 0; i < before.size(); i++) {
+      KitchenDish dish = before.get(i);
+      boolean isSame =
+          after.get(i).equals(new MenuDish(dish.id(), dish.detailsWithOptions().sorted()));
+      unchanged += isSame && !unnamed.containsKey(dish.id()) ? 1 : 0;
+    }
+    return unchanged;
   }
 
   /** What a foreign file cannot say stays as it is. A file of our own says everything. */
   private static DishDetails details(
-      ImportedDish dish, String category, Optional<KitchenDish> before) {
+      ImportedDish dish, String category, Optional<KitchenDish> before, List<Menu.Option> options) {
     boolean isOurs = dish.id() != null;
     Optional<KitchenDish> kept = isOurs ? Optional.empty() : before;
     boolean isStated = dish.allergens() != null;
@@ -138,49 +188,11 @@ final class MenuMerge {
             ? kept.map(KitchenDish::description).orElse(null)
             : dish.description(),
         isStated ? Boolean.TRUE : kept.map(KitchenDish::allergensStated).orElse(null),
-        options(dish, kept));
+        options);
   }
 
   private static List<String> sorted(List<String> words) {
     return words.stream().distinct().sorted().toList();
-  }
-
-  /** Sizes are as in the file. Extras that the restaurant has added by hand stay. */
-  private static List<Menu.Option> options(ImportedDish dish, Optional<KitchenDish> kept) {
-    Slug optionIds = new Slug(Set.of());
-    Slug choiceIds = new Slug(Set.of());
-    List<Menu.Option> options = new ArrayList<>();
-    for (ImportedOption option : dish.options()) {
-      String id = optionIds.unique(option.id() == null ? option.name() : option.id());
-      List<Menu.Choice> choices = new ArrayList<>();
-      for (ImportedChoice choice : option.choices()) {
-        choices.add(choice(choice, choiceIds.unique(id + "-" + choice.name())));
-      }
-      options.add(new Menu.Option(id, option.name(), option.min(), option.max(), choices));
-    }
-    Set<String> inFile = new TreeSet<>();
-    options.forEach(option -> inFile.add(option.id()));
-    for (Menu.Option option : kept.map(KitchenDish::options).orElse(List.of())) {
-      boolean isSize = option.min() == 1 && option.max() == 1;
-      if (!isSize && !inFile.contains(option.id())) {
-        options.add(option);
-      }
-    }
-    return options;
-  }
-
-  private static Menu.Choice choice(ImportedChoice choice, String id) {
-    boolean isSize =
-        choice.diet() == null
-            && choice.allergens() == null
-            && SIZE.matcher(choice.name().strip().toLowerCase(Locale.ROOT)).matches();
-    return new Menu.Choice(
-        id,
-        choice.name(),
-        choice.pricePence(),
-        isSize ? DishDetails.DIETS : choice.diet(),
-        isSize ? List.of() : choice.allergens(),
-        choice.onMenu());
   }
 
   /** The dishes as a file of our own has them. */
@@ -197,7 +209,9 @@ final class MenuMerge {
         Math.toIntExact(dish.pricePence()),
         dish.onMenu(),
         dish.diet(),
-        Boolean.TRUE.equals(dish.allergensStated()) ? dish.allergens() : null,
+        Boolean.TRUE.equals(dish.allergensStated()) || !dish.allergens().isEmpty()
+            ? dish.allergens()
+            : null,
         dish.options().stream().map(MenuMerge::toFile).toList());
   }
 

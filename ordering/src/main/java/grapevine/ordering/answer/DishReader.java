@@ -1,9 +1,11 @@
 package grapevine.ordering.answer;
 
 import grapevine.ordering.Bounds;
+import grapevine.ordering.DishDetails;
 import grapevine.ordering.KitchenDish;
 import grapevine.ordering.KitchenEdit;
 import grapevine.ordering.KitchenEdit.MenuDish;
+import grapevine.ordering.MenuOrder;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.answer.Registers.Written;
 import grapevine.ordering.state.CommittedState;
@@ -40,8 +42,9 @@ final class DishReader {
 
   /**
    * @param added how many were added one by one, and are not part of a menu saved since then
+   * @param isOwnMenu whether a saved menu has replaced what was invented
    */
-  record Dishes(List<KitchenDish> all, int added, boolean isWholeMenuSaved) {}
+  record Dishes(List<KitchenDish> all, int added, boolean isOwnMenu) {}
 
   Dishes read(List<KitchenDish> builtIn) throws CommittedState.Outdated {
     Optional<Written<KitchenEdit.SetMenu>> saved =
@@ -71,13 +74,27 @@ final class DishReader {
             OperationKind.DISH_SWITCHED,
             KitchenEdit.SwitchDish::itemId,
             KitchenFiling::dishSwitch);
+    List<KitchenDish> unedited = List.copyOf(dishes);
     for (int i = 0; i < dishes.size(); i++) {
       String id = dishes.get(i).id();
       Optional<Written<KitchenEdit.SetMenu>> menu = i < inMenu ? saved : Optional.empty();
       KitchenDish edited = edited(dishes.get(i), menu, edits.newest(id));
       dishes.set(i, switches.newest(id).map(last -> switched(edited, last.value())).orElse(edited));
     }
-    return new Dishes(dishes, dishes.size() - inMenu, saved.isPresent());
+    return new Dishes(
+        MenuOrder.afterEdits(unedited, dishes),
+        dishes.size() - inMenu,
+        saved.isPresent() && !isAnyClaimInvented(dishes, builtIn));
+  }
+
+  /** An import keeps the built-in dishes that its file does not name. */
+  private static boolean isAnyClaimInvented(List<KitchenDish> dishes, List<KitchenDish> builtIn) {
+    Set<DishDetails> invented = new HashSet<>();
+    builtIn.stream()
+        .filter(dish -> Boolean.TRUE.equals(dish.allergensStated()))
+        .forEach(dish -> invented.add(dish.details().sorted()));
+    return !invented.isEmpty()
+        && dishes.stream().anyMatch(dish -> invented.contains(dish.details().sorted()));
   }
 
   /**

@@ -174,7 +174,7 @@ public final class KitchenReader {
             terms(id, before.terms()),
             before.profile(),
             isListed(id));
-    boolean isDemo = named.menu().demo() && !dishes.isWholeMenuSaved();
+    boolean isDemo = named.menu().demo() && !dishes.isOwnMenu();
     return new Run(named.runAs(kitchen, isDemo), Optional.of(kitchen));
   }
 

@@ -2,12 +2,12 @@ package grapevine.ordering.catalogue;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.DeliveryTerms;
-import grapevine.ordering.DishDetails;
 import grapevine.ordering.Menu;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
 import grapevine.ordering.ProviderFact.RestaurantFound;
+import grapevine.ordering.Sizes;
 import grapevine.ordering.Slug;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,6 +41,7 @@ final class CatalogueAssembly {
 
   private final MenusFile menus;
   private final Map<String, List<Menu.Category>> categoriesByCuisine = new TreeMap<>();
+  private final Map<String, List<Menu.Category>> unstatedByCuisine = new TreeMap<>();
   private final Map<String, OpeningHours> hoursByTemplate = new ConcurrentHashMap<>();
 
   CatalogueAssembly(MenusFile menus) {
@@ -48,6 +49,10 @@ final class CatalogueAssembly {
     menus
         .cuisines()
         .forEach((cuisine, dishes) -> categoriesByCuisine.put(cuisine, categories(dishes)));
+    categoriesByCuisine.forEach(
+        (cuisine, categories) ->
+            unstatedByCuisine.put(
+                cuisine, categories.stream().map(CatalogueAssembly::unstated).toList()));
   }
 
   /** {@code index} is the postcode's position in the file. It gives neighbours different names. */
@@ -154,7 +159,7 @@ final class CatalogueAssembly {
         menus.deliveryTemplates().get(pick(seed, 2, menus.deliveryTemplates().size())),
         found.hours() == null ? hours(cuisine) : found.hours(),
         FASTEST_KITCHEN_MINUTES + 5 * pick(seed, 3, 3),
-        new Menu(id, true, categoriesByCuisine.get(cuisine)),
+        new Menu(id, true, unstatedByCuisine.get(cuisine)),
         0,
         found);
   }
@@ -185,7 +190,7 @@ final class CatalogueAssembly {
   private static Menu.Item item(MenusFile.Dish dish) {
     List<Menu.Option> options = new ArrayList<>();
     if (dish.options() != null) {
-      dish.options().forEach(option -> options.add(option(option)));
+      dish.options().forEach(option -> options.add(option(dish, option)));
     }
     return new Menu.Item(
         Slug.of(dish.name()),
@@ -197,23 +202,58 @@ final class CatalogueAssembly {
         options);
   }
 
-  private static Menu.Option option(MenusFile.DishOption option) {
+  private static Menu.Option option(MenusFile.Dish dish, MenusFile.DishOption option) {
     String optionId = Slug.of(option.name());
+    boolean isSize =
+        Sizes.isSizeOf(
+            dish.name(),
+            new Menu.Option(optionId, option.name(), option.min(), option.max(), List.of()));
     List<Menu.Choice> choices = new ArrayList<>();
     for (MenusFile.DishChoice choice : option.choices()) {
       // Two options of a dish can have choices with the same name. The option's id keeps them
       // apart.
       String id = optionId + "-" + Slug.of(choice.name());
       choices.add(
-          new Menu.Choice(
-              id,
-              choice.name(),
-              choice.pricePence(),
-              choice.diet() == null ? DishDetails.DIETS : choice.diet(),
-              choice.allergens() == null ? List.of() : choice.allergens(),
-              null));
+          isSize
+              ? new Menu.Choice(id, choice.name(), choice.pricePence())
+              : new Menu.Choice(
+                  id,
+                  choice.name(),
+                  choice.pricePence(),
+                  choice.diet() == null ? dish.diet() : choice.diet(),
+                  choice.allergens() == null ? List.of() : choice.allergens(),
+                  null));
     }
     return new Menu.Option(optionId, option.name(), option.min(), option.max(), choices);
+  }
+
+  /** A real restaurant has stated nothing about the dishes that are invented for it. */
+  private static Menu.Category unstated(Menu.Category category) {
+    List<Menu.Item> items = new ArrayList<>();
+    for (Menu.Item item : category.items()) {
+      items.add(
+          new Menu.Item(
+              item.id(),
+              item.name(),
+              item.pricePence(),
+              List.of(),
+              List.of(),
+              true,
+              null,
+              item.options().stream().map(CatalogueAssembly::unstated).toList(),
+              null,
+              false,
+              null));
+    }
+    return new Menu.Category(category.name(), items);
+  }
+
+  private static Menu.Option unstated(Menu.Option option) {
+    List<Menu.Choice> choices =
+        option.choices().stream()
+            .map(choice -> new Menu.Choice(choice.id(), choice.name(), choice.pricePence()))
+            .toList();
+    return new Menu.Option(option.id(), option.name(), option.min(), option.max(), choices);
   }
 
   /**

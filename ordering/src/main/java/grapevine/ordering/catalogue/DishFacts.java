@@ -2,13 +2,15 @@ package grapevine.ordering.catalogue;
 
 import grapevine.ordering.DishDetails;
 import grapevine.ordering.Menu;
+import grapevine.ordering.Sizes;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * The diets and allergens of a dish together with its choices. Nothing is claimed that was not
  * stated for every part: extra cheese on a vegan pizza adds milk, and the pizza is not vegan any
- * more.
+ * more. A topping that states nothing leaves nothing stated. A plain size is no part of its own: a
+ * large vegan pizza is vegan.
  */
 final class DishFacts {
   private static final String VEGETARIAN = "vegetarian";
@@ -16,7 +18,8 @@ final class DishFacts {
 
   private DishFacts() {}
 
-  static List<String> diet(Menu.Item item, List<Menu.Choice> choices) {
+  static List<String> diet(Menu.Item item, List<Menu.Choice> chosen) {
+    List<Menu.Choice> choices = parts(item, chosen);
     List<String> suited =
         DishDetails.DIETS.stream()
             .filter(diet -> suits(item.diet(), diet))
@@ -35,7 +38,8 @@ final class DishFacts {
   }
 
   /** Null unless the allergens of the dish and of each choice are stated. */
-  static List<String> allergens(Menu.Item item, List<Menu.Choice> choices) {
+  static List<String> allergens(Menu.Item item, List<Menu.Choice> chosen) {
+    List<Menu.Choice> choices = parts(item, chosen);
     boolean isStated =
         Boolean.TRUE.equals(item.allergensStated())
             && choices.stream().allMatch(choice -> choice.allergens() != null);
@@ -47,5 +51,9 @@ final class DishFacts {
             .sorted()
             .toList()
         : null;
+  }
+
+  private static List<Menu.Choice> parts(Menu.Item item, List<Menu.Choice> chosen) {
+    return chosen.stream().filter(choice -> !Sizes.isSameFood(item, choice)).toList();
   }
 }

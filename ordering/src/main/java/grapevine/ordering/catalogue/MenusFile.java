@@ -29,7 +29,7 @@ record MenusFile(
   record DishOption(String name, int min, int max, List<DishChoice> choices) {}
 
   /**
-   * @param diet missing if the choice suits whatever the dish suits, like a size
+   * @param diet missing if the choice suits whatever the dish suits
    * @param allergens missing if the choice adds none
    */
   record DishChoice(String name, long pricePence, List<String> diet, List<String> allergens) {}

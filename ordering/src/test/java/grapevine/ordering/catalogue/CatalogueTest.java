@@ -7,6 +7,7 @@ import grapevine.ordering.KitchenDish;
 import grapevine.ordering.Menu;
 import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
+import grapevine.ordering.Sizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ class CatalogueTest {
   /** Replicas of two builds answer differently when this changes: change it on purpose only. */
   @Test
   void the_catalogue_is_the_one_that_other_machines_have() {
-    assertThat(CATALOGUE.contentHash()).hasToString("82f21ad2bd4c803628e5dc1782d6bfba");
+    assertThat(CATALOGUE.contentHash()).hasToString("6b19a2b26a8d005caa0dc59b56f691b6");
   }
 
   @Test
@@ -126,6 +127,23 @@ class CatalogueTest {
       for (KitchenDish dish : CATALOGUE.restaurant(id).orElseThrow().kitchen().dishes()) {
         assertThat(DishDetails.ALLERGENS).containsAll(dish.allergens());
         assertThat(DishDetails.DIETS).containsAll(dish.diet());
+      }
+    }
+  }
+
+  @Test
+  void no_sample_choice_suits_all_diets_and_sizes_state_nothing() {
+    for (String id : CATALOGUE.restaurantIds()) {
+      for (KitchenDish dish : CATALOGUE.restaurant(id).orElseThrow().kitchen().dishes()) {
+        for (Menu.Option option : dish.options()) {
+          assertThat(option.choices())
+              .as(dish.name())
+              .allMatch(
+                  choice ->
+                      Sizes.isSizeOf(dish.name(), option)
+                          ? choice.diet() == null && choice.allergens() == null
+                          : !choice.diet().containsAll(DishDetails.DIETS));
+        }
       }
     }
   }

@@ -69,7 +69,7 @@ public record OrderRequest(
       @JsonProperty("lines") List<BasketLine> lines,
       @JsonProperty("voucher") String voucher,
       @JsonProperty("tipPence") Long tipPence,
-      @JsonProperty("deliverTo") DeliverTo deliverTo,
+      @JsonProperty("deliverTo") Recipient deliverTo,
       @JsonProperty("note") String note,
       @JsonProperty("expectedTotalPence") Long expectedTotalPence,
       @JsonProperty("wantedAt") String wantedAt) {
@@ -81,10 +81,23 @@ public record OrderRequest(
         lines,
         voucher,
         tip,
-        deliverTo,
+        deliverTo == null ? null : deliverTo.toDeliverTo(),
         note,
         expectedTotalPence,
         wantedAt);
+  }
+
+  /** {@code deliverTo} as it is sent: only a delivery needs an address. */
+  record Recipient(String name, String line1, String line2, String phone) {
+    Recipient {
+      line1 = line1 == null || line1.isBlank() ? DeliverTo.NO_ADDRESS : line1;
+      // Here, so that a refusal points into this field.
+      DeliverTo.check(name, line1, line2, phone);
+    }
+
+    DeliverTo toDeliverTo() {
+      return new DeliverTo(name, line1, line2, phone);
+    }
   }
 
   /** Distinguishes a repeated request from another request with the same key. */

@@ -42,8 +42,9 @@ final class VoucherApi {
       }
     }
 
-    Operation toOperation() {
-      return new Operation.IssueVoucher(code, discountPence, limit, limitPerCustomer);
+    Operation toOperation(int level) {
+      Boolean spelled = level >= Operation.IssueVoucher.SPELLED_LEVEL ? true : null;
+      return new Operation.IssueVoucher(code, discountPence, limit, limitPerCustomer, spelled);
     }
   }
 
@@ -60,15 +61,20 @@ final class VoucherApi {
                   known -> {
                     requireFree(body.code(), known);
                     return ForcedCall.decide(
-                        call, key, body, body.toOperation(), () -> Reply.json(201, body));
+                        call,
+                        key,
+                        body,
+                        body.toOperation(call.level()),
+                        () -> Reply.json(201, body));
                   });
         });
   }
 
   /**
    * Built-in vouchers cannot be replaced. Their list never changes, so no race is possible. Nor can
-   * a code differ from another one only by dashes, because people leave them out. Two such codes
-   * that are issued in the same moment can both succeed; then each is found by its exact spelling.
+   * a code differ from another one only by dashes, because people leave them out. Before feature
+   * level 6, two such codes that are issued in the same moment can both succeed; then each is found
+   * by its exact spelling.
    */
   private static void requireFree(String code, Optional<Seen<Answer.FoundVoucher>> known) {
     boolean isTaken =

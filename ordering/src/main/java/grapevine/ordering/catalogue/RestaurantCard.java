@@ -3,6 +3,7 @@ package grapevine.ordering.catalogue;
 import grapevine.ordering.Menu;
 import grapevine.ordering.text.IndexedWords;
 import grapevine.ordering.text.Lexicon;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,16 +15,17 @@ import java.util.stream.Collectors;
  * @param restaurant without its dishes
  * @param hasMenu whether there is anything to eat: a place from the map can be without a menu
  * @param kinds its cuisines, as {@link Catalogue#soughtCuisine} names them
- * @param words its name and cuisines, and below them its dishes
+ * @param words its name and cuisines, and below them its menu's headings, and its dishes with their
+ *     diets
  */
 public record RestaurantCard(
     Restaurant restaurant, boolean hasMenu, Set<String> kinds, IndexedWords words) {
   public static RestaurantCard of(Restaurant restaurant, Catalogue catalogue, Lexicon lexicon) {
-    List<String> dishes =
-        restaurant.menu().categories().stream()
-            .flatMap(category -> category.items().stream())
-            .map(Menu.Item::name)
-            .toList();
+    List<String> dishes = new ArrayList<>();
+    for (Menu.Category category : restaurant.menu().categories()) {
+      dishes.add(category.name());
+      category.items().forEach(item -> dishes.add(withDiets(item)));
+    }
     String heading = restaurant.name() + " " + String.join(" ", restaurant.cuisines());
     return new RestaurantCard(
         restaurant.withoutMenu(),
@@ -32,6 +34,13 @@ public record RestaurantCard(
             .map(catalogue::soughtCuisine)
             .collect(Collectors.toUnmodifiableSet()),
         IndexedWords.of(lexicon, heading, dishes));
+  }
+
+  /** What vegans eat suits vegetarians, too. */
+  private static String withDiets(Menu.Item item) {
+    String implied =
+        item.diet().contains("vegan") && !item.diet().contains("vegetarian") ? " vegetarian" : "";
+    return item.name() + " " + String.join(" ", item.diet()) + implied;
   }
 
   public String id() {

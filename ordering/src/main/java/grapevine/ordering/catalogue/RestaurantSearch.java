@@ -139,20 +139,35 @@ final class RestaurantSearch {
   private Wanted wanted(Query.FindRestaurants query) {
     return new Wanted(
         isAbsent(query.cuisine()) ? null : catalogue.soughtCuisine(query.cuisine()),
-        isAbsent(query.q()) ? null : new Sought(SearchWords.of(query.q())),
-        isAbsent(query.q()) ? null : catalogue.soughtCuisine(query.q()),
+        isAbsent(query.q()) ? null : readings(query.q()),
         query.openNow() ? query.atMillis() : null);
   }
 
+  /** The words as they are, for a place called "Burger Bar", and without those like "bar". */
+  private List<Reading> readings(String typed) {
+    SearchWords words = SearchWords.of(typed);
+    Reading asTyped = new Reading(new Sought(words), catalogue.soughtCuisine(typed));
+    String food = words.food();
+    SearchWords ofFood = SearchWords.of(food);
+    return food.isEmpty() || ofFood.equals(words)
+        ? List.of(asTyped)
+        : List.of(asTyped, new Reading(new Sought(ofFood), catalogue.soughtCuisine(food)));
+  }
+
   /**
-   * What somebody searches for, prepared once for all restaurants. Null is for anything.
-   *
    * @param kind the words as a cuisine, because "sushi" also means all Japanese restaurants
    */
-  private record Wanted(String cuisine, Sought words, String kind, Long openAtMillis) {
+  private record Reading(Sought words, String kind) {
+    boolean matches(RestaurantCard card) {
+      return card.kinds().contains(kind) || words.isIn(card.words());
+    }
+  }
+
+  /** What somebody searches for, prepared once for all restaurants. Null is for anything. */
+  private record Wanted(String cuisine, List<Reading> readings, Long openAtMillis) {
     boolean matches(RestaurantCard card) {
       return (cuisine == null || card.kinds().contains(cuisine))
-          && (words == null || card.kinds().contains(kind) || words.isIn(card.words()))
+          && (readings == null || readings.stream().anyMatch(reading -> reading.matches(card)))
           && (openAtMillis == null || card.restaurant().isOpenAt(openAtMillis));
     }
   }

@@ -2,8 +2,11 @@ package grapevine.ordering.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A text as words to search for or in. Case, accents, apostrophes and plurals do not matter, and
@@ -16,6 +19,18 @@ public record SearchWords(List<Word> words) {
 
   /** "n" is the one of "fish 'n' chips". The sign & disappears with all other signs. */
   private static final Set<String> AND = Set.of("and", "n");
+
+  /** What people call any place to eat, as stems. They say nothing about the food. */
+  private static final Set<String> PLACES =
+      Stream.of(
+              "bar restaurant takeaway takeout place shop house joint parlour food cuisine delivery near me nearby"
+                  .split(" ", -1))
+          .map(SearchWords::stem)
+          .collect(Collectors.toUnmodifiableSet());
+
+  /** Everyday words, and what menus and cuisines have for them. */
+  private static final Map<String, String> MEANT =
+      Map.of("veggie", "vegetarian", "chippy", "chips", "pizzeria", "pizza");
 
   /** Shorter parts of words would be found nearly everywhere. */
   private static final int PART_CHARS_MIN = 3;
@@ -51,6 +66,14 @@ public record SearchWords(List<Word> words) {
       }
     }
     return new SearchWords(words);
+  }
+
+  /** What a search says about the food: "veggie burger bar" is "vegetarian burger". */
+  public String food() {
+    return words.stream()
+        .filter(word -> !PLACES.contains(word.stem))
+        .map(word -> MEANT.getOrDefault(word.folded, word.folded))
+        .collect(Collectors.joining(" "));
   }
 
   /** At most so many of the words. */

@@ -5,10 +5,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads the code of a voucher, which people copy from paper, with or without its dashes. */
 public final class TypedVoucher {
   private static final int GROUP_CHARS_MAX = 8;
+  private static final int ALIKE_MAX = 512;
 
   private TypedVoucher() {}
 
@@ -23,22 +26,29 @@ public final class TypedVoucher {
   }
 
   /**
-   * The other codes that differ from this one only by dashes: without any, with one anywhere, and
-   * with one after every so many characters, like ABCD-EFGH-IJKL. These are nearly all that people
-   * make up, and so few that they can be looked up one by one.
+   * The other codes that differ from this one only by dashes, to be looked up one by one: all with
+   * as many dashes as {@link #ALIKE_MAX} allows, and those with one after every so many characters,
+   * like ABCD-EFGH-IJKL. That is any dashes in ten characters, and two in the longest code.
    */
   public static List<String> alike(String code) {
     String compact = code.replace("-", "");
     Set<String> alike = new LinkedHashSet<>();
-    alike.add(compact);
-    for (int at = 1; at < compact.length(); at++) {
-      alike.add(compact.substring(0, at) + "-" + compact.substring(at));
+    List<String> next = List.of(compact);
+    while (!next.isEmpty() && alike.size() + next.size() <= ALIKE_MAX) {
+      alike.addAll(next);
+      next = next.stream().flatMap(TypedVoucher::withAnotherDash).toList();
     }
     for (int size = 2; size <= GROUP_CHARS_MAX; size++) {
       alike.add(String.join("-", groups(compact, size)));
     }
     alike.remove(code);
     return List.copyOf(alike);
+  }
+
+  /** Only behind the last dash, so that no code comes twice. */
+  private static Stream<String> withAnotherDash(String code) {
+    return IntStream.range(code.lastIndexOf('-') + 2, code.length())
+        .mapToObj(at -> code.substring(0, at) + "-" + code.substring(at));
   }
 
   private static List<String> groups(String compact, int size) {

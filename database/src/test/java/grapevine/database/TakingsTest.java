@@ -55,7 +55,7 @@ class TakingsTest {
         .containsExactly(
             new Takings.OfService(Service.DELIVERY, 1, 900),
             new Takings.OfService(Service.COLLECTION, 1, 900));
-    assertThat(day.dishes()).containsExactly(new Takings.Dish("Margherita", 2, 1_800));
+    assertThat(day.dishes()).containsExactly(new Takings.Dish(null, "Margherita", null, 2, 1_800));
     assertThat(takings(DAY.plus(-1), 3).orders()).isEqualTo(4);
   }
 
@@ -113,6 +113,19 @@ class TakingsTest {
     rows.commit();
     assertThat(takings(DAY, 1).open()).isZero();
     assertThat(takings(DAY, 1).orders()).isEqualTo(2);
+  }
+
+  /** The other side of a network partition can finish an order days after this side gave it up. */
+  @Test
+  void a_lost_order_counts_once_a_merge_completes_it() {
+    rows.giveRestaurant("a-owner");
+    rows.place("lost", Service.COLLECTION, MORNING);
+    rows.command("lost", OrderCommandKind.REJECT, MORNING, null);
+    rows.commit();
+    assertThat(takings(DAY, 1).lost()).isEqualTo(1);
+    rows.command("lost", OrderCommandKind.COLLECT, NOW, null);
+    rows.commit();
+    assertThat(takings(DAY, 1).orders()).isEqualTo(1);
   }
 
   @Test

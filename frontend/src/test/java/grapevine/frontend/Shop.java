@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Role;
 import java.util.UUID;
 
@@ -79,6 +80,26 @@ final class Shop {
         .put("line1", "1 Stockton Road")
         .put("phone", "07700 900123");
     return post("/v1/orders", order.toString(), frontEnd.bearer(customer, Role.CUSTOMER));
+  }
+
+  /** The restaurant gives commands such as accept, one after the other. */
+  void work(String orderId, String... commands) {
+    for (String command : commands) {
+      done(post("/v1/orders/" + orderId + "/" + command, "{}", owner()));
+    }
+  }
+
+  void issueVoucher(String code, int pence, int limit, int each) {
+    String voucher = "{\"code\":\"%s\",\"discountPence\":%d,\"limit\":%d,\"limitPerCustomer\":%d}";
+    done(
+        post(
+            "/v1/vouchers",
+            voucher.formatted(code, pence, limit, each),
+            frontEnd.bearer("boss", Role.OPERATOR)));
+  }
+
+  void setClock(String time) {
+    frontEnd.clock().set(Rfc3339.toMillis(time));
   }
 
   HttpAnswer post(String path, String body, String session) {

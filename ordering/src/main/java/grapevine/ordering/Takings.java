@@ -1,5 +1,8 @@
 package grapevine.ordering;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -25,7 +28,7 @@ public record Takings(
     int lost,
     List<OfService> services,
     List<Dish> dishes) {
-  /** Names of dishes can change every day, so their number is limited. */
+  /** Menus can change every day, so their number is limited. */
   public static final int DISHES_MAX = 2_000;
 
   public static final Takings NONE = new Takings(0, 0, 0, 0, 0, 0, 0, List.of(), List.of());
@@ -40,7 +43,40 @@ public record Takings(
 
   public record OfService(Service service, int orders, long totalPence) {}
 
-  public record Dish(String name, long quantity, long totalPence) {}
+  /**
+   * @param itemId null, and then not written, below feature level 6
+   * @param name as in its newest order
+   * @param heading as in {@link QuotedLine}
+   */
+  public record Dish(
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String itemId,
+      String name,
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading,
+      long quantity,
+      long totalPence) {
+    /** The texts are shared, because the takings of many days are remembered. */
+    private static Dish of(QuotedLine line) {
+      return new Dish(
+          line.itemId().intern(),
+          line.name().intern(),
+          line.heading(),
+          line.quantity(),
+          line.linePence());
+    }
+
+    private String key() {
+      return itemId == null ? name : itemId;
+    }
+
+    private Dish plus(Dish older) {
+      return new Dish(
+          itemId,
+          name,
+          heading == null ? older.heading : heading,
+          quantity + older.quantity,
+          totalPence + older.totalPence);
+    }
+  }
 
   /** The same with the first dishes only. */
   public Takings withTop(int count) {
@@ -56,10 +92,13 @@ public record Takings(
         dishes.subList(0, Math.min(count, dishes.size())));
   }
 
-  /** Adds up orders, and the takings of several days. Used by one thread. */
+  /**
+   * Adds up orders, or the takings of several days: the newest first, for the names. Used by one
+   * thread.
+   */
   public static final class Sum {
     private final Map<Service, long[]> services = new EnumMap<>(Service.class);
-    private final Map<String, long[]> dishes = new TreeMap<>();
+    private final Map<String, Dish> dishes = new TreeMap<>();
     private long tipPence;
     private long deliveryFeePence;
     private long discountPence;
@@ -75,8 +114,8 @@ public record Takings(
       tipPence += order.tipPence();
       deliveryFeePence += order.deliveryFeePence();
       discountPence += order.discountPence();
-      count(services, order.service(), 1, order.totalPence());
-      order.lines().forEach(line -> count(dishes, line.name(), line.quantity(), line.linePence()));
+      count(order.service(), 1, order.totalPence());
+      order.lines().stream().filter(line -> line.quantity() > 0).map(Dish::of).forEach(this::count);
       return this;
     }
 
@@ -86,13 +125,17 @@ public record Takings(
       tipPence += other.tipPence;
       deliveryFeePence += other.deliveryFeePence;
       discountPence += other.discountPence;
-      other.services.forEach(one -> count(services, one.service, one.orders, one.totalPence));
-      other.dishes.forEach(one -> count(dishes, one.name, one.quantity, one.totalPence));
+      other.services.forEach(one -> count(one.service, one.orders, one.totalPence));
+      other.dishes.forEach(this::count);
       return this;
     }
 
-    private static <K> void count(Map<K, long[]> sums, K key, long number, long pence) {
-      long[] sum = sums.computeIfAbsent(key, unused -> new long[2]);
+    private void count(Dish sold) {
+      dishes.merge(sold.key(), sold, Dish::plus);
+    }
+
+    private void count(Service service, long number, long pence) {
+      long[] sum = services.computeIfAbsent(service, unused -> new long[2]);
       sum[0] += number;
       sum[1] += pence;
     }
@@ -101,8 +144,7 @@ public record Takings(
       List<OfService> byService = new ArrayList<>();
       services.forEach(
           (service, sum) -> byService.add(new OfService(service, (int) sum[0], sum[1])));
-      List<Dish> sold = new ArrayList<>();
-      dishes.forEach((name, sum) -> sold.add(new Dish(name, sum[0], sum[1])));
+      List<Dish> sold = new ArrayList<>(dishes.values());
       sold.sort(MOST_SOLD);
       return new Takings(
           byService.stream().mapToInt(OfService::orders).sum(),

@@ -39,7 +39,7 @@ public final class TakingsText {
     Table table = new Table(Column.flexible("Dish"), Column.right("Sold"), Column.right("Sum"));
     for (JsonNode dish : dishes) {
       table.row(
-          Printable.of(dish, "name"),
+          QuoteText.name(dish),
           dish.path("quantity").asText(),
           screen.money(dish.path("totalPence").asLong()));
     }

@@ -135,28 +135,10 @@ final class LedgerApi {
         request,
         call -> {
           CallerRights.requireAccount(call);
-          List<Order> orders = new ArrayList<>();
           return new PastOrders(call, restaurantId)
-              .read(
-                  PastOrders.cursorAtEndOf(days.to),
-                  (page, durability) -> {
-                    page.items().stream()
-                        .filter(order -> !PastOrders.isBefore(days.from, order))
-                        .forEach(orders::add);
-                    requireFew(orders);
-                    return page.items().stream()
-                        .noneMatch(order -> PastOrders.isBefore(days.from, order));
-                  })
-              .thenApply(done -> file(days, orders));
+              .ofDays(days.from, days.to, FILE_ORDERS_MAX)
+              .thenApply(orders -> file(days, orders));
         });
-  }
-
-  private static void requireFew(List<Order> orders) {
-    if (orders.size() > FILE_ORDERS_MAX) {
-      throw QueryParameters.refusal(
-              "These days have more than " + FILE_ORDERS_MAX + " orders. Ask for fewer days.")
-          .refused();
-    }
   }
 
   private static Reply file(Days days, List<Order> newestFirst) {
@@ -206,14 +188,14 @@ final class LedgerApi {
         new GetTakings(
             restaurantId,
             call.customer().viewer(),
-            days.from.date().toString(),
+            days.to.plus(1 - now).date().toString(),
             now,
             nowMillis.getAsLong());
     return call.ask(query)
         .thenCompose(
             seen -> {
               sum.add(seen.answer().takings());
-              return add(call, restaurantId, new Days(days.from.plus(now), days.to), sum);
+              return add(call, restaurantId, new Days(days.from, days.to.plus(-now)), sum);
             });
   }
 }

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A restaurant's orders as a CSV file, one line for each. */
+/**
+ * A restaurant's orders as a CSV file, one line for each. Programs read it, so new columns go at
+ * the end.
+ */
 final class OrdersFile {
   private static final List<String> HEADINGS =
       List.of(
@@ -36,7 +39,8 @@ final class OrdersFile {
           "Service (\u00a3)",
           "Tip (\u00a3)",
           "Total (\u00a3)",
-          "Id");
+          "Id",
+          "Wanted (London)");
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT)
@@ -49,7 +53,7 @@ final class OrdersFile {
     DeliverTo to = order.deliverTo();
     List<String> cells = new ArrayList<>();
     cells.add(OrderNumber.of(order.id()));
-    cells.add(TIME.format(Instant.ofEpochMilli(Rfc3339.toMillis(order.placedAt()))));
+    cells.add(time(order.placedAt()));
     cells.add(order.service() == Service.DELIVERY ? "Delivery" : "Collection");
     cells.add(order.status());
     cells.add(to == null ? "" : to.name());
@@ -70,7 +74,12 @@ final class OrdersFile {
       cells.add(BigDecimal.valueOf(pence, 2).toPlainString());
     }
     cells.add(order.id());
+    cells.add(order.wantedAt() == null ? "" : time(order.wantedAt()));
     file.add(cells);
+  }
+
+  private static String time(String rfc3339) {
+    return TIME.format(Instant.ofEpochMilli(Rfc3339.toMillis(rfc3339)));
   }
 
   /**
@@ -89,7 +98,8 @@ final class OrdersFile {
 
   private static String dish(QuotedLine line) {
     String choices = line.choices().isEmpty() ? "" : " (" + String.join(", ", line.choices()) + ")";
-    return line.quantity() + " x " + line.name() + choices;
+    String heading = line.heading() == null ? "" : " (" + line.heading() + ")";
+    return line.quantity() + " x " + line.name() + heading + choices;
   }
 
   private static String text(String text) {

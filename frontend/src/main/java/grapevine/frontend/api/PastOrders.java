@@ -1,11 +1,15 @@
 package grapevine.frontend.api;
 
+import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.Order;
 import grapevine.ordering.OrderPage;
 import grapevine.ordering.Query;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.state.ListCursor;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads a restaurant's orders, newest first, from any day on, page after page. */
@@ -29,8 +33,50 @@ final class PastOrders {
     return new ListCursor(day.endMillis() - 1, ListCursor.START.callId()).encode();
   }
 
-  static boolean isBefore(BusinessDay day, Order order) {
-    return Rfc3339.toMillis(order.placedAt()) < day.startMillis();
+  /** Whether the page after this one can have orders of this day or a later one. */
+  private static boolean continuesIn(BusinessDay day, OrderPage page) {
+    return ListCursor.decodeOrStart(page.nextCursor()).orElseThrow().atMillis()
+        >= day.startMillis();
+  }
+
+  /**
+   * The orders that the takings of these days count, the newest first. An order belongs to the day
+   * under which it is filed: when the kitchen has to see it. The order itself does not say that
+   * time, so the list is cut where the list of the day before begins.
+   *
+   * @param most this refuses the request if the days have more orders
+   */
+  CompletableFuture<List<Order>> ofDays(BusinessDay from, BusinessDay to, int most) {
+    List<Order> orders = new ArrayList<>();
+    Set<String> earlier = new HashSet<>();
+    return read(
+            cursorAtEndOf(to),
+            (page, durability) -> {
+              orders.addAll(page.items());
+              return continuesIn(from, page) && orders.size() <= most;
+            })
+        .thenCompose(
+            done ->
+                read(
+                    cursorAtEndOf(from.plus(-1)),
+                    (page, durability) -> {
+                      page.items().forEach(order -> earlier.add(order.id()));
+                      return false;
+                    }))
+        .thenApply(
+            done ->
+                atMost(
+                    most,
+                    orders.stream().takeWhile(order -> !earlier.contains(order.id())).toList()));
+  }
+
+  private static List<Order> atMost(int most, List<Order> orders) {
+    if (orders.size() > most) {
+      throw QueryParameters.refusal(
+              "These days have more than " + most + " orders. Ask for fewer days.")
+          .refused();
+    }
+    return orders;
   }
 
   /**

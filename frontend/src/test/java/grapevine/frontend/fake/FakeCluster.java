@@ -10,11 +10,13 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.tls.ClusterTls;
 import grapevine.frontend.cluster.ReplicaCluster;
+import grapevine.ordering.Actor;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Attribution;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.KitchenEdit;
 import grapevine.ordering.Operation;
+import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.OrderMove;
 import grapevine.ordering.OrderStatus;
 import grapevine.ordering.PasswordHash;
@@ -277,6 +279,18 @@ public final class FakeCluster implements ReplicaCluster {
   /** The same, but replica managers hear of it only after a query. */
   public void moveSoon(String orderId, OrderStatus status) {
     state.hear(() -> move(orderId, status), 1);
+  }
+
+  /** Ends an order that nobody has answered, as a replica manager would. */
+  public void expire(String orderId, String customerId) {
+    state.make(
+        new Operation.OrderCommand(
+            orderId,
+            customerId,
+            Actor.SYSTEM,
+            OrderCommandKind.EXPIRE,
+            null,
+            nowMillis.getAsLong()));
   }
 
   /** Ends a session as if at another front end. */

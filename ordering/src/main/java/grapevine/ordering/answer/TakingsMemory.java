@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Remembers the takings of past days, because a year has too many orders to read them each time.
- * Two things can still change them. An order that nobody has finished can be: that forgets its day.
- * And an update that was made in those days can arrive late. That is rare, and forgets everything.
+ * Two things can still change them. An order that is open or lost can be completed: that forgets
+ * its day. And an update that was made in those days can arrive late. That is rare, and forgets
+ * everything.
  */
 final class TakingsMemory {
   /** How long after its end a day is remembered, so that today's work forgets nothing. */
@@ -28,7 +29,7 @@ final class TakingsMemory {
 
   private final ConcurrentHashMap<Day, Takings> known = new ConcurrentHashMap<>();
 
-  /** The days of unfinished orders, by the key under which the events of the order are filed. */
+  /** The days of open and lost orders, by the key under which the events of the order are filed. */
   private final ConcurrentHashMap<Long, Day> unfinished = new ConcurrentHashMap<>();
 
   private final TakingsAhead ahead = new TakingsAhead();
@@ -57,7 +58,7 @@ final class TakingsMemory {
   }
 
   private static int weight(Takings takings) {
-    return DAY + takings.dishes().size() + takings.open();
+    return DAY + takings.dishes().size() + takings.open() + takings.lost();
   }
 
   private synchronized void forgetAfter(long atMillis) {
@@ -93,7 +94,7 @@ final class TakingsMemory {
   /**
    * Remembers the takings of a day if it has been over for long enough.
    *
-   * @param open the keys of its unfinished orders
+   * @param open the keys of its open and lost orders
    * @param before how often everything had been forgotten before the day was read. What was read
    *     may lack a late update that arrived meanwhile
    */

@@ -3,6 +3,7 @@ package grapevine.ordering.answer;
 import grapevine.ordering.Answer;
 import grapevine.ordering.BusinessDay;
 import grapevine.ordering.GetTakings;
+import grapevine.ordering.OrderStatus;
 import grapevine.ordering.Takings;
 import grapevine.ordering.answer.OrderReader.Found;
 import grapevine.ordering.state.CommittedState;
@@ -26,7 +27,7 @@ final class TakingsReader {
   private static final int FEW_ROWS = 100;
 
   /**
-   * @param open the keys under which the events of unfinished orders are filed
+   * @param open the keys under which the events of open and lost orders are filed
    */
   private record OfDay(Takings.Sum sum, List<Long> open) {
     OfDay() {
@@ -49,14 +50,14 @@ final class TakingsReader {
     Takings.Sum sum = new Takings.Sum();
     BusinessDay first = new BusinessDay(LocalDate.parse(get.from()));
     Deque<BusinessDay> unknown = new ArrayDeque<>();
-    for (int i = 0; i < get.days(); i++) {
+    for (int i = get.days() - 1; i >= 0; i--) {
       BusinessDay day = first.plus(i);
       Optional<Takings> known = memory.find(get.restaurantId(), day);
       if (known.isPresent()) {
-        sum.add(known.get());
         read(get.restaurantId(), get.atMillis(), unknown, sum);
+        sum.add(known.get());
       } else {
-        unknown.addFirst(day);
+        unknown.addLast(day);
       }
     }
     read(get.restaurantId(), get.atMillis(), unknown, sum);
@@ -132,7 +133,8 @@ final class TakingsReader {
     // Two restaurants can have the same fingerprint.
     if (order.isPresent() && order.get().order().restaurantId().equals(restaurantId)) {
       ofDay.sum.add(order.get().order(), order.get().exactStatus());
-      if (!order.get().exactStatus().isFinal()) {
+      // A merge can bring back an order that was lost.
+      if (order.get().exactStatus() != OrderStatus.COMPLETED) {
         ofDay.open.add(Filing.subjectOf(row.callId()));
       }
     }

@@ -78,9 +78,11 @@ class LimitedBasketTest {
     assertThat(quote.discountPence()).isEqualTo(100);
     assertThat(quote.totalPence()).isEqualTo(quote.subtotalPence() - 100);
     place("k", quote, "lucky");
-    assertThat(quote("LUCKY", 1).issues())
-        .extracting(QuoteIssue::code)
-        .containsExactly(Code.VOUCHER_USED_UP);
+    Quote shown = data.found(new Query.GetQuote(basket("LUCKY", 1), EVENING)).quote();
+    assertThat(shown.issues()).extracting(QuoteIssue::code).containsExactly(Code.VOUCHER_USED_UP);
+    assertThat(shown.discountPence()).isZero();
+    // If the use comes back before the order is decided, the order must have the discount.
+    assertThat(prepared(basket("LUCKY", 1)).quote()).isEqualTo(quote.with(shown.issues().get(0)));
     assertThat(data.answer(new Query.GetVoucher("LUCKY")))
         .isEqualTo(new Answer.FoundVoucher("LUCKY", false, 100, 1, 1));
   }

@@ -205,7 +205,10 @@ public record OpeningHours(
     return spans(day).stream().anyMatch(span -> span.covers(day, at, last));
   }
 
-  /** The next time after this one at which a span begins. Empty if there is none for weeks. */
+  /**
+   * The next time after this one at which a span begins to take orders. Empty if there is none for
+   * weeks.
+   */
   public Optional<Long> nextOpening(long atMillis) {
     Instant at = Instant.ofEpochMilli(atMillis);
     LocalDate today = LocalDate.ofInstant(at, LONDON);
@@ -215,6 +218,8 @@ public record OpeningHours(
           spans(day).stream()
               .map(span -> Span.instant(day, span.opens))
               .filter(at::isBefore)
+              // Last orders, or the change of the clocks, can leave nothing of a short span.
+              .filter(begin -> isOpenAt(begin.toEpochMilli()))
               .min(Comparator.naturalOrder());
       if (opens.isPresent()) {
         return Optional.of(opens.get().toEpochMilli());

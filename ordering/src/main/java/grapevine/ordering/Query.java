@@ -47,7 +47,21 @@ public sealed interface Query<A extends Answer> {
 
   record GetMenu(String restaurantId, long atMillis) implements Query<Answer.FoundMenu> {}
 
-  record GetQuote(QuoteRequest request, long atMillis) implements Query<Answer.Quoted> {}
+  /**
+   * @param customerId whose uses of the voucher count; null, and then not written, without a
+   *     voucher and below {@link #CUSTOMER_LEVEL}
+   */
+  record GetQuote(
+      QuoteRequest request,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String customerId)
+      implements Query<Answer.Quoted> {
+    public static final int CUSTOMER_LEVEL = 6;
+
+    public GetQuote(QuoteRequest request, long atMillis) {
+      this(request, atMillis, null);
+    }
+  }
 
   /**
    * Asked before an order is placed. The answer contains the quote whose prices the order will

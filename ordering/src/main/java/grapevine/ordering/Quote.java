@@ -3,6 +3,7 @@ package grapevine.ordering;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -30,5 +31,26 @@ public record Quote(
     if (orderable != issues.isEmpty()) {
       throw new IllegalArgumentException("orderable means: no issues");
     }
+  }
+
+  public boolean has(QuoteIssue.Code code) {
+    return issues.stream().anyMatch(issue -> issue.code() == code);
+  }
+
+  /** The same prices with one more reason why the basket cannot be ordered. */
+  public Quote with(QuoteIssue issue) {
+    List<QuoteIssue> all = new ArrayList<>(issues);
+    all.add(issue);
+    return new Quote(
+        lines,
+        subtotalPence,
+        discountPence,
+        deliveryFeePence,
+        serviceFeePence,
+        tipPence,
+        totalPence,
+        false,
+        all,
+        arrival);
   }
 }

@@ -29,8 +29,14 @@ final class QuoteApi {
           QuoteRequest basket = JsonBody.read(request, QuoteRequest.class);
           OrderRules.requirePostcode(basket.postcode());
           return call.whenOn(basket.level())
-              .thenCompose(ready -> call.ask(new Query.GetQuote(basket, nowMillis.getAsLong())))
+              .thenCompose(ready -> call.ask(query(call, basket)))
               .thenApply(seen -> Reply.json(200, seen.answer().quote()));
         });
+  }
+
+  private Query.GetQuote query(ClusterCall call, QuoteRequest basket) {
+    boolean isPersonal = basket.voucher() != null && call.level() >= Query.GetQuote.CUSTOMER_LEVEL;
+    return new Query.GetQuote(
+        basket, nowMillis.getAsLong(), isPersonal ? call.customer().id() : null);
   }
 }

@@ -1,6 +1,8 @@
 package grapevine.frontend.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.Hash128;
+import grapevine.common.Json;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -11,8 +13,12 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
+import grapevine.ordering.Order;
 import grapevine.ordering.Postcode;
+import grapevine.ordering.Quarter;
 import grapevine.ordering.Query;
+import grapevine.ordering.Reservation;
+import grapevine.ordering.ReservePlaces;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
 import grapevine.ordering.SetQuarterLimit;
@@ -22,6 +28,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +135,11 @@ final class SlotApi {
                   allowed -> call.ask(new Query.GetRestaurant(restaurantId, nowMillis.getAsLong())))
               .thenCompose(
                   found ->
+                      body.perQuarter() == null || call.level() < Reservation.LEVEL
+                          ? CompletableFuture.completedFuture(null)
+                          : countOpenOrders(call, restaurantId))
+              .thenCompose(
+                  counted ->
                       ForcedCall.decide(
                           call,
                           key,
@@ -135,6 +147,38 @@ final class SlotApi {
                           new SetQuarterLimit(restaurantId, body.perQuarter()),
                           () -> Reply.json(200, shown)));
         });
+  }
+
+  /** Orders that were placed without a limit have no place yet. None is counted twice. */
+  private CompletableFuture<Void> countOpenOrders(ClusterCall call, String restaurantId) {
+    return OpenOrders.of(restaurantId, call::ask)
+        .thenCompose(orders -> reserve(call, restaurantId, places(orders)));
+  }
+
+  private List<ReservePlaces.Place> places(List<Order> orders) {
+    long now = Quarter.of(nowMillis.getAsLong());
+    List<ReservePlaces.Place> places = new ArrayList<>();
+    for (Order order : orders) {
+      long placed = Rfc3339.toMillis(order.placedAt());
+      Timing timing = Timing.placed(order.arrival(), order.wantedAt(), placed);
+      if (timing != null && timing.quarter(placed) >= now) {
+        places.add(new ReservePlaces.Place(order.id(), timing.quarter(placed)));
+      }
+    }
+    return places;
+  }
+
+  private static CompletableFuture<Void> reserve(
+      ClusterCall call, String restaurantId, List<ReservePlaces.Place> places) {
+    if (places.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    int count = Math.min(places.size(), Query.MAX_LIMIT);
+    Operation first = new ReservePlaces(restaurantId, places.subList(0, count));
+    Hash128 id = Hash128.of("grapevine/call/places/1", Json.bytes(first));
+    return call.force(id, id, first)
+        .thenAccept(ruled -> ForcedRefusals.requireDone(ruled.result()))
+        .thenCompose(done -> reserve(call, restaurantId, places.subList(count, places.size())));
   }
 
   /** Refuses an order for a full quarter, and offers the next ones that have a place. */

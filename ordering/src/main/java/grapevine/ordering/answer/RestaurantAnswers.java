@@ -16,7 +16,9 @@ import grapevine.ordering.QuoteRequest;
 import grapevine.ordering.RestaurantPage;
 import grapevine.ordering.RestaurantSummary;
 import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
 import grapevine.ordering.VoucherCode;
+import grapevine.ordering.VoucherSpelling;
 import grapevine.ordering.VoucherUse;
 import grapevine.ordering.answer.KitchenReader.Run;
 import grapevine.ordering.answer.OrderReader.Found;
@@ -151,8 +153,8 @@ final class RestaurantAnswers {
     if (restaurant.isEmpty()) {
       return CatalogueQueries.restaurantUnknown();
     }
-    Limits limits = facts.limits(request, voucherUse(request), null, get.atMillis());
-    return new Answer.Quoted(quote(restaurant.get(), request, limits, get.atMillis()));
+    Limits limits = facts.limits(request, voucherUse(request), get.customerId(), get.atMillis());
+    return new Answer.Quoted(shownQuote(restaurant.get(), request, limits, get.atMillis()));
   }
 
   /** The request with the voucher that its customer means, or the same request. */
@@ -171,6 +173,12 @@ final class RestaurantAnswers {
         || isVoucher(code.get())) {
       return Optional.empty();
     }
+    Optional<VoucherSpelling> kept =
+        facts.find(VoucherSpelling.key(code.get()), VoucherSpelling.class);
+    if (kept.isPresent()) {
+      return Optional.of(kept.get().code());
+    }
+    // Built-in vouchers, and those issued before feature level 6, have no such fact.
     for (String alike : TypedVoucher.alike(code.get())) {
       if (isVoucher(alike)) {
         return Optional.of(alike);
@@ -197,12 +205,31 @@ final class RestaurantAnswers {
     return isSaid ? restaurant.map(Restaurant::position).orElse(null) : null;
   }
 
+  /**
+   * The quote whose prices an order keeps. It has the discount even of a voucher that is used up,
+   * because a use can come back before the forced sequence decides the order.
+   */
   Quote quote(Restaurant restaurant, QuoteRequest request, Limits limits, long atMillis)
+      throws CommittedState.Outdated {
+    return limits.isVoucherUsedUp()
+        ? shownQuote(restaurant, request, limits.withVoucherLeft(), atMillis)
+            .with(Limits.VOUCHER_USED_UP)
+        : shownQuote(restaurant, request, limits, atMillis);
+  }
+
+  private Quote shownQuote(
+      Restaurant restaurant, QuoteRequest request, Limits limits, long atMillis)
       throws CommittedState.Outdated {
     Optional<Postcode> postcode = Postcode.parse(request.postcode());
     Optional<Place> place =
         postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place();
-    return catalogue.quote(restaurant, request, place, limits, atMillis);
+    Quote quote = catalogue.quote(restaurant, request, place, limits, atMillis);
+    if (quote.orderable() || !limits.quarters().isLimited()) {
+      return quote;
+    }
+    // A refusal may name another time, which can be on any day that takes orders.
+    Quarters all = facts.quarters(restaurant.id(), atMillis, atMillis + Timing.AHEAD_MILLIS_MAX);
+    return catalogue.quote(restaurant, request, place, limits.with(all), atMillis);
   }
 
   Answer answer(Query.OfKitchen<?> query) throws CommittedState.Outdated {

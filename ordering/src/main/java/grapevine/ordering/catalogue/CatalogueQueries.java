@@ -6,6 +6,7 @@ import grapevine.ordering.Query;
 import grapevine.ordering.Quote;
 import grapevine.ordering.QuoteRequest;
 import grapevine.ordering.RestaurantSummary;
+import grapevine.ordering.Service;
 import grapevine.ordering.Slot;
 import grapevine.ordering.text.TypedPostcode;
 import java.util.Collection;
@@ -128,6 +129,16 @@ public final class CatalogueQueries {
   /** The quarters of an hour for which the restaurant takes orders; see {@link Query.ListSlots}. */
   public static List<Slot> slots(
       Restaurant restaurant, Query.ListSlots query, Optional<Place> place, Quarters quarters) {
+    boolean isServed =
+        query.postcode() == null
+            ? restaurant.offers(Service.COLLECTION)
+            : restaurant.offers(Service.DELIVERY)
+                && place
+                    .filter(at -> restaurant.reaches(query.postcode(), at.position()))
+                    .isPresent();
+    if (!isServed) {
+      return List.of();
+    }
     int metres = place.map(at -> restaurant.position().metresTo(at.position())).orElse(0);
     return new TimeCheck(restaurant, restaurant.timing(metres, null), quarters, query.atMillis())
         .free(query.fromMillis(), query.untilMillis(), query.limit());

@@ -24,6 +24,18 @@ public record Limits(
     StockFact stock, VoucherFact voucher, boolean isVoucherUsedUp, Quarters quarters) {
   public static final Limits NONE = new Limits(StockFact.NONE, null, false, Quarters.UNLIMITED);
 
+  public static final QuoteIssue VOUCHER_USED_UP =
+      new QuoteIssue(
+          QuoteIssue.Code.VOUCHER_USED_UP, "/voucher", "it was used as often as it may be");
+
+  public Limits withVoucherLeft() {
+    return new Limits(stock, voucher, false, quarters);
+  }
+
+  public Limits with(Quarters others) {
+    return new Limits(stock, voucher, isVoucherUsedUp, others);
+  }
+
   /** Whether anything in the basket is limited. */
   public boolean touch(QuoteRequest request) {
     return voucher != null
@@ -79,9 +91,7 @@ public record Limits(
    */
   Optional<Long> discount(long subtotalPence, List<QuoteIssue> issues) {
     if (isVoucherUsedUp) {
-      issues.add(
-          new QuoteIssue(
-              QuoteIssue.Code.VOUCHER_USED_UP, "/voucher", "it was used as often as it may be"));
+      issues.add(VOUCHER_USED_UP);
       return Optional.of(0L);
     }
     return Optional.ofNullable(voucher).map(issued -> issued.discountOn(subtotalPence));

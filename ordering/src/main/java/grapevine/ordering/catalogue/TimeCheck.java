@@ -30,7 +30,7 @@ record TimeCheck(Restaurant restaurant, Timing timing, Quarters quarters, long n
     Optional<QuoteIssue> closed = closed();
     closed.ifPresent(issues::add);
     if (closed.isEmpty() && quarters.isFull(timing.quarter(nowMillis))) {
-      String detail = "no more orders are taken for this time; choose another";
+      String detail = "no more orders are taken for this time; " + advice();
       issues.add(new QuoteIssue(Code.QUARTER_FULL, WANTED_AT, detail));
     }
     return closed.isEmpty();
@@ -39,29 +39,43 @@ record TimeCheck(Restaurant restaurant, Timing timing, Quarters quarters, long n
   private Optional<QuoteIssue> closed() {
     Long wanted = timing.wantedAtMillis();
     if (wanted != null && wanted < timing.after(nowMillis)) {
-      String earliest = LONDON_TIME.format(Instant.ofEpochMilli(earliest()));
-      String detail = "the food can be there from " + earliest;
+      String detail = "the food cannot be there by then; " + advice();
       return Optional.of(new QuoteIssue(Code.TOO_SOON, WANTED_AT, detail));
     }
     if (wanted != null && wanted > nowMillis + Timing.AHEAD_MILLIS_MAX) {
-      String detail = "choose a time in the next 14 days";
+      String detail = "orders are taken at most 14 days ahead; " + advice();
       return Optional.of(new QuoteIssue(Code.TOO_FAR_AHEAD, WANTED_AT, detail));
     }
     if (restaurant.isOpenAt(timing.cookAt(nowMillis))) {
       return Optional.empty();
     }
-    String detail =
-        restaurant.name()
-            + (wanted == null
-                ? " is closed now; order for later"
-                : " is closed then; choose another time");
+    String when = wanted == null ? "now" + opening() : "then";
+    String detail = restaurant.name() + " is closed " + when + "; " + advice();
     return Optional.of(
         new QuoteIssue(Code.CLOSED, wanted == null ? "/restaurantId" : WANTED_AT, detail));
   }
 
-  /** The first quarter of an hour in which the food can be there. */
-  private long earliest() {
-    return Quarter.from(timing.after(nowMillis));
+  private String opening() {
+    return restaurant.opensAfter(nowMillis).map(at -> " and opens on " + london(at)).orElse("");
+  }
+
+  /** Names a time that would be taken: the next after the wanted one, or else the first of all. */
+  private String advice() {
+    Long wanted = timing.wantedAtMillis();
+    return firstFree(wanted == null ? nowMillis : wanted)
+        .or(() -> firstFree(nowMillis))
+        .map(at -> "you can order for " + london(at))
+        .orElse("no time is free in the next 14 days");
+  }
+
+  private Optional<Long> firstFree(long fromMillis) {
+    return free(fromMillis, Long.MAX_VALUE, 1).stream()
+        .findFirst()
+        .map(slot -> Rfc3339.toMillis(slot.at()));
+  }
+
+  private static String london(long atMillis) {
+    return LONDON_TIME.format(Instant.ofEpochMilli(atMillis));
   }
 
   /**
@@ -72,12 +86,21 @@ record TimeCheck(Restaurant restaurant, Timing timing, Quarters quarters, long n
   List<Slot> free(long fromMillis, long untilMillis, int limit) {
     List<Slot> free = new ArrayList<>();
     long last = Math.min(untilMillis - 1, nowMillis + Timing.AHEAD_MILLIS_MAX);
-    long quarter = Math.max(Quarter.from(fromMillis), earliest());
+    long quarter = Quarter.from(Math.max(fromMillis, timing.after(nowMillis)));
     while (quarter <= last && free.size() < limit) {
-      if (restaurant.isOpenAt(quarter - timing.after(0)) && !quarters.isFull(quarter)) {
-        free.add(new Slot(Rfc3339.ofMillis(quarter), quarters.left(quarter)));
+      long cookAt = quarter - timing.after(0);
+      if (restaurant.isOpenAt(cookAt)) {
+        if (!quarters.isFull(quarter)) {
+          free.add(new Slot(Rfc3339.ofMillis(quarter), quarters.left(quarter)));
+        }
+        quarter += Quarter.MILLIS;
+      } else {
+        quarter =
+            restaurant
+                .opensAfter(cookAt)
+                .map(opens -> Quarter.from(timing.after(opens)))
+                .orElse(Long.MAX_VALUE);
       }
-      quarter += Quarter.MILLIS;
     }
     return free;
   }

@@ -45,7 +45,7 @@ class TimeCheckTest {
   void a_time_too_soon_or_too_far_ahead_is_refused_with_a_better_one() {
     Quote soon = quote("2026-11-23T09:05:00Z", Quarters.UNLIMITED);
     assertThat(codes(soon)).containsExactly(Code.TOO_SOON);
-    assertThat(soon.issues().get(0).detail()).contains("Mon 23 Nov 09:");
+    assertThat(soon.issues().get(0).detail()).contains("Mon 23 Nov 17:");
     assertThat(codes(quote("2026-12-24T19:00:00Z", Quarters.UNLIMITED)))
         .containsExactly(Code.TOO_FAR_AHEAD);
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.Answer;
+import grapevine.client.text.AffectedText;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.Screen;
 import grapevine.ordering.text.TypedHours;
@@ -157,6 +158,6 @@ public final class HoursCommand extends SettingCommand {
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return KitchenText.hours(answer.json());
+    return AffectedText.below(KitchenText.hours(answer.json()), screen, answer.json());
   }
 }

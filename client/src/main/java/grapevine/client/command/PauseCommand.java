@@ -3,6 +3,7 @@ package grapevine.client.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import grapevine.api.internal.Answer;
+import grapevine.client.text.AffectedText;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.Screen;
 import grapevine.client.text.TimeAhead;
@@ -73,6 +74,6 @@ public final class PauseCommand extends SettingCommand {
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return KitchenText.pause(screen, answer.json());
+    return AffectedText.below(KitchenText.pause(screen, answer.json()), screen, answer.json());
   }
 }

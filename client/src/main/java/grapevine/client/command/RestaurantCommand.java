@@ -7,6 +7,7 @@ import grapevine.api.internal.Answer;
 import grapevine.api.internal.RequestFailed;
 import grapevine.client.api.ExitCode;
 import grapevine.client.api.GrapevineApi;
+import grapevine.client.text.AffectedText;
 import grapevine.client.text.Printable;
 import grapevine.client.text.ProfileText;
 import grapevine.client.text.RestaurantsText;
@@ -133,7 +134,7 @@ public final class RestaurantCommand implements Runnable {
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return ProfileText.lines(screen, answer.json());
+      return AffectedText.below(ProfileText.lines(screen, answer.json()), screen, answer.json());
     }
   }
 
@@ -227,7 +228,7 @@ public final class RestaurantCommand implements Runnable {
     final List<String> show(Screen screen, Answer answer) {
       return answer.json().path("listed").asBoolean()
           ? List.of(screen.good("On the lists: customers find it."))
-          : List.of(screen.bad(HIDDEN));
+          : AffectedText.below(List.of(screen.bad(HIDDEN)), screen, answer.json());
     }
   }
 

@@ -139,7 +139,9 @@ final class ProfileApi {
                           Talk.requestHash(call, body),
                           new KitchenEdit.SetProfile(id, profile, nowMillis.getAsLong())))
               .thenCompose(acknowledged -> call.readBack(new Query.GetRestaurant(id, 0)))
-              .thenApply(seen -> Reply.json(200, new Shown(id, seen.answer().profile())));
+              .thenApply(seen -> seen.answer().profile())
+              .thenCompose(
+                  changed -> affected(call, id).afterProfile(new Shown(id, changed), changed));
         });
   }
 
@@ -172,7 +174,14 @@ final class ProfileApi {
                           call.callId(key),
                           Talk.requestHash(call, body),
                           new KitchenEdit.SetListed(id, body.listed(), nowMillis.getAsLong())))
-              .thenApply(acknowledged -> Reply.json(200, new ListedReply(id, body.listed())));
+              .thenCompose(
+                  acknowledged ->
+                      affected(call, id)
+                          .afterListing(new ListedReply(id, body.listed()), body.listed()));
         });
+  }
+
+  private AffectedOrders affected(ClusterCall call, String id) {
+    return new AffectedOrders(call, id, nowMillis.getAsLong());
   }
 }

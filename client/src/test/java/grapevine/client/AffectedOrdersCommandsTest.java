@@ -1,0 +1,47 @@
+package grapevine.client;
+
+import static grapevine.client.ClientFixture.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands that change a restaurant's settings show the orders that the answer names. */
+class AffectedOrdersCommandsTest {
+  private static final String SUNDAY =
+      "{\"id\":\"o-77\",\"number\":\"KD 471\",\"wantedAt\":\"2027-07-04T18:00:00Z\"}";
+
+  @TempDir Path folder;
+  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "hours r-1 mon=12:00-14:00",
+        "pause r-1 tomorrow",
+        "restaurant hide r-1",
+        "restaurant edit r-1 --no-delivery"
+      })
+  void the_orders_are_listed_with_what_to_do_next(String command) {
+    answer(SUNDAY + ",{\"id\":\"o-78\",\"number\":\"MR 002\",\"wantedAt\":null}");
+    assertThat(client.runFirst(command.split(" ", -1))).isZero();
+    assertThat(client.out)
+        .contains(
+            "These 2 orders",
+            "KD 471  Sun 4 Jul 19:00   o-77",
+            "MR 002  for now           o-78",
+            "grapevine reject ORDER");
+
+    answer("");
+    assertThat(client.runFirst(command.split(" ", -1))).isZero();
+    assertThat(client.out).doesNotContain("no longer", "reject");
+  }
+
+  private void answer(String orders) {
+    client.first.enqueue(
+        json(200, "{\"restaurantId\":\"r-1\",\"affectedOrders\":[" + orders + "]}").build());
+  }
+}

@@ -7,7 +7,8 @@ import java.util.OptionalInt;
 
 /**
  * The item of a numbered list that the user typed, by its number, its name or a part of its name.
- * If the text matches more than one item, {@code candidates} has their names.
+ * If the text matches more than one item, {@code candidates} has their names, and the numbers of
+ * those that share a name.
  */
 public record Chosen(OptionalInt index, List<String> candidates) {
   private static final int CANDIDATES_MAX = 4;
@@ -21,19 +22,21 @@ public record Chosen(OptionalInt index, List<String> candidates) {
       return new Chosen(OptionalInt.of(number.getAsInt() - 1), List.of());
     }
     String wanted = typed.toLowerCase(Locale.ROOT);
+    List<String> lower = names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
+    boolean isWholeName = lower.contains(wanted);
     List<Integer> found = new ArrayList<>();
+    List<String> candidates = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
-      String name = names.get(i).toLowerCase(Locale.ROOT);
-      if (name.equals(wanted)) {
-        return new Chosen(OptionalInt.of(i), List.of());
-      }
-      if (name.contains(wanted)) {
+      String name = lower.get(i);
+      if (isWholeName ? name.equals(wanted) : name.contains(wanted)) {
+        boolean isShared = lower.indexOf(name) != lower.lastIndexOf(name);
         found.add(i);
+        candidates.add(names.get(i) + (isShared ? " (type " + (i + 1) + ")" : ""));
       }
     }
     return found.size() == 1
         ? new Chosen(OptionalInt.of(found.get(0)), List.of())
-        : new Chosen(OptionalInt.empty(), found.stream().map(names::get).toList());
+        : new Chosen(OptionalInt.empty(), candidates);
   }
 
   /** The message if the text does not match exactly one item. */

@@ -130,14 +130,6 @@ class LiveDataTest {
     assertThat(ann.fetchedAt()).isEqualTo("2026-11-21T19:00:00.000Z");
     Menu menu = data.found(new Query.GetMenu(ANN, NOW)).menu();
     assertThat(menu.demo()).isTrue();
-    assertThat(menu.categories().stream().flatMap(category -> category.items().stream()))
-        .as("a real restaurant has stated nothing about invented dishes")
-        .isNotEmpty()
-        .allMatch(
-            item ->
-                item.diet().isEmpty()
-                    && item.allergens().isEmpty()
-                    && !Boolean.TRUE.equals(item.allergensStated()));
     assertThat(menu.categories()).isNotEmpty();
   }
 

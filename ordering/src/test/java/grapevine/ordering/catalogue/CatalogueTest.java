@@ -7,6 +7,7 @@ import grapevine.ordering.KitchenDish;
 import grapevine.ordering.Menu;
 import grapevine.ordering.Position;
 import grapevine.ordering.Postcode;
+import grapevine.ordering.ProviderFact.RestaurantFound;
 import grapevine.ordering.Sizes;
 import java.time.Duration;
 import java.time.Instant;
@@ -146,5 +147,20 @@ class CatalogueTest {
         }
       }
     }
+  }
+
+  @Test
+  void a_real_restaurant_states_nothing_about_the_dishes_that_are_invented_for_it() {
+    RestaurantFound found =
+        new RestaurantFound(
+            "osm-node-1", "Ann's", 54.767, -1.573, List.of("indian"), null, null, 7L);
+    assertThat(CATALOGUE.restaurantOf(found).kitchen().dishes())
+        .isNotEmpty()
+        .allMatch(
+            dish -> dish.diet().isEmpty() && dish.allergens().isEmpty() && !dish.allergensStated())
+        .flatMap(KitchenDish::options)
+        .flatMap(Menu.Option::choices)
+        .isNotEmpty()
+        .allMatch(choice -> choice.diet() == null && choice.allergens() == null);
   }
 }

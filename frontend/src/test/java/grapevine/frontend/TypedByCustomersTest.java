@@ -118,6 +118,12 @@ class TypedByCustomersTest {
     requireRedeemed("V-608C40-SA", "A-B-CDE-F-GH-IJ", "SUMMER-OF-TWENTYTWENTYSEVEN");
   }
 
+  @Test
+  void a_voucher_is_found_wherever_its_dashes_are() {
+    frontEnd.cluster().hasLevel(6);
+    requireRedeemed("V-608C40-SA", "A-LONG-CODE-WITH-VERY-MANY-PARTS", "TWO--DASHES-");
+  }
+
   private void requireRedeemed(String... codes) {
     for (String code : codes) {
       assertThat(issue(code).status()).as(code).isEqualTo(201);

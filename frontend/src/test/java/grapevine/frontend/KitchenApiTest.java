@@ -2,6 +2,8 @@ package grapevine.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
@@ -84,7 +86,7 @@ class KitchenApiTest {
     HttpAnswer hours = put(path + "/hours", "{\"hours\":{\"fri-sat\":[[\"18:00\",\"02:30\"]]}}");
     assertThat(hours.json().at("/hours/sat").toString()).isEqualTo("[[\"18:00\",\"02:30\"]]");
     assertThat(hours.json().at("/hours/sun")).isEmpty();
-    assertThat(frontEnd.get(path + "/hours", owner).json()).isEqualTo(hours.json());
+    assertThat(frontEnd.get(path + "/hours", owner).json()).isEqualTo(setting(hours));
     HttpAnswer typed =
         put(
             path + "/hours",
@@ -92,7 +94,7 @@ class KitchenApiTest {
     assertThat(typed.json()).as("as people type it").isEqualTo(hours.json());
     HttpAnswer pause = put(path + "/pause", "{\"until\":\"2027-01-20T00:00:00Z\"}");
     assertThat(pause.text("until")).isEqualTo("2027-01-20T00:00:00.000Z");
-    assertThat(frontEnd.get(path + "/pause", owner).json()).isEqualTo(pause.json());
+    assertThat(frontEnd.get(path + "/pause", owner).json()).isEqualTo(setting(pause));
     assertThat(put(path + "/pause", "{\"until\":null}").json().path("until").isNull()).isTrue();
     HttpAnswer terms =
         put(
@@ -234,5 +236,11 @@ class KitchenApiTest {
 
   private HttpAnswer post(String path, String key, String json) {
     return frontEnd.post(path, json, "Idempotency-Key", key, owner[0], owner[1]);
+  }
+
+  /** The answer to a change, as a {@code GET} would show it. */
+  private static JsonNode setting(HttpAnswer changed) {
+    ObjectNode shown = changed.json().deepCopy();
+    return shown.without("affectedOrders");
   }
 }

@@ -122,18 +122,21 @@ public record KitchenDish(
 
   /** The dish as customers see it, without choices that are off the menu. */
   public Menu.Item item() {
+    List<Menu.Option> shown = options.stream().map(Menu.Option::onMenu).toList();
+    // Nobody can order a dish whose required choices are off the menu.
+    boolean hasChoices = shown.stream().allMatch(option -> option.choices().size() >= option.min());
     return new Menu.Item(
         id,
         name,
         pricePence,
         diet,
         allergens,
-        inStock,
+        inStock && hasChoices,
         null,
-        options.stream().map(Menu.Option::onMenu).toList(),
+        shown,
         description,
         allergensStated,
-        backAt);
+        hasChoices ? backAt : null);
   }
 
   /** The dish at this time: one that had run out can be back. */

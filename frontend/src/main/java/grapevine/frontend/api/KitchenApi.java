@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -118,16 +119,16 @@ final class KitchenApi {
   }
 
   private CompletableFuture<Reply> setHours(ApiRequest request) {
-    return set(
+    return change(
         request,
         KitchenRequest.Hours.class,
         (body, kitchen) ->
             new KitchenEdit.SetHours(kitchen.restaurantId(), body.onto(kitchen.hours()), now()),
-        KitchenApi::hours);
+        (call, kitchen) -> affected(call, kitchen).afterHours(hours(kitchen), kitchen.hours()));
   }
 
   private CompletableFuture<Reply> setPause(ApiRequest request) {
-    return set(
+    return change(
         request,
         KitchenRequest.Pause.class,
         (body, kitchen) -> {
@@ -135,7 +136,12 @@ final class KitchenApi {
           return new KitchenEdit.SetPause(
               kitchen.restaurantId(), body.untilMillis(kitchen.hours(), at), at);
         },
-        KitchenApi::pause);
+        (call, kitchen) ->
+            affected(call, kitchen).afterPause(pause(kitchen), kitchen.pausedUntilMillis()));
+  }
+
+  private AffectedOrders affected(ClusterCall call, Kitchen kitchen) {
+    return new AffectedOrders(call, kitchen.restaurantId(), now());
   }
 
   private CompletableFuture<Reply> setTerms(ApiRequest request) {
@@ -161,6 +167,18 @@ final class KitchenApi {
 
   private <T> CompletableFuture<Reply> set(
       ApiRequest request, Class<T> type, Plan<T> plan, Function<Kitchen, Object> part) {
+    return change(
+        request,
+        type,
+        plan,
+        (call, kitchen) -> CompletableFuture.completedFuture(Reply.json(200, part.apply(kitchen))));
+  }
+
+  private <T> CompletableFuture<Reply> change(
+      ApiRequest request,
+      Class<T> type,
+      Plan<T> plan,
+      BiFunction<ClusterCall, Kitchen, CompletableFuture<Reply>> reply) {
     IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
     return calls.answer(
         request,
@@ -168,7 +186,7 @@ final class KitchenApi {
           T body = JsonBody.read(request, type);
           return kitchen(call, RestaurantApi.restaurantId(request))
               .thenCompose(kitchen -> make(call, key, body, plan.of(body, kitchen)))
-              .thenApply(kitchen -> Reply.json(200, part.apply(kitchen)));
+              .thenCompose(kitchen -> reply.apply(call, kitchen));
         });
   }
 

@@ -102,7 +102,12 @@ final class PlaceOrder {
       requireSameRequest(placement, prepared);
       return CompletableFuture.completedFuture(replayed(prepared.existing(), seen.durability()));
     }
-    boolean isUsedUp = prepared.mustBeForced() && isOnlyUsedUp(prepared.quote());
+    // What is used up can come back before the order is decided, so the price must be agreed too.
+    // But a quote for a voucher that is used up has shown the customer no discount.
+    boolean isAgreed =
+        isPriceAgreed(placement.request(), prepared.quote())
+            || prepared.quote().has(Code.VOUCHER_USED_UP);
+    boolean isUsedUp = prepared.mustBeForced() && isOnlyUsedUp(prepared.quote()) && isAgreed;
     if (!isUsedUp) {
       requireOrderable(placement.request(), prepared.quote());
     }

@@ -135,6 +135,18 @@ class DeskTest {
     String[] nowhere = {"kitchen", "r-1", "--print", folder.resolve("no/where").toString()};
     assertThat(client.run(url(client.first), words, nowhere)).isEqualTo(2);
     assertThat(client.err).contains("name the printer's device");
+    assertThat(
+            client.run(
+                url(client.first),
+                words,
+                "kitchen",
+                "r-1",
+                "--print",
+                file.toString(),
+                "--paper",
+                "32"))
+        .isEqualTo(2);
+    assertThat(client.err).contains("--paper must be 58 or 80");
   }
 
   @Test

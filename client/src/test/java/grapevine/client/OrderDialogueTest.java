@@ -183,8 +183,8 @@ class OrderDialogueTest {
     String input = TO_REVIEW + "\n" + DETAILS + "yes\n";
     assertThat(client.run(url(client.first), input, "order")).isZero();
     assertThat(client.out.replaceAll("\\s+", " "))
-        .containsOnlyOnce("ACCEPTED, ready at 18:25 UTC")
-        .contains("PLACED ACCEPTED, ready at 18:25 UTC COMPLETED To see it again:");
+        .containsOnlyOnce("ACCEPTED, ready at 18:25")
+        .contains("PLACED ACCEPTED, ready at 18:25 COMPLETED To see it again:");
   }
 
   @Test

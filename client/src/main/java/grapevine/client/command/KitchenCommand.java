@@ -3,11 +3,13 @@ package grapevine.client.command;
 import grapevine.client.api.ExitCode;
 import grapevine.client.api.GrapevineApi;
 import grapevine.client.desk.KitchenDesk;
+import grapevine.client.desk.Printing;
 import grapevine.client.dialogue.Prompt;
 import grapevine.client.text.Screen;
+import grapevine.client.ticket.Paper;
+import grapevine.client.ticket.PrinterPort;
+import grapevine.client.ticket.Ticket;
 import grapevine.client.ticket.TicketPrinter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -23,6 +25,7 @@ import picocli.CommandLine.Option;
       "  grapevine kitchen RESTAURANT",
       "  grapevine kitchen dh1-3le-burger --session kitchen.json",
       "  grapevine kitchen RESTAURANT --print /dev/usb/lp0",
+      "  grapevine kitchen RESTAURANT --print 192.168.1.50:9100 --paper 58",
       "",
       "Type ? for the list of commands, q to quit."
     })
@@ -31,29 +34,48 @@ public final class KitchenCommand extends DialogueCommand {
 
   @Option(
       names = "--print",
-      paramLabel = "DEVICE",
-      description = "Print each accepted order on this thermal printer (ESC/POS), or into a file.")
-  private Path device;
+      paramLabel = "PRINTER",
+      description =
+          "Print each accepted order on this thermal printer (ESC/POS): its device, its HOST:9100, or a file.")
+  private String printer;
+
+  @Option(
+      names = "--paper",
+      paramLabel = "MM",
+      description = "The width of its paper: 58 (32 columns), or 80 (42 columns, the default).")
+  private String paper;
 
   @Override
   ExitCode talk(GrapevineApi api, Prompt prompt, Screen screen) {
-    if (device == null) {
+    if (printer == null) {
+      if (paper != null) {
+        throw usage("--paper needs --print");
+      }
       return new KitchenDesk(api, prompt, screen, restaurant.id(), Optional.empty()).run();
     }
-    requireWritable();
-    Consumer<String> problems = problem -> screen.wrap(problem).forEach(prompt::print);
-    try (TicketPrinter printer = new TicketPrinter(device, problems)) {
-      return new KitchenDesk(api, prompt, screen, restaurant.id(), Optional.of(printer)).run();
+    Ticket ticket = new Ticket(paper());
+    PrinterPort port = port();
+    screen.paragraph("Tickets go to " + port.name() + ".");
+    Consumer<String> news = text -> screen.wrap(text).forEach(prompt::print);
+    try (TicketPrinter tickets = new TicketPrinter(port, news)) {
+      Printing printing = new Printing(tickets, ticket, news);
+      return new KitchenDesk(api, prompt, screen, restaurant.id(), Optional.of(printing)).run();
     }
   }
 
-  private void requireWritable() {
-    boolean isFine =
-        Files.exists(device)
-            ? Files.isWritable(device) && !Files.isDirectory(device)
-            : Files.isDirectory(device.toAbsolutePath().getParent());
-    if (!isFine) {
-      throw usage("cannot write to " + device + ": name the printer's device, or a file");
+  private Paper paper() {
+    return switch (paper == null ? "80" : paper) {
+      case "58", "58mm" -> Paper.MM_58;
+      case "80", "80mm" -> Paper.MM_80;
+      default -> throw usage("--paper must be 58 or 80");
+    };
+  }
+
+  private PrinterPort port() {
+    try {
+      return PrinterPort.of(printer);
+    } catch (IllegalArgumentException e) {
+      throw usage(e.getMessage());
     }
   }
 

@@ -48,6 +48,9 @@ final class WaitDisplay implements WaitListener {
 
   @Override
   public synchronized void waitStarted(Call call) {
+    if (isInBackground()) {
+      return;
+    }
     waitedFor = call;
     turn = 0;
     if (isTerminal) {
@@ -66,6 +69,9 @@ final class WaitDisplay implements WaitListener {
 
   @Override
   public synchronized void waitEnded() {
+    if (isInBackground()) {
+      return;
+    }
     if (turns != null) {
       turns.cancel(false);
       turns = null;
@@ -73,6 +79,14 @@ final class WaitDisplay implements WaitListener {
     outputFollows();
     turn = 0;
     waitedFor = null;
+  }
+
+  /**
+   * A live view also asks by itself. The user does not wait for that, and may have a write under
+   * way.
+   */
+  private static boolean isInBackground() {
+    return Thread.currentThread().isDaemon();
   }
 
   private synchronized void show() {

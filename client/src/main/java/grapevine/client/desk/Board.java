@@ -34,10 +34,16 @@ final class Board {
     HERE,
     /** Too old, or too far away, for the first page of its list. */
     BEYOND,
+    /** Gone from a kitchen's list, and nobody has said why yet. */
+    LEFT,
     GONE
   }
 
   private record Entry(int number, JsonNode order, String list, Place place) {
+    boolean isGone() {
+      return place == Place.LEFT || place == Place.GONE;
+    }
+
     Entry at(Place other) {
       return new Entry(number, order, list, other);
     }
@@ -47,7 +53,22 @@ final class Board {
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
   private final Map<String, JsonNode> lists = new LinkedHashMap<>();
+  private final boolean isKitchen;
   private int highest;
+
+  /** A courier's board. */
+  Board() {
+    this(false);
+  }
+
+  private Board(boolean isKitchen) {
+    this.isKitchen = isKitchen;
+  }
+
+  /** It names couriers, and reports an order that has left only when it is told why. */
+  static Board ofKitchen() {
+    return new Board(true);
+  }
 
   /**
    * Stores the current page of a list and returns messages about the changes. The oldest order
@@ -83,13 +104,15 @@ final class Board {
     List<String> news = new ArrayList<>();
     for (Map.Entry<String, Entry> each : entries.entrySet()) {
       Entry entry = each.getValue();
-      if (present.containsKey(each.getKey()) || entry.place() == Place.GONE) {
+      if (present.containsKey(each.getKey()) || entry.isGone()) {
         continue;
       }
       JsonNode page = lists.get(entry.list());
       Optional<JsonNode> then = entry.list().equals(list) ? before : Optional.of(page);
       if (Watch.isCut(page) && then.map(it -> isOldest(each.getKey(), it, page)).orElse(true)) {
         each.setValue(entry.at(Place.BEYOND));
+      } else if (isKitchen) {
+        each.setValue(entry.at(Place.LEFT));
       } else {
         each.setValue(entry.at(Place.GONE));
         news.add(
@@ -99,6 +122,30 @@ final class Board {
       }
     }
     return news;
+  }
+
+  /** The orders that have left a kitchen's list, as they were seen last. */
+  synchronized List<JsonNode> unexplained() {
+    return entries.values().stream()
+        .filter(entry -> entry.place() == Place.LEFT)
+        .map(Entry::order)
+        .toList();
+  }
+
+  /** Takes one of those as it is now. Returns a message, unless the user has ended it here. */
+  synchronized Optional<String> explain(Screen screen, JsonNode order) {
+    Entry known = entries.get(Printable.of(order, "id"));
+    entries.put(
+        Printable.of(order, "id"), new Entry(known.number(), order, known.list(), Place.GONE));
+    if (OrderText.isFinal(known.order())
+        && known.order().path("status").equals(order.path("status"))) {
+      return Optional.empty();
+    }
+    String which = known.number() + ": " + OrderText.number(order) + ". ";
+    if (OrderText.isCalledOff(order)) {
+      return Optional.of(screen.bad("CANCELLED ") + which + OrderText.ending(order));
+    }
+    return Optional.of(which + OrderText.ending(order));
   }
 
   private static String more(JsonNode page) {
@@ -134,12 +181,24 @@ final class Board {
       String word = cameUp(id, before.get(), lists.get(list)) ? "OLDER " : "NEW ";
       return Optional.of(screen.good(word) + number + ": " + told(screen, order));
     }
-    if (known.place() == Place.GONE) {
+    if (known.isGone()) {
       return Optional.of(number + " is here again: " + told(screen, order));
     }
     String was = Printable.of(known.order(), "status");
     String now = Printable.of(order, "status");
-    return was.equals(now) ? Optional.empty() : Optional.of(number + " is now " + now);
+    String courier = isKitchen ? OrderText.courier(order) : "";
+    if (!was.equals(now)) {
+      return Optional.of(number + " is now " + now + (courier.isEmpty() ? "" : ". " + courier));
+    }
+    if (!isKitchen || courier.equals(OrderText.courier(known.order()))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        number
+            + ": "
+            + OrderText.number(order)
+            + ". "
+            + (courier.isEmpty() ? "The courier has given it back." : courier));
   }
 
   private static String told(Screen screen, JsonNode order) {
@@ -219,7 +278,7 @@ final class Board {
             .toList();
     List<Entry> here = here();
     if (here.isEmpty()) {
-      return more.isEmpty() ? List.of("No orders yet. New ones appear by themselves.") : more;
+      return more.isEmpty() ? List.of("No open orders. New ones appear by themselves.") : more;
     }
     Table table =
         new Table(
@@ -249,6 +308,10 @@ final class Board {
       lines.add(rows.get(i + 1));
       for (String line : OrderText.people(here.get(i).order())) {
         lines.addAll(screen.indented(MARGIN, line));
+      }
+      String courier = OrderText.courier(here.get(i).order());
+      if (isKitchen && !courier.isEmpty()) {
+        lines.addAll(screen.indented(MARGIN, courier));
       }
     }
     lines.addAll(more);

@@ -20,7 +20,7 @@ public final class CourierDesk extends Desk {
    * @param area empty for the offers of all places
    */
   public CourierDesk(GrapevineApi api, Prompt prompt, Screen screen, Optional<Area> area) {
-    super(api, prompt, screen);
+    super(api, prompt, screen, new Board());
     this.area = area;
     add(moves().plain("claim", "claim a delivery"));
     add(moves().plain("release", "give a claimed delivery back"));

@@ -32,13 +32,14 @@ public abstract class Desk {
   private final GrapevineApi api;
   private final Prompt prompt;
   private final Screen screen;
-  private final Board board = new Board();
+  private final Board board;
   private final Moves moves;
   private final List<Command> commands = new ArrayList<>();
   private final AtomicBoolean isOver = new AtomicBoolean();
 
-  Desk(GrapevineApi api, Prompt prompt, Screen screen) {
+  Desk(GrapevineApi api, Prompt prompt, Screen screen, Board board) {
     this.api = api;
+    this.board = board;
     this.prompt = prompt;
     this.screen = screen;
     this.moves = new Moves(api, board, screen);
@@ -69,6 +70,10 @@ public abstract class Desk {
 
   final Screen screen() {
     return screen;
+  }
+
+  final Board board() {
+    return board;
   }
 
   final Moves moves() {
@@ -109,7 +114,7 @@ public abstract class Desk {
     print("Live updates have stopped. Are you still logged in? Press Enter, then start again.");
   }
 
-  private void print(String news) {
+  final void print(String news) {
     screen.wrap(news).forEach(prompt::print);
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.LiveStream;
+import grapevine.api.internal.RequestFailed;
 import grapevine.client.api.GrapevineApi;
 import grapevine.client.dialogue.Chosen;
 import grapevine.client.dialogue.Prompt;
@@ -12,7 +13,6 @@ import grapevine.client.text.OrderText;
 import grapevine.client.text.Printable;
 import grapevine.client.text.Screen;
 import grapevine.client.text.TimeAhead;
-import grapevine.client.ticket.TicketPrinter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,17 +30,17 @@ public final class KitchenDesk extends Desk {
   private final Optional<Printing> printing;
 
   /**
-   * @param printer prints the tickets; empty for none
+   * @param printing prints the tickets; empty for none
    */
   public KitchenDesk(
       GrapevineApi api,
       Prompt prompt,
       Screen screen,
       String restaurant,
-      Optional<TicketPrinter> printer) {
-    super(api, prompt, screen);
+      Optional<Printing> printing) {
+    super(api, prompt, screen, Board.ofKitchen());
     this.restaurant = restaurant;
-    this.printing = printer.map(Printing::new);
+    this.printing = printing;
     printing.ifPresent(tickets -> add(moves().print(tickets)));
     add(moves().withTime("accept", "accept an order, with the time until it is ready", false));
     add(moves().withReason("reject", "reject an order"));
@@ -92,11 +92,41 @@ public final class KitchenDesk extends Desk {
     orders()
         .accept(whole(cursor -> api().inbox(restaurant, "open", GrapevineApi.PAGE_MAX, cursor)));
     api().kitchen().dishes(restaurant).json().path("items").forEach(dishes::add);
+    printing.ifPresent(tickets -> tickets.learnMenu(dishes));
   }
 
   private Consumer<JsonNode> orders() {
     Consumer<JsonNode> board = into("orders");
-    return printing.map(tickets -> board.andThen(tickets::see)).orElse(board);
+    return page -> {
+      board.accept(page);
+      printing.ifPresent(tickets -> tickets.see(page));
+      askWhyGone();
+    };
+  }
+
+  /**
+   * The stream does not say why an order has left it. This asks on the stream's thread, so that no
+   * later page overtakes the answer. After a failure it asks again with the next page.
+   */
+  private void askWhyGone() {
+    for (JsonNode left : board().unexplained()) {
+      JsonNode order = left;
+      try {
+        order = api().order(Printable.of(left, "id")).json();
+      } catch (RequestFailed failure) {
+        if (!Moves.isDefinite(failure.problem().status())) {
+          String number = OrderText.number(left);
+          print(
+              "%s has left the list, and may be cancelled. Type show %s to find out."
+                  .formatted(number, number));
+          return;
+        }
+      }
+      board().explain(screen(), order).ifPresent(this::print);
+      if (printing.isPresent()) {
+        printing.get().ended(order);
+      }
+    }
   }
 
   @Override
@@ -106,7 +136,14 @@ public final class KitchenDesk extends Desk {
 
   @Override
   List<String> dishes() {
-    return dishes.stream().map(dish -> Printable.of(dish, "name")).toList();
+    return dishes.stream().map(this::withHeadingIfNeeded).toList();
+  }
+
+  private String withHeadingIfNeeded(JsonNode dish) {
+    String name = Printable.of(dish, "name");
+    long alike =
+        dishes.stream().filter(other -> other.path("name").equals(dish.path("name"))).count();
+    return alike > 1 ? name + " (" + Printable.of(dish, "category") + ")" : name;
   }
 
   private String dishId(String typed) {

@@ -151,7 +151,7 @@ final class Moves {
    * have made it succeed again. 401, 408 and 429 prove nothing, because they come before the key is
    * looked up.
    */
-  private static boolean isDefinite(int status) {
+  static boolean isDefinite(int status) {
     return status >= 400 && status < 500 && status != 401 && status != 408 && status != 429;
   }
 

@@ -1,24 +1,29 @@
 package grapevine.client.desk;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.text.OrderText;
 import grapevine.client.text.Printable;
 import grapevine.client.ticket.Ticket;
 import grapevine.client.ticket.TicketPrinter;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Prints a ticket for the kitchen when an order is accepted, and another one when an accepted order
- * changes. Thread-safe.
+ * changes or is called off. Thread-safe.
  */
-final class Printing {
+public final class Printing {
   private static final Set<String> COOKED = Set.of("ACCEPTED", "PREPARING");
 
   /** Twice the longest list, so that no order is forgotten while it is listed. */
   private static final int REMEMBERED_MAX = 2_000;
 
   private final TicketPrinter printer;
+  private final Ticket ticket;
+  private final Consumer<String> news;
   private boolean isOpen;
 
   /** The orders as they were printed, by id. The one that was not seen for longest goes first. */
@@ -32,25 +37,54 @@ final class Printing {
         }
       };
 
-  Printing(TicketPrinter printer) {
+  /**
+   * @param news is told which dishes the numbers on a ticket stand for
+   */
+  public Printing(TicketPrinter printer, Ticket ticket, Consumer<String> news) {
     this.printer = printer;
+    this.ticket = ticket;
+    this.news = news;
+  }
+
+  synchronized void learnMenu(List<JsonNode> dishes) {
+    ticket.learnMenu(dishes);
   }
 
   /** Looks for orders to print. Those of the first page were printed before this desk opened. */
   synchronized void see(JsonNode page) {
     for (JsonNode order : page.path("items")) {
-      if (COOKED.contains(Printable.of(order, "status"))) {
+      String status = Printable.of(order, "status");
+      if (COOKED.contains(status)) {
         see(order, Printable.of(order, "id"));
+      } else if (status.equals("READY")) {
+        seeReady(order, Printable.of(order, "id"));
       }
     }
     isOpen = true;
+  }
+
+  /** Takes an order that has left the list. Only one that the cooks know of needs a ticket. */
+  synchronized void ended(JsonNode order) {
+    JsonNode before = printed.get(Printable.of(order, "id"));
+    if (before != null && OrderText.isCalledOff(order) && !OrderText.isCalledOff(before)) {
+      print(order);
+    }
+  }
+
+  /** Nothing is left to cook, but its bag must stay in the house if it is called off. */
+  private void seeReady(JsonNode order, String id) {
+    JsonNode before = printed.putIfAbsent(id, order);
+    if (before != null && OrderText.isCalledOff(before)) {
+      print(order);
+    }
   }
 
   private void see(JsonNode order, String id) {
     JsonNode before = printed.get(id);
     if (!isOpen) {
       printed.put(id, order);
-    } else if (before == null || isChanged(order, before)) {
+    } else if (before == null || isChanged(order, before) || OrderText.isCalledOff(before)) {
+      // A merge can undo a cancellation.
       print(order);
     }
   }
@@ -63,10 +97,15 @@ final class Printing {
   /** Prints an order for the kitchen, however often it was printed. */
   synchronized void print(JsonNode order) {
     JsonNode before = printed.put(Printable.of(order, "id"), order);
-    printer.print(Printable.of(order, "number"), Ticket.forKitchen(order, before));
+    printer.print(OrderText.number(order), ticket.forKitchen(order, before));
+    List<String> numbered = ticket.numbered(order);
+    if (!numbered.isEmpty()) {
+      news.accept(
+          "On the ticket of " + OrderText.number(order) + ": " + String.join(", ", numbered));
+    }
   }
 
-  void printForBag(JsonNode order) {
-    printer.print(Printable.of(order, "number"), Ticket.forBag(order));
+  synchronized void printForBag(JsonNode order) {
+    printer.print(OrderText.number(order), ticket.forBag(order));
   }
 }

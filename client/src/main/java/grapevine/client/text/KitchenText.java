@@ -40,9 +40,12 @@ public final class KitchenText {
     List<String> lines = new ArrayList<>();
     all.path("items").forEach(dish -> lines.addAll(dish(screen, dish)));
     lines.add("");
-    lines.add(
-        "Dishes added: %d of %d."
-            .formatted(all.path("added").asInt(), all.path("addedMax").asInt()));
+    lines.add("Dishes: " + all.path("items").size() + ".");
+    int addedMax = all.path("addedMax").asInt();
+    if (all.path("added").asInt() >= addedMax) {
+      lines.addAll(
+          screen.wrap("You cannot add more than " + addedMax + " one by one. Use dish import."));
+    }
     return lines;
   }
 

@@ -1,6 +1,7 @@
 package grapevine.client.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import grapevine.api.internal.Answer;
 import grapevine.client.text.Table.Column;
 import java.time.Instant;
@@ -15,10 +16,64 @@ public final class OrderText {
   private static final Set<String> FINAL =
       Set.of("COMPLETED", "REJECTED", "EXPIRED", "CANCELLED", "DELIVERY_FAILED");
 
+  private static final Set<String> CALLED_OFF = Set.of("REJECTED", "EXPIRED", "CANCELLED");
+  private static final Set<String> COOKED = Set.of("ACCEPTED", "PREPARING");
+
   private OrderText() {}
 
   public static boolean isFinal(JsonNode order) {
     return FINAL.contains(order.path("status").asText());
+  }
+
+  /** Whether the order has come to nothing before it left the kitchen. */
+  public static boolean isCalledOff(JsonNode order) {
+    return CALLED_OFF.contains(order.path("status").asText());
+  }
+
+  /** What has become of an order that has left a kitchen's list, with the reason that was given. */
+  public static String ending(JsonNode order) {
+    JsonNode step = lastStep(order);
+    String by = step.has("by") ? " by the " + Printable.of(step, "by") : "";
+    String what =
+        switch (Printable.of(order, "status")) {
+          case "CANCELLED" -> "Cancelled" + by;
+          case "REJECTED" -> "Rejected" + by;
+          case "EXPIRED" -> "Not answered in time";
+          case "DELIVERY_FAILED" -> "Could not be delivered";
+          case "COMPLETED" ->
+              Printable.of(order, "service").equals("DELIVERY") ? "Delivered" : "Collected";
+          default -> "No longer on the list";
+        };
+    String reason = Printable.of(step, "reason");
+    return reason.isEmpty() ? what + "." : what + ": " + reason;
+  }
+
+  /**
+   * Who comes for a delivery, or when it has left. Empty without a courier, and when it is over.
+   */
+  public static String courier(JsonNode order) {
+    if (!order.hasNonNull("courier") || isFinal(order)) {
+      return "";
+    }
+    String name = order.has("courierName") ? Printable.of(order, "courierName") : "A courier";
+    return Printable.of(order, "status").equals("OUT_FOR_DELIVERY")
+        ? name + " left with it at " + clock(Printable.of(lastStep(order), "at")) + "."
+        : name + " comes for it.";
+  }
+
+  /** The newest event with the order's status. */
+  private static JsonNode lastStep(JsonNode order) {
+    JsonNode last = MissingNode.getInstance();
+    for (JsonNode event : order.path("events")) {
+      last = event.path("status").equals(order.path("status")) ? event : last;
+    }
+    return last;
+  }
+
+  /** The name of a line's dish. It has a heading if the menu has another dish of that name. */
+  public static String dish(JsonNode line) {
+    String heading = Printable.of(line, "heading");
+    return Printable.of(line, "name") + (heading.isEmpty() ? "" : " (" + heading + ")");
   }
 
   /** The order after placing it, or after repeating the request with the same key. */
@@ -36,8 +91,11 @@ public final class OrderText {
     return isSafe(order) ? status : status + ", not backed up yet";
   }
 
-  /** Tells the customer whether the order survives if one machine is lost. */
+  /** Tells the customer whether the order survives if one machine is lost, or that it is over. */
   public static String safety(JsonNode order) {
+    if (isFinal(order)) {
+      return ending(order);
+    }
     return isSafe(order) ? "Your order is safe." : "Your order is not backed up yet.";
   }
 
@@ -51,7 +109,7 @@ public final class OrderText {
     for (JsonNode line : order.path("lines")) {
       if (line.path("quantity").asInt() > 0) {
         String note = Printable.of(line, "note");
-        String dish = line.path("quantity").asInt() + " x " + Printable.of(line, "name");
+        String dish = line.path("quantity").asInt() + " x " + dish(line);
         dishes.add(note.isEmpty() ? dish : dish + " (" + note + ")");
       }
     }
@@ -108,32 +166,32 @@ public final class OrderText {
     return lines;
   }
 
-  /** The hours and minutes of an RFC 3339 instant, in UTC. */
-  public static String timeOfDay(String instant) {
-    return instant.length() > 16 ? instant.substring(11, 16) : instant;
-  }
-
-  /** When it was placed, in UTC, or for which time it is, as in "for 18:30". */
+  /** When it was placed, or for which time it is, as in "for 18:30". */
   public static String when(JsonNode order) {
     String wanted = Printable.of(order, "wantedAt");
     return wanted.isEmpty()
-        ? timeOfDay(Printable.of(order, "placedAt"))
+        ? clock(Printable.of(order, "placedAt"))
         : "for " + LondonTime.of(wanted, Instant.now());
   }
 
-  /** The status of a followed order, as in "PREPARING, ready at 18:25 UTC". */
+  /** The status of a followed order, as in "PREPARING, ready at 18:25". */
   public static String progress(JsonNode order) {
-    String ready = Printable.of(order, "readyAt");
+    String ready = dueAt(order);
     String status = statusLine(order);
     Optional<String> arrival = QuoteText.arrival(order);
     if (arrival.isPresent()) {
       return status + ". " + arrival.get();
     }
-    if (isFinal(order) || ready.length() < 16) {
+    if (ready.isEmpty()) {
       return status;
     }
     String word = Printable.of(order, "status");
-    return word + ", ready at " + timeOfDay(ready) + " UTC" + status.substring(word.length());
+    return word + ", ready at " + clock(ready) + status.substring(word.length());
+  }
+
+  /** When the food is promised; empty once it is ready, or will never be. */
+  private static String dueAt(JsonNode order) {
+    return COOKED.contains(Printable.of(order, "status")) ? Printable.of(order, "readyAt") : "";
   }
 
   public static List<String> lines(Screen screen, JsonNode order) {
@@ -148,9 +206,12 @@ public final class OrderText {
                 + Printable.of(order, "service").toLowerCase(Locale.ROOT)));
     people(order).forEach(line -> lines.addAll(screen.wrap(line)));
     lines.addAll(screen.wrap(statusLine(order)));
-    String readyAt = Printable.of(order, "readyAt");
+    String readyAt = dueAt(order);
     if (!readyAt.isEmpty()) {
-      lines.add("Ready at " + readyAt);
+      lines.add("To be ready by " + dated(readyAt));
+    }
+    if (!courier(order).isEmpty()) {
+      lines.addAll(screen.wrap(courier(order)));
     }
     QuoteText.arrival(order).ifPresent(lines::add);
     lines.add("");
@@ -162,7 +223,7 @@ public final class OrderText {
             screen.wrap(
                 "%s  %s by %s"
                     .formatted(
-                        Printable.of(event, "at"),
+                        dated(Printable.of(event, "at")),
                         Printable.of(event, "status"),
                         Printable.of(event, "by"))));
         String reason = String.join("\n", Printable.lines(event, "reason"));
@@ -176,7 +237,7 @@ public final class OrderText {
 
   public static List<String> list(Screen screen, JsonNode orders) {
     if (orders.path("items").isEmpty()) {
-      return List.of("No orders yet.");
+      return List.of("No orders.");
     }
     Table table =
         new Table(
@@ -186,7 +247,7 @@ public final class OrderText {
             Column.right("Away"),
             Column.flexible("Restaurant").optional(),
             Column.right("Total").optional(),
-            Column.left("Placed, UTC").optional());
+            Column.left("When").optional());
     for (JsonNode order : orders.path("items")) {
       table.row(
           Printable.of(order, "number"),
@@ -203,8 +264,8 @@ public final class OrderText {
     return lines;
   }
 
-  /** An RFC 3339 instant without year and seconds, to leave room for the ids. */
+  /** An instant as in "25 Dec 12:00": no weekday, to leave room for the ids. */
   private static String minute(String instant) {
-    return instant.length() > 16 ? instant.substring(5, 16).replace('T', ' ') : instant;
+    return dated(instant).replaceFirst("^[A-Za-z]{3} ", "");
   }
 }

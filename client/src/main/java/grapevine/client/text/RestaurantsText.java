@@ -76,18 +76,23 @@ public final class RestaurantsText {
   }
 
   private static List<String> cells(Screen screen, JsonNode item, int number, boolean withIds) {
-    List<String> cuisines = new ArrayList<>();
-    item.path("cuisines").forEach(cuisine -> cuisines.add(Printable.clean(cuisine.asText())));
     return new ArrayList<>(
         List.of(
             Integer.toString(number),
             Printable.of(item, "name"),
-            withIds ? Printable.of(item, "id") : String.join(", ", cuisines),
+            withIds ? Printable.of(item, "id") : cuisines(item),
             now(item),
             distance(item.path("distanceMetres")),
             screen.money(item.path("deliveryFeePence").asLong()),
             screen.money(item.path("minimumOrderPence").asLong()),
             minutes(item.path("etaMinutes"))));
+  }
+
+  /** As in "pies, fish and chips". The API joins the words of a cuisine by _ or -. */
+  static String cuisines(JsonNode restaurant) {
+    List<String> cuisines = new ArrayList<>();
+    restaurant.path("cuisines").forEach(cuisine -> cuisines.add(Printable.clean(cuisine.asText())));
+    return String.join(", ", cuisines).replaceAll("[_-]", " ");
   }
 
   private static String now(JsonNode item) {

@@ -11,9 +11,32 @@ import java.util.Map;
 
 /**
  * What is printed of an order: large and without prices for the kitchen, with prices for the bag.
+ * One object makes all tickets of a desk, on one thread at a time.
  */
 public final class Ticket {
-  private Ticket() {}
+  private final Paper roll;
+  private final DishLabels labels = new DishLabels();
+
+  public Ticket(Paper roll) {
+    this.roll = roll;
+  }
+
+  /** Takes the restaurant's dishes, to know which ones look alike on paper. */
+  public void learnMenu(Iterable<JsonNode> dishes) {
+    labels.learnMenu(dishes);
+  }
+
+  /** The dishes that the order's ticket has by number, with the letters that a screen can show. */
+  public List<String> numbered(JsonNode order) {
+    labels.learnOrder(order);
+    List<String> numbered = new ArrayList<>();
+    for (JsonNode line : order.path("lines")) {
+      if (labels.isNumbered(line)) {
+        numbered.add(labels.of(line));
+      }
+    }
+    return numbered;
+  }
 
   /**
    * The ticket for those who cook.
@@ -21,10 +44,14 @@ public final class Ticket {
    * @param before the order as it was printed last; null for its first ticket. What has changed
    *     since is marked
    */
-  public static byte[] forKitchen(JsonNode order, JsonNode before) {
-    EscPos paper = new EscPos();
+  public byte[] forKitchen(JsonNode order, JsonNode before) {
+    EscPos paper = begin(order);
+    if (OrderText.isCalledOff(order)) {
+      return calledOff(paper, order);
+    }
     if (before != null) {
-      paper.line(Size.LARGE, true, isSame(order, before) ? "AGAIN" : "CHANGED");
+      String again = isSame(order, before) ? "AGAIN" : "CHANGED";
+      paper.line(Size.LARGE, true, OrderText.isCalledOff(before) ? "COOK AFTER ALL" : again);
     }
     head(paper, order);
     paper.line(Size.TALL, Printable.of(order.path("deliverTo"), "name"));
@@ -43,12 +70,15 @@ public final class Ticket {
             dish(paper, dish, now.getOrDefault(dish, 0), now.containsKey(dish) ? -1 : quantity));
     paper.rule();
     paper.line(Size.NORMAL, "Placed " + OrderText.clock(Printable.of(order, "placedAt")));
-    return paper.cut();
+    return end(paper, order);
   }
 
   /** The ticket that leaves the house with the food. */
-  public static byte[] forBag(JsonNode order) {
-    EscPos paper = new EscPos();
+  public byte[] forBag(JsonNode order) {
+    EscPos paper = begin(order);
+    if (OrderText.isCalledOff(order)) {
+      return calledOff(paper, order);
+    }
     head(paper, order);
     for (String line : OrderText.people(order)) {
       paper.line(Size.TALL, line);
@@ -63,6 +93,33 @@ public final class Ticket {
     amount(paper, "Service", order.path("serviceFeePence").asLong());
     amount(paper, "Tip", order.path("tipPence").asLong());
     paper.line(Size.TALL, bill("Total", order.path("totalPence").asLong()));
+    return end(paper, order);
+  }
+
+  private EscPos begin(JsonNode order) {
+    labels.learnOrder(order);
+    return new EscPos(roll);
+  }
+
+  /** Its dishes are small and have no quantities, so that nobody takes it for an order. */
+  private byte[] calledOff(EscPos paper, JsonNode order) {
+    paper.line(Size.LARGE, true, "CANCELLED");
+    paper.line(Size.LARGE, Printable.of(order, "number"));
+    paper.line(Size.TALL, Printable.of(order.path("deliverTo"), "name"));
+    paper.line(Size.TALL, "Do not cook or hand over.");
+    paper.line(Size.NORMAL, OrderText.ending(order));
+    paper.rule();
+    order.path("lines").forEach(line -> paper.line(Size.NORMAL, "Stop: " + labels.of(line)));
+    return end(paper, order);
+  }
+
+  private static byte[] end(EscPos paper, JsonNode order) {
+    if (paper.hasLostLetters()) {
+      paper.line(
+          Size.NORMAL,
+          true,
+          "The printer lacks some letters. Read " + OrderText.number(order) + " on the screen.");
+    }
     return paper.cut();
   }
 
@@ -101,31 +158,25 @@ public final class Ticket {
     }
   }
 
-  private static boolean isSame(JsonNode order, JsonNode before) {
+  private boolean isSame(JsonNode order, JsonNode before) {
     return dishes(order).equals(dishes(before))
         && Printable.lines(order, "note").equals(Printable.lines(before, "note"));
   }
 
   /** The quantity of each dish with its choices and its own note. */
-  private static Map<String, Integer> dishes(JsonNode order) {
+  private Map<String, Integer> dishes(JsonNode order) {
+    labels.learnOrder(order);
     Map<String, Integer> dishes = new LinkedHashMap<>();
     for (JsonNode line : order.path("lines")) {
       String note = Printable.of(line, "note");
-      String dish =
-          Printable.of(line, "name") + choices(line) + (note.isEmpty() ? "" : ": " + note);
+      String dish = labels.of(line) + (note.isEmpty() ? "" : ": " + note);
       dishes.merge(dish, line.path("quantity").asInt(), Integer::sum);
     }
     return dishes;
   }
 
-  private static String label(JsonNode line) {
-    return line.path("quantity").asInt() + " x " + Printable.of(line, "name") + choices(line);
-  }
-
-  private static String choices(JsonNode line) {
-    List<String> choices = new ArrayList<>();
-    line.path("choices").forEach(choice -> choices.add(Printable.clean(choice.asText())));
-    return choices.isEmpty() ? "" : " (" + String.join(", ", choices) + ")";
+  private String label(JsonNode line) {
+    return line.path("quantity").asInt() + " x " + labels.of(line);
   }
 
   private static void amount(EscPos paper, String label, long pence) {
@@ -134,7 +185,6 @@ public final class Ticket {
     }
   }
 
-  /** The amount stands at the end of a line of its own length, or alone below a long name. */
   private static String bill(String label, long pence) {
     String money =
         "%s\u00a3%d.%02d"

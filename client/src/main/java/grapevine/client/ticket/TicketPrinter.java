@@ -1,83 +1,171 @@
 package grapevine.client.ticket;
 
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Writes tickets to a printer's device, or to a file. A printer without paper can hold up a write
- * for hours, so a thread of its own waits for it.
+ * Sends tickets to a printer in their order, on a thread of its own. While the printer is away they
+ * wait, and the cook is told. Thread-safe.
  */
 public final class TicketPrinter implements AutoCloseable {
-  private static final int WAITING_MAX = 100;
-  private static final long CLOSE_SECONDS_MAX = 2;
+  private static final int WAITING_MAX = 1_000;
+  private static final Duration AGAIN = Duration.ofSeconds(2);
+  private static final Duration STUCK = Duration.ofSeconds(10);
+  private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
 
-  private final Path device;
-  private final Consumer<String> problems;
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(WAITING_MAX),
-          work -> {
-            Thread printing = new Thread(work, "printer");
-            printing.setDaemon(true);
-            return printing;
-          });
+  /** How often a ticket is sent that the printer may have printed all the same. */
+  private static final int DOUBTS_MAX = 3;
 
-  /**
-   * @param problems is told what to do when a ticket could not be printed
-   */
-  public TicketPrinter(Path device, Consumer<String> problems) {
-    this.device = device;
-    this.problems = problems;
-  }
+  private static final class Job {
+    final String name;
+    final byte[] ticket;
+    int doubts;
 
-  /**
-   * @param name of the order, for the message if it fails
-   */
-  public void print(String name, byte[] ticket) {
-    try {
-      thread.execute(() -> write(name, ticket));
-    } catch (RejectedExecutionException e) {
-      problems.accept(
-          name + " was not printed: " + WAITING_MAX + " tickets wait already. Check the printer.");
+    Job(String name, byte[] ticket) {
+      this.name = name;
+      this.ticket = ticket;
     }
   }
 
-  private void write(String name, byte[] ticket) {
-    // Appends, because the device may be a file.
-    try (OutputStream out = new FileOutputStream(device.toFile(), true)) {
-      out.write(ticket);
-    } catch (IOException e) {
-      problems.accept(
-          name
-              + " was not printed: "
-              + e.getMessage()
-              + ". Check the printer, then type print "
-              + name
-              + ".");
-    }
+  private final PrinterPort port;
+  private final Consumer<String> news;
+  private final Duration again;
+  private final Duration stuck;
+  private final Thread thread = new Thread(this::work, "printer");
+
+  /** The first one is being sent. */
+  private final Deque<Job> waiting = new ArrayDeque<>();
+
+  private boolean isAway;
+  private boolean isClosed;
+
+  /**
+   * @param news is told when tickets do not come out, and when they do again
+   */
+  public TicketPrinter(PrinterPort port, Consumer<String> news) {
+    this(port, news, AGAIN, STUCK);
   }
 
-  /** Gives the last tickets a moment. */
-  @Override
-  public void close() {
-    thread.shutdown();
+  /**
+   * @param again the pause after a failure
+   * @param stuck how long a ticket may take until the cook is told
+   */
+  TicketPrinter(PrinterPort port, Consumer<String> news, Duration again, Duration stuck) {
+    this.port = port;
+    this.news = news;
+    this.again = again;
+    this.stuck = stuck;
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /**
+   * @param name of the order, for messages
+   */
+  public synchronized void print(String name, byte[] ticket) {
+    if (waiting.size() >= WAITING_MAX) {
+      news.accept(
+          "%s was not printed: %d tickets wait already. Check the printer, then type print %s."
+              .formatted(name, WAITING_MAX, name));
+      return;
+    }
+    waiting.add(new Job(name, ticket));
+    if (isAway) {
+      news.accept(name + " is NOT PRINTED yet: it waits for " + port.name() + ".");
+    }
+    notifyAll();
+  }
+
+  private void work() {
     try {
-      if (!thread.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
-        thread.shutdownNow();
+      for (Job job = next(); job != null; job = next()) {
+        send(job);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Null when it is closed and nothing waits. */
+  private synchronized Job next() throws InterruptedException {
+    while (waiting.isEmpty() && !isClosed) {
+      wait();
+    }
+    return waiting.peek();
+  }
+
+  private void send(Job job) throws InterruptedException {
+    // A printer without paper can hold up a write for hours.
+    CompletableFuture.delayedExecutor(stuck.toMillis(), TimeUnit.MILLISECONDS)
+        .execute(() -> failed(job, "it takes nothing"));
+    try {
+      port.send(job.ticket);
+      sent();
+    } catch (IOException e) {
+      if (e instanceof PrinterPort.BrokenOff && ++job.doubts == DOUBTS_MAX) {
+        giveUp(job);
+        return;
+      }
+      failed(job, e.getMessage());
+      Thread.sleep(again.toMillis());
+    }
+  }
+
+  private synchronized void sent() {
+    waiting.poll();
+    if (isAway) {
+      isAway = false;
+      news.accept("Printing again. The tickets that waited come out now.");
+    }
+    notifyAll();
+  }
+
+  /** A printer may print first and break off afterwards. It would then print for ever. */
+  private synchronized void giveUp(Job job) {
+    waiting.poll();
+    isAway = false;
+    news.accept(
+        "%s may not be printed: %s broke off %d times. Look there, and if it is missing, type print %s."
+            .formatted(job.name, port.name(), DOUBTS_MAX, job.name));
+    notifyAll();
+  }
+
+  private synchronized void failed(Job job, String why) {
+    if (!isAway && job.equals(waiting.peek())) {
+      isAway = true;
+      news.accept(
+          "NOT PRINTED yet: %s. Check %s (%s). Tickets wait, and come out when it is back."
+              .formatted(names(), port.name(), why));
+      notifyAll();
+    }
+  }
+
+  private String names() {
+    return String.join(", ", waiting.stream().map(job -> job.name).distinct().toList());
+  }
+
+  /** Gives the last tickets a moment, and names those that are left. */
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    long endNanos = System.nanoTime() + CLOSE_MAX.toNanos();
+    try {
+      while (!waiting.isEmpty() && !isAway && System.nanoTime() < endNanos) {
+        TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (!waiting.isEmpty()) {
+      news.accept(
+          "NOT PRINTED: " + names() + ". Start kitchen again, and type print with each number.");
+      waiting.clear();
+    }
+    thread.interrupt();
   }
 }

@@ -3,12 +3,17 @@ package grapevine.client.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.text.OrderText;
+import grapevine.client.ticket.Paper;
+import grapevine.client.ticket.PrinterPort;
+import grapevine.client.ticket.Ticket;
 import grapevine.client.ticket.TicketPrinter;
 import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,10 +32,15 @@ class PrintingTest {
   private String printed(JsonNode... pages) throws IOException {
     Path file = folder.resolve("tickets");
     Files.deleteIfExists(file);
-    try (TicketPrinter printer = new TicketPrinter(file, problem -> {})) {
-      Printing printing = new Printing(printer);
+    try (TicketPrinter printer = new TicketPrinter(new PrinterPort.Local(file), problem -> {})) {
+      Printing printing = new Printing(printer, new Ticket(Paper.MM_80), news -> {});
       for (JsonNode page : pages) {
-        printing.see(page);
+        JsonNode order = page.path("items").get(0);
+        if (OrderText.isFinal(order)) {
+          printing.ended(order);
+        } else {
+          printing.see(page);
+        }
       }
     }
     return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
@@ -54,5 +64,27 @@ class PrintingTest {
   @Test
   void what_was_accepted_before_the_desk_opened_is_not_printed_again() throws IOException {
     assertThat(printed(page("ACCEPTED", 1), page("PREPARING", 1))).isEmpty();
+  }
+
+  @Test
+  void an_order_that_the_cooks_know_gets_one_ticket_when_it_is_called_off() throws IOException {
+    for (String known : List.of("ACCEPTED", "PREPARING", "READY")) {
+      for (String end : List.of("CANCELLED", "REJECTED", "EXPIRED")) {
+        assertThat(printed(page(known, 1), page(end, 1), page(end, 1)))
+            .containsOnlyOnce("CANCELLED")
+            .contains("KD 471");
+      }
+    }
+    assertThat(printed(page("PLACED", 1), page("CANCELLED", 1))).isEmpty();
+    assertThat(printed(page("READY", 1), page("COMPLETED", 1))).isEmpty();
+  }
+
+  @Test
+  void a_cancellation_that_a_merge_undoes_is_taken_back_on_paper() throws IOException {
+    for (String back : List.of("PREPARING", "READY")) {
+      assertThat(printed(page("ACCEPTED", 1), page("CANCELLED", 1), page(back, 1), page(back, 1)))
+          .containsSubsequence("CANCELLED", "COOK AFTER ALL", "1 x Pie")
+          .containsOnlyOnce("COOK AFTER ALL");
+    }
   }
 }

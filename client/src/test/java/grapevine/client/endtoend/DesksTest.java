@@ -7,6 +7,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import grapevine.client.api.AccountCalls;
 import grapevine.ordering.OrderRequest;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -21,6 +25,8 @@ class DesksTest {
   private static final String DURHAM = "DH1 3LE";
   private static final String NEWCASTLE = "NE1 7RU";
   private static final String PLYMOUTH = "PL4 8AA";
+  private static final String LEEDS = "LS1 4DY";
+  private static final int TICKET_MILLIS_MAX = 60_000;
 
   @TempDir static Path folder;
 
@@ -90,6 +96,56 @@ class DesksTest {
     assertThat(deliveries())
         .containsSubsequence(durham, newcastle, plymouth)
         .doesNotContain("Away");
+  }
+
+  @Test
+  void a_cancelled_order_is_cancelled_on_a_network_printer_and_on_the_screen() throws Exception {
+    OrderRequest basket = basketIn(LEEDS);
+    try (ServerSocket printer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        PipedClient kitchen =
+            run(
+                "Olga",
+                "kitchen",
+                basket.restaurantId(),
+                "--print",
+                "127.0.0.1:" + printer.getLocalPort(),
+                "--paper",
+                "58")) {
+      kitchen.awaitText("kitchen > ");
+      JsonNode order = offer(basket);
+      assertThat(ticket(printer))
+          .contains(number(order), "-".repeat(32))
+          .doesNotContain("-".repeat(33), "CANCELLED");
+      move(customer, order, "cancel");
+      assertThat(ticket(printer)).containsSubsequence("CANCELLED", number(order));
+      assertThat(kitchen.awaitText("by the customer"))
+          .contains("CANCELLED 1: " + number(order))
+          .doesNotContain("no longer here");
+    }
+  }
+
+  @Test
+  void a_kitchen_hears_who_comes_and_when_the_order_has_left() throws Exception {
+    OrderRequest basket = basketIn(LEEDS);
+    JsonNode order = offer(basket);
+    move(owner, order, "prepare", "ready");
+    try (PipedClient kitchen = run("Olga", "kitchen", basket.restaurantId())) {
+      kitchen.awaitText("kitchen > ");
+      move(courier, order, "claim");
+      kitchen.awaitText(number(order) + ". Cora comes for it.");
+      assertThat(kitchen.answerTo("list")).contains("Cora comes for it.");
+      move(courier, order, "pick-up");
+      kitchen.awaitText("Cora left with it at ");
+      move(courier, order, "deliver");
+      kitchen.awaitText(number(order) + ". Delivered.");
+    }
+  }
+
+  private static String ticket(ServerSocket printer) throws IOException {
+    printer.setSoTimeout(TICKET_MILLIS_MAX);
+    try (Socket socket = printer.accept()) {
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+    }
   }
 
   private static void assertIsReadyIn(String list, JsonNode order) {

@@ -6,15 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class TicketTest {
   private static final Charset PAGE_858 = Charset.forName("IBM00858");
+
+  private final Ticket tickets = new Ticket(Paper.MM_80);
 
   private static JsonNode order(String name, String note, String lines) {
     String json =
@@ -35,13 +37,13 @@ class TicketTest {
   private static List<String> text(byte[] ticket) {
     String printed =
         new String(ticket, PAGE_858)
-            .replaceAll("(?s)\u001b@\u001bt.|\u001d[!B].|\u001bd.\u001dV.", "");
+            .replaceAll("(?s)\u001b@\u001c\\.\u001bt.|\u001d[!B].|\u001bd.\u001dV.", "");
     return printed.lines().toList();
   }
 
   @Test
   void a_kitchen_reads_number_allergy_and_dishes_and_no_prices() {
-    List<String> text = text(Ticket.forKitchen(order("Ada", "Nut free", line(2, "Pie")), null));
+    List<String> text = text(tickets.forKitchen(order("Ada", "Nut free", line(2, "Pie")), null));
     assertThat(text)
         .contains("KD 471", "Delivery, ready at 19:25", "Ada", "ALLERGY", "Nut free")
         .contains("2 x Pie (Hot)", "Placed 19:00")
@@ -50,7 +52,7 @@ class TicketTest {
 
   @Test
   void a_bag_has_the_address_and_the_prices() {
-    assertThat(text(Ticket.forBag(order("Ada", "Ring", line(2, "Pie")))))
+    assertThat(text(tickets.forBag(order("Ada", "Ring", line(2, "Pie")))))
         .contains("For Ada, 1 North Road, DH1 3LE, 0191 496", "0000", "Note: Ring")
         .contains("2 x Pie (Hot): \u00a38.50", "Total: \u00a317.50");
   }
@@ -59,7 +61,7 @@ class TicketTest {
   void an_order_for_later_has_its_date() {
     JsonNode order = order("Ada", "", line(1, "Pie"));
     ((ObjectNode) order).put("wantedAt", "2026-12-24T12:30:00Z");
-    assertThat(text(Ticket.forKitchen(order, null))).contains("For Thu 24 Dec 12:30");
+    assertThat(text(tickets.forKitchen(order, null))).contains("For Thu 24 Dec 12:30");
   }
 
   @Test
@@ -67,29 +69,30 @@ class TicketTest {
     JsonNode before = order("Ada", "Ring", line(2, "Pie") + "," + line(1, "Tea"));
     JsonNode now =
         order("Ada", "Ring", line(1, "Pie") + "," + line(1, "Tea") + "," + line(3, "Bun"));
-    assertThat(text(Ticket.forKitchen(now, before)))
+    assertThat(text(tickets.forKitchen(now, before)))
         .contains("CHANGED", "NOW 1 x Pie (Hot) (was 2)", "1 x Tea (Hot)", "ADDED: 3 x Bun (Hot)");
-    assertThat(text(Ticket.forKitchen(before, now)))
+    assertThat(text(tickets.forKitchen(before, now)))
         .contains("NOW 0 x Bun (Hot) (was 3)", "NOW 2 x Pie (Hot) (was 1)");
-    assertThat(text(Ticket.forKitchen(now, now))).contains("AGAIN").doesNotContain("CHANGED");
+    assertThat(text(tickets.forKitchen(now, now))).contains("AGAIN").doesNotContain("CHANGED");
   }
 
   /** The printer's code page has pounds, accents and euros, but no other scripts. */
   @Test
   void letters_are_printed_as_far_as_the_printer_knows_them() {
-    assertThat(EscPos.printable("\u00a35 caf\u00e9 \u20ac2"))
+    assertThat(Letters.printable("\u00a35 caf\u00e9 \u20ac2"))
         .isEqualTo("\u00a35 caf\u00e9 \u20ac2");
-    assertThat(EscPos.printable("\u015eule \u201cX\u201d \u2026")).isEqualTo("Sule \"X\" ...");
-    assertThat(EscPos.printable("\u0645\u062d\u0645\u062f")).isEqualTo("????");
-    byte[] line = new EscPos().line(EscPos.Size.NORMAL, "\u00a3\u00e9\u20ac").cut();
+    assertThat(Letters.printable("\u015eule \u201cX\u201d \u2026")).isEqualTo("Sule \"X\" ...");
+    assertThat(Letters.printable("\u0645\u062d\u0645\u062f")).isEqualTo("????");
+    byte[] line = new EscPos(Paper.MM_80).line(EscPos.Size.NORMAL, "\u00a3\u00e9\u20ac").cut();
     assertThat(line).containsSequence((byte) 0x9c, (byte) 0x82, (byte) 0xd5);
   }
 
   @Test
   void a_customers_text_never_reaches_the_printer_as_a_command() {
     String evil = "\\u001b@\\u001dV\\u0000\\u0007\\u0010\\u007f\\u009b\\u202eA\\u2302\\u263a";
-    byte[] ticket = Ticket.forKitchen(order(evil, evil, line(1, evil)), null);
-    byte[] plain = Ticket.forKitchen(order("@VA??", "@VA??", line(1, "@VA??")), null);
+    byte[] ticket = tickets.forKitchen(order(evil, evil, line(1, evil)), null);
+    String lost = "@VA\u5bab\u4fdd";
+    byte[] plain = tickets.forKitchen(order(lost, lost, line(1, lost)), null);
     assertThat(controls(ticket)).isEqualTo(controls(plain));
   }
 
@@ -104,19 +107,153 @@ class TicketTest {
   }
 
   @Test
-  void a_printer_that_fails_is_reported_with_what_to_do(@TempDir Path folder) throws Exception {
-    List<String> problems = new ArrayList<>();
-    Path file = folder.resolve("tickets");
-    try (TicketPrinter printer = new TicketPrinter(file, problems::add)) {
-      printer.print("KD 471", new byte[] {'a'});
-      printer.print("KD 472", new byte[] {'b'});
+  void a_printer_leaves_its_chinese_mode_before_it_gets_a_pound_sign() {
+    assertThat(tickets.forBag(order("Ada", "", line(1, "Pie"))))
+        .startsWith(new byte[] {0x1b, '@', 0x1c, '.', 0x1b, 't', 19});
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {
+        "Go\u0142\u0105bki,Golabki",
+        "B\u0153uf bourguignon,Boeuf bourguignon",
+        "Micha\u0142,Michal",
+        "\u0141\u00f3d\u017a,L\u00f3dz",
+        "\u0152ufs,Oeufs",
+        "\u0110\u1eadu ph\u1ee5,Dau phu",
+        "K\u0131s\u0131r,Kisir",
+        "\u0130skender,Iskender",
+        "\u0126ob\u017c,Hobz",
+        "\u015e\u0259ki,Seki",
+        "Hawai\u02bbi,Hawai'i",
+        "\u2153 lb,1/3 lb",
+        "Stir\u2011fry,Stir-fry",
+        "Cafe\u0301,Caf\u00e9"
+      })
+  void latin_letters_are_never_lost(String text, String printed) {
+    assertThat(Letters.printable(text)).isEqualTo(printed);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void every_line_fits_the_paper(Paper paper) {
+    Ticket sized = new Ticket(paper);
+    String name = "Slow-cooked shoulder of lamb with " + "very".repeat(20) + " sweet onions";
+    JsonNode order = order(name, name, line(12, name));
+    for (byte[] ticket :
+        List.of(
+            sized.forKitchen(order, order),
+            sized.forBag(order),
+            sized.forKitchen(cancelled(order), order))) {
+      assertThat(text(ticket))
+          .contains("-".repeat(paper == Paper.MM_58 ? 32 : 42))
+          .allMatch(line -> line.length() <= paper.columns)
+          .anyMatch(line -> line.contains("shoulder"));
     }
-    assertThat(file).hasBinaryContent(new byte[] {'a', 'b'});
-    assertThat(problems).isEmpty();
-    try (TicketPrinter printer = new TicketPrinter(folder, problems::add)) {
-      printer.print("KD 471", new byte[] {'a'});
+  }
+
+  @Test
+  void dishes_of_one_name_are_two_lines_with_their_headings() {
+    JsonNode order =
+        orderOf(
+            dish("a", "Lamb tikka").put("heading", "Mains"),
+            dish("b", "Lamb tikka").put("heading", "Starters"));
+    assertThat(text(tickets.forKitchen(order, null)))
+        .contains("1 x Lamb tikka (Mains)", "1 x Lamb tikka (Starters)");
+    assertThat(text(tickets.forBag(order))).contains("1 x Lamb tikka (Starters): \u00a30.00");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "\u5bab\u4fdd\u9e21\u4e01,\u9ebb\u5a46\u8c46\u8150",
+    "\u0411\u043e\u0440\u0449,\u041f\u043b\u043e\u0432",
+    "B\u00fan b\u01a1,B\u00fan b\u1ecd",
+    "C\u00e1 kho,C\u00e1 kho",
+    "P\u0105czki,Paczki",
+    "Pie,PIE",
+    "Set \u4e00,Set \u4e8c"
+  })
+  void dishes_that_print_alike_have_their_numbers_on_the_menu(String one, String other) {
+    tickets.learnMenu(List.of(dish("pie", "Soup"), dish("a", one), dish("b", other)));
+    assertThat(text(tickets.forKitchen(orderOf(dish("b", other)), null)))
+        .contains("1 x [dish 3] " + Letters.printable(other));
+    assertThat(text(tickets.forKitchen(orderOf(dish("a", one), dish("pie", "Soup")), null)))
+        .contains("1 x [dish 2] " + Letters.printable(one), "1 x Soup");
+    assertThat(tickets.numbered(orderOf(dish("a", one), dish("pie", "Soup"))))
+        .containsExactly("[dish 2] " + one);
+  }
+
+  @Test
+  void dishes_and_choices_that_came_after_the_menu_was_read_are_told_apart_too() {
+    ObjectNode small = dish("c", "Rice");
+    small.putArray("choices").add("\u5c0f");
+    ObjectNode large = dish("c", "Rice");
+    large.putArray("choices").add("\u5927");
+    assertThat(
+            text(
+                tickets.forKitchen(
+                    orderOf(dish("a", "\u7092\u996d"), dish("b", "\u7092\u9762"), small, large),
+                    null)))
+        .contains(
+            "1 x [dish 1] ??",
+            "1 x [dish 2] ??",
+            "1 x Rice ([choice 1] ?)",
+            "1 x Rice ([choice 2] ?)");
+  }
+
+  @Test
+  void a_ticket_says_when_the_printer_lacks_letters_of_a_note() {
+    assertThat(
+            String.join(
+                " ",
+                text(
+                    tickets.forKitchen(
+                        order("Ada", "\u4e0d\u8981\u82b1\u751f", line(1, "Pie")), null))))
+        .contains("lacks some letters. Read KD 471 on the screen.");
+    assertThat(
+            String.join(
+                " ", text(tickets.forKitchen(order("Micha\u0142", "Hot?", line(1, "Pie")), null))))
+        .doesNotContain("lacks");
+  }
+
+  @Test
+  void a_cancelled_order_never_prints_like_one_to_cook() {
+    JsonNode order = order("Ada", "", line(2, "Pie"));
+    for (byte[] ticket :
+        List.of(
+            tickets.forKitchen(cancelled(order), order),
+            tickets.forKitchen(cancelled(order), null),
+            tickets.forBag(cancelled(order)))) {
+      assertThat(text(ticket))
+          .startsWith("CANCELLED", "KD 471")
+          .contains("Cancelled by the customer: Too late", "Stop: Pie (Hot)")
+          .noneMatch(line -> line.contains("2 x"));
     }
-    assertThat(problems).singleElement().asString().contains("KD 471", "type print KD 471");
-    Files.delete(file);
+  }
+
+  private static JsonNode cancelled(JsonNode order) {
+    ObjectNode cancelled = order.<ObjectNode>deepCopy().put("status", "CANCELLED");
+    cancelled
+        .putArray("events")
+        .addObject()
+        .put("status", "CANCELLED")
+        .put("by", "customer")
+        .put("reason", "Too late");
+    return cancelled;
+  }
+
+  /** Serves as a line of an order, and as a dish of a menu. */
+  private static ObjectNode dish(String id, String name) {
+    return Json.read("{\"quantity\":1}", ObjectNode.class)
+        .put("id", id)
+        .put("itemId", id)
+        .put("name", name);
+  }
+
+  private static JsonNode orderOf(JsonNode... lines) {
+    ObjectNode order = (ObjectNode) order("Ada", "", "");
+    order.putArray("lines").addAll(List.of(lines));
+    return order;
   }
 }

@@ -1,0 +1,65 @@
+package grapevine.client.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+/** What the terminal says of orders and restaurants is true, and in a person's words. */
+class OrderWordsTest {
+  private static final PrintStream NOWHERE =
+      new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+  private static final Screen SCREEN = new Screen(NOWHERE, NOWHERE, 120, false, "\u00a3");
+
+  private static JsonNode json(String text) {
+    return Json.read(text.replace('\'', '"'), JsonNode.class);
+  }
+
+  private static JsonNode order(String status) {
+    return json(
+        "{'status':'%s','durability':2,'placedAt':'2026-07-01T18:00:00Z','readyAt':'2026-07-01T18:25:00Z'}"
+            .formatted(status));
+  }
+
+  @Test
+  void times_are_those_of_london_as_on_the_tickets() {
+    assertThat(OrderText.progress(order("PREPARING"))).isEqualTo("PREPARING, ready at 19:25");
+    assertThat(OrderText.when(order("PLACED"))).isEqualTo("19:00");
+  }
+
+  @Test
+  void a_promised_time_is_not_repeated_once_the_food_is_ready() {
+    assertThat(OrderText.progress(order("READY"))).isEqualTo("READY");
+    assertThat(OrderText.lines(SCREEN, order("CANCELLED")))
+        .noneMatch(line -> line.contains("19:25"));
+  }
+
+  @Test
+  void a_cancelled_order_is_not_called_safe() {
+    assertThat(OrderText.safety(order("CANCELLED"))).isEqualTo("Cancelled.");
+  }
+
+  @Test
+  void a_dish_has_its_heading_if_another_has_its_name() {
+    assertThat(
+            OrderText.dishes(json("{'lines':[{'quantity':1,'name':'Tikka','heading':'Mains'}]}")))
+        .isEqualTo("1 x Tikka (Mains)");
+  }
+
+  @Test
+  void imported_dishes_are_counted() {
+    assertThat(KitchenText.dishes(SCREEN, json("{'items':[{},{}],'added':0,'addedMax':300}")))
+        .endsWith("Dishes: 2.");
+  }
+
+  @Test
+  void cuisines_are_words() {
+    JsonNode found = json("[{'name':'Bells','cuisines':['fish_and_chips','hot-dogs']}]");
+    assertThat(RestaurantsText.lines(SCREEN, found, false).get(1))
+        .contains("fish and chips, hot dogs");
+  }
+}

@@ -69,7 +69,7 @@ function acceptWaiting() {
   if (!isAuto) {
     return;
   }
-  const waiting = orders.filter(order => order.status === 'PLACED' && !order.mentionsAllergy).toReversed();
+  const waiting = orders.filter(order => order.status === 'PLACED' && !order.mentionsAllergy).reverse();
   const isOnItsWay = order => sent.has(order.id);
   const busy = orders.filter(order => BUSY.includes(order.status)).length + waiting.filter(isOnItsWay).length;
   for (const order of waiting.filter(each => !isOnItsWay(each)).slice(0, Math.max(0, most - busy))) {

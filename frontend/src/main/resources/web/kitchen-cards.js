@@ -3,7 +3,7 @@
 import {newKey, post} from './api.js';
 import {facts} from './dish-facts.js';
 import {button, field, fill, h, notice} from './dom.js';
-import {typed} from './format.js';
+import {clock, typed} from './format.js';
 
 /**
  * @param make (order) => {element, show(order)}
@@ -44,7 +44,7 @@ export function cards(make, listOf) {
   const show = orders => {
     const ids = new Set(orders.map(order => order.id));
     [...shown.keys()].filter(id => !ids.has(id)).forEach(drop);
-    orders.toReversed().forEach(place);
+    [...orders].reverse().forEach(place);
   };
   return {
     show,
@@ -120,12 +120,37 @@ export function withReason(id, label, question, work) {
   return {open, form};
 }
 
-export const linesOf = order => h('ul', {}, order.lines.map(line => h('li', {}, `${line.quantity} × ${typed(line.name)}`,
+/** The name of a line's dish. It has a heading if the menu has another dish of that name. */
+export const dishOf = line => `${typed(line.name)}${line.heading ? ` (${typed(line.heading)})` : ''}`;
+
+export const withChoices = line => `${dishOf(line)}${line.choices.length ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
+
+/** The newest event with the order's status. */
+export const lastStep = order => order.events.filter(event => event.status === order.status).pop();
+
+/** Who comes for a delivery, or when it has left. Empty if there is nothing to say. */
+export function courierOf(order) {
+  const name = order.courierName ? typed(order.courierName) : null;
+  if (order.status === 'OUT_FOR_DELIVERY') {
+    const left = lastStep(order);
+    return `Left${left ? ` at ${clock(left.at)}` : ''} with ${name ?? 'the courier'}`;
+  }
+  if (order.service !== 'DELIVERY' || !['ACCEPTED', 'PREPARING', 'READY'].includes(order.status)) {
+    return '';
+  }
+  return order.courier ? `${name ?? 'A courier'} comes for it` : 'No courier yet';
+}
+
+/** When the food is promised, as long as that is still to come. */
+export const dueAt = order => ['ACCEPTED', 'PREPARING'].includes(order.status) ? order.readyAt : null;
+
+export const linesOf = order => h('ul', {}, order.lines.map(line => h('li', {}, `${line.quantity} × ${dishOf(line)}`,
   line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.map(typed).join(', ')}`),
   line.ordered > line.quantity && h('span', {class: 'soft small'}, ` (was ${line.ordered})`), line.note && h('p', {class: 'typed'}, h('strong', {}, line.note)),
   h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, 'Allergens not stated')))));
 
-const STATES = {connecting: 'Connecting …', live: 'Live: this page updates by itself.', waiting: 'Connection lost: trying again …'};
+// A stream also waits when a busy server has refused it, so the words name no cause.
+const STATES = {connecting: 'Connecting …', live: 'Live: this page updates by itself.', waiting: 'No updates at the moment: trying again …'};
 
 /** A line that shows whether the stream is connected. It is empty in any other state. */
 export function liveLine() {

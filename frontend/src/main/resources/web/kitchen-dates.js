@@ -2,6 +2,7 @@
 
 import {get, put} from './api.js';
 import {field, h} from './dom.js';
+import {affected} from './kitchen-affected.js';
 import {growing, saving} from './kitchen-form.js';
 import {written} from './kitchen-hours.js';
 
@@ -24,7 +25,7 @@ export async function datesView({argument: id, leaving}) {
       const now = await put(path, {hours: week, ...wanted});
       // Shows how the typed hours were understood.
       dates.rows().forEach(row => (row.hours.input.value = written(now.dates[row.read()[0]])));
-      return 'Saved. These dates replace the week.';
+      return ['Saved. On these dates, these hours apply instead of the week’s.', affected(now)];
     },
   }, h('h2', {}, 'Dates with other hours'), h('p', {class: 'hint'}, 'For 25 December: closed. For 26 December: 12:00-16:00.'), dates, last);
 }

@@ -15,7 +15,7 @@ export async function dishView({argument: id, query, leaving}) {
   const wanted = query.get('dish');
   const all = await get(path, {signal: leaving});
   const dish = wanted ? await get(`${path}/${encodeURIComponent(wanted)}`, {signal: leaving})
-    : {...NEW, category: all.items.at(-1)?.category ?? ''};
+    : {...NEW, category: all.items[all.items.length - 1]?.category ?? ''};
   const back = address('menu', id);
   return [
     h('h1', {}, wanted ? dish.name : 'A new dish'),

@@ -8,7 +8,7 @@ import {button, fill, h, notice} from './dom.js';
  * the same key. A refusal is shown at the field that it names.
  *
  * @param read returns what to save, or null if something typed is wrong
- * @param save (content, key) => the words that say what was done
+ * @param save (content, key) => the words that say what was done, or [those words, an element to show below them]
  * @param fields () => the fields by the pointers of refusals, such as {'/name': field}
  */
 export function saving({id, label, read, save, fields = () => ({})}, ...content) {
@@ -26,9 +26,9 @@ export function saving({id, label, read, save, fields = () => ({})}, ...content)
     open = open?.text === text ? open : {text, key: newKey()};
     press.setAttribute('aria-busy', 'true');
     try {
-      const done = await save(wanted, open.key);
+      const [done, below] = [await save(wanted, open.key)].flat();
       open = null;
-      fill(said, done && notice('good', h('p', {}, done)));
+      fill(said, done && notice('good', h('p', {}, done)), below);
     } catch (problem) {
       open = problem.isOpen || problem.retryable ? open : null;
       fill(said, notice('bad', h('p', {}, problem.message)));

@@ -39,7 +39,7 @@ async function ask(id, heard, leaving) {
   try {
     const {items} = await get(`/v1/orders/${encodeURIComponent(id)}/messages?limit=${LIMIT}`, {signal: leaving, patience: LOOK_MILLIS});
     if (!leaving.aborted) {
-      const last = items.findLastIndex(message => message.role === 'restaurant' || message.id === read('heard', {})[id]);
+      const last = items.map(message => message.role === 'restaurant' || message.id === read('heard', {})[id]).lastIndexOf(true);
       heard(id, {unread: items.length - 1 - last, mentionsAllergy: items.some(message => message.mentionsAllergy)});
     }
   } catch {

@@ -3,6 +3,7 @@
 import {get, put} from './api.js';
 import {button, field, fill, h, notice} from './dom.js';
 import {when} from './format.js';
+import {affected} from './kitchen-affected.js';
 import {saving} from './kitchen-form.js';
 
 const DAYS = {mon: 'Monday', tue: 'Tuesday', wed: 'Wednesday', thu: 'Thursday', fri: 'Friday', sat: 'Saturday', sun: 'Sunday'};
@@ -41,8 +42,9 @@ function pausing(path, first) {
   };
   const set = async until => {
     try {
-      show(await put(path, {until}));
-      fill(said);
+      const now = await put(path, {until});
+      show(now);
+      fill(said, affected(now));
     } catch (problem) {
       fill(said, notice('bad', h('p', {}, problem.message)));
     }
@@ -54,7 +56,7 @@ function pausing(path, first) {
     h('p', {class: 'actions'},
       button('Pause for half an hour', () => set(later(0.5)), {class: 'quiet', id: 'pause-half'}),
       button('Pause for two hours', () => set(later(2)), {class: 'quiet'}),
-      button('Pause for a day', () => set(later(24)), {class: 'quiet'}),
+      button('Pause for a day', () => set(later(24)), {class: 'quiet', id: 'pause-day'}),
       button('Pause until tomorrow’s opening', () => set('TOMORROW'), {class: 'quiet', id: 'pause-tomorrow'}), resume));
 }
 
@@ -72,7 +74,7 @@ function week(path, hours) {
       // The API reads the hours as they were typed.
       const now = await put(path, {hours: Object.fromEntries(fields.map(([day, input]) => [day, input.input.value]))});
       fields.forEach(([day, input]) => (input.input.value = written(now.hours[day])));
-      fill(said, notice('good', h('p', {}, 'Saved. These hours apply from now on.')));
+      fill(said, notice('good', h('p', {}, 'Saved. These hours apply from now on.')), affected(now));
     } catch (problem) {
       const wrong = fields.find(([day]) => problem.document?.pointer?.startsWith(`/hours/${day}`))?.[1];
       if (wrong) {

@@ -15,9 +15,11 @@ const COLUMNS = [
   ['New', ['PLACED']],
   ['Accepted', ['ACCEPTED']],
   ['In the kitchen', ['PREPARING']],
-  ['Ready', ['READY', 'OUT_FOR_DELIVERY']],
+  ['Ready', ['READY']],
+  ['On the way', ['OUT_FOR_DELIVERY']],
 ];
 const SECOND_MILLIS = 1_000;
+const MINUTE_MILLIS = 60_000;
 
 export async function inboxView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
@@ -25,9 +27,10 @@ export async function inboxView({argument: id, leaving}) {
   const live = liveLine();
   const refused = h('div');
   const cut = notice('warn', h('p', {id: 'more'}, 'There are more open orders than this board can show. The oldest appear when you finish others.'));
-  const lost = lostOrders(path, leaving);
   const columns = COLUMNS.map(([name, statuses]) => column(name, statuses));
   let opened = null;
+  const showOpened = order => order.id === opened?.id && opened.show(order);
+  const lost = lostOrders(path, leaving, showOpened);
   const open = order => {
     opened = openOrder(order, settings().minutes);
     opened.closed.then(() => {
@@ -39,7 +42,6 @@ export async function inboxView({argument: id, leaving}) {
     order => columns.find(each => each.statuses.includes(order.status))?.list ?? null);
   const bar = acceptBar(() => board.all().filter(each => each.order().status === 'PLACED'));
   const later = laterOrders(order => ticket(order, {open, promised, chosen: () => {}}));
-  let before = null;
   onOrders(now => {
     live.say(now?.state);
     // Going to the same address asks for the orders again.
@@ -50,12 +52,9 @@ export async function inboxView({argument: id, leaving}) {
     columns.forEach(each => each.count());
     bar.count();
     if (now?.orders) {
-      [...now.later, ...now.orders].filter(order => order.id === opened?.id).forEach(order => opened.show(order));
-      const ids = new Set(now.orders.map(order => order.id));
-      if (before === null || [...before].some(each => !ids.has(each))) {
-        lost.look();
-      }
-      before = ids;
+      const all = [...now.later, ...now.orders];
+      all.forEach(showOpened);
+      lost.see(all);
     }
   }, leaving);
   const timer = setInterval(() => board.all().forEach(each => each.tick()), SECOND_MILLIS);
@@ -68,12 +67,22 @@ export async function inboxView({argument: id, leaving}) {
   const isOwner = account()?.role !== 'OPERATOR';
   return [
     h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live), refused, cut,
-    !restaurant.openNow && notice('warn', h('p', {}, 'Closed for new orders now. ', h('a', {href: address('hours', id)}, 'Opening hours and pause'))),
+    closedNotice(path, restaurant, leaving),
     !isOwner && notice('info', h('p', {}, 'You are watching as an operator. Only the owner can answer orders.')),
     lost.element, fresh.element, isOwner && bar.element, fresh.list,
     h('div', {class: 'columns'}, rest.map(each => h('div', {}, each.element, each.list))),
     later.element,
   ];
+}
+
+/** A board stays open all day, so this asks again whether the restaurant is. */
+function closedNotice(path, first, leaving) {
+  const element = notice('warn', h('p', {id: 'closed'}, 'Closed for new orders now. ', h('a', {href: address('hours', first.id)}, 'Opening hours and pause')));
+  const show = restaurant => (element.hidden = restaurant.openNow);
+  const timer = setInterval(() => get(path, {signal: leaving}).then(show, () => {}), MINUTE_MILLIS);
+  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
+  show(first);
+  return element;
 }
 
 /** Orders for later, the next one first. They join the new ones when the kitchen has to answer them. */

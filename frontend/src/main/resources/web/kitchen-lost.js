@@ -1,23 +1,40 @@
-// Orders that expired, or that customers cancelled: they stay on the board until somebody has seen them.
+// Orders that expired, or that somebody else cancelled: they stay on the board until somebody has seen them.
 
-import {get} from './api.js';
+import {get, onCommand} from './api.js';
 import {button, fill, h} from './dom.js';
 import {statusText, when} from './format.js';
+import {lastStep} from './kitchen-cards.js';
 import {read, write} from './store.js';
 
+const LOST = ['EXPIRED', 'REJECTED', 'CANCELLED', 'DELIVERY_FAILED'];
 const LIMIT = 50;
 const SHOWN_MILLIS = 12 * 3_600_000;
 const REMEMBERED_MAX = 200;
 
-/** The list of lost orders; look() finds those that were lost since. */
-export function lostOrders(path, leaving) {
+/** What the board showed last. It outlasts the view, so that an order is missed that left while somebody edited the menu. */
+let board = {path: '', ids: new Set(), lost: new Map()};
+
+const markSeen = ids => write('seen', [...read('seen', []), ...ids].slice(-REMEMBERED_MAX));
+
+// What this page did itself is no news.
+onCommand(order => LOST.includes(order.status) && markSeen([order.id]));
+
+/**
+ * The list of lost orders; see(orders) takes all open ones, and asks what has become of those that have left.
+ *
+ * @param ended is called with each order that has left
+ */
+export function lostOrders(path, leaving, ended) {
+  board = board.path === path ? board : {path, ids: new Set(), lost: new Map()};
+  const {ids, lost} = board;
+  const asked = new Set();
   const element = h('div', {id: 'lost', 'aria-live': 'polite'});
-  let lost = [];
+  let open = new Set();
   const show = () => {
     const seen = new Set(read('seen', []));
-    const left = lost.filter(order => !seen.has(order.id));
+    const left = [...lost.values()].filter(order => !seen.has(order.id) && !open.has(order.id)).reverse();
     const dismiss = orders => {
-      write('seen', [...seen, ...orders.map(order => order.id)].slice(-REMEMBERED_MAX));
+      markSeen(orders.map(order => order.id));
       show();
     };
     fill(element, left.length > 0 && h('section', {class: 'lost', 'aria-label': 'Lost orders'},
@@ -26,27 +43,44 @@ export function lostOrders(path, leaving) {
         button('Dismiss', () => dismiss([order]), {class: 'quiet tiny', 'aria-label': `Dismiss ${order.number}`})))),
       left.length > 1 && button('Dismiss all', () => dismiss(left), {class: 'quiet tiny', id: 'dismiss-all'})));
   };
+  const keep = orders => {
+    orders.forEach(order => lost.set(order.id, order));
+    [...lost.keys()].slice(0, -REMEMBERED_MAX).forEach(id => lost.delete(id));
+    show();
+  };
+  const ask = async id => {
+    asked.add(id);
+    try {
+      const order = await get(`/v1/orders/${encodeURIComponent(id)}`, {signal: leaving});
+      open.has(id) || ids.delete(id);
+      ended(order);
+      LOST.includes(order.status) && keep([order]);
+    } catch {
+      // It asks again at the next change, and the banner reports connection problems.
+    }
+    asked.delete(id);
+  };
+  // Those that were lost before the page was opened.
+  get(`${path}/orders?status=all&limit=${LIMIT}`, {signal: leaving}).then(({items}) => keep(items.filter(isNews).reverse()), () => {});
   return {
     element,
-    async look() {
-      try {
-        const {items} = await get(`${path}/orders?status=all&limit=${LIMIT}`, {signal: leaving});
-        lost = items.filter(order => isLost(order) && Date.now() - Date.parse(order.placedAt) < SHOWN_MILLIS);
+    see(orders) {
+      open = new Set(orders.map(order => order.id));
+      open.forEach(id => ids.add(id));
+      [...ids].filter(id => !open.has(id) && !asked.has(id)).forEach(ask);
+      // After a merge, a lost order can be open again.
+      if ([...lost.keys()].filter(id => open.has(id) && lost.delete(id)).length > 0) {
         show();
-      } catch {
-        // It looks again when the next order leaves the board, and the banner reports connection problems.
       }
     },
   };
 }
 
-const last = order => order.events.findLast(event => event.status === order.status);
-
-/** What the restaurant did itself is no news. */
-const isLost = order => ['EXPIRED', 'CANCELLED', 'DELIVERY_FAILED'].includes(order.status) && last(order)?.by !== 'restaurant';
+const isNews = order => LOST.includes(order.status) && lastStep(order)?.by !== 'restaurant'
+  && Date.now() - Date.parse(lastStep(order)?.at) < SHOWN_MILLIS;
 
 function why(order) {
-  const {by, reason} = last(order);
+  const {by, reason} = lastStep(order) ?? {};
   const what = order.status === 'EXPIRED' ? 'expired, because nobody answered it in time'
     : order.status === 'CANCELLED' ? `cancelled by the ${by}` : statusText(order.status).toLowerCase();
   return reason ? `${what}: ${reason}` : `${what}.`;

@@ -3,21 +3,26 @@
 import {get, put} from './api.js';
 import {button, fill, h, notice} from './dom.js';
 import {allergensOf} from './dish-facts.js';
-import {money} from './format.js';
+import {money, plural} from './format.js';
 import {momentOf} from './opening.js';
 import {address} from './router.js';
 
 export async function menuView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/menu/items`;
-  const dishes = await get(path, {signal: leaving});
+  const [dishes, menu] = await Promise.all([get(path, {signal: leaving}),
+    get(`/v1/restaurants/${encodeURIComponent(id)}/menu`, {signal: leaving}).catch(() => ({categories: []}))]);
+  // Only the customers' menu says how many portions are left.
+  const portions = new Map(menu.categories.flatMap(category => category.items).map(dish => [dish.id, dish.portionsLeft ?? null]));
   const said = h('div', {id: 'said', 'aria-live': 'polite'});
-  const rows = dishes.items.map(dish => row(`${path}/${encodeURIComponent(dish.id)}`, dish, said, address('dish', id, {dish: dish.id})));
+  const rows = dishes.items.map(dish => row(`${path}/${encodeURIComponent(dish.id)}`, {...dish, portionsLeft: portions.get(dish.id)}, said,
+    address('dish', id, {dish: dish.id})));
   return [
     h('h1', {}, 'Menu'),
     h('p', {class: 'soft'}, 'Changes apply to new orders. Orders that were placed keep their prices.'),
     h('p', {class: 'actions'}, dishes.added < dishes.addedMax && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'New dish'),
       h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Menu from a file')),
-    h('p', {class: 'soft small'}, `You have added ${dishes.added} of at most ${dishes.addedMax} dishes.`), said,
+    h('p', {class: 'soft small'}, `You have ${plural(rows.length, 'dish', 'dishes')}.`,
+      dishes.added >= dishes.addedMax && ` You cannot add more than ${dishes.addedMax} one by one. Read the menu from a file instead.`), said,
     rows.length === 0 ? notice('info', h('p', {}, 'There are no dishes yet. Add the first one, or read your menu from a file.')) : h('table', {class: 'dishes'},
       h('thead', {}, h('tr', {}, ['Dish', 'Price', 'In stock', 'Portions left', 'On the menu'].map(name => h('th', {scope: 'col'}, name)))),
       h('tbody', {}, rows)),
@@ -41,7 +46,8 @@ function row(path, dish, said, editor) {
   const name = h('th', {scope: 'row'}, h('a', {href: editor}, dish.name), h('span', {class: 'soft small'}, ` ${dish.category}`),
     allergensOf(dish) === null && h('span', {class: 'tag warn'}, 'Allergens not stated'));
   const price = number(`Price of ${dish.name} in pounds`, {value: (dish.pricePence / 100).toFixed(2), step: '0.01', max: 1000, required: true, 'data-price': dish.id});
-  const portions = number(`Portions of ${dish.name} left, empty for no limit`, {value: '', step: '1', max: 100000, placeholder: 'any', 'data-portions': dish.id});
+  const portions = number(`Portions of ${dish.name} left, empty for no limit`, {value: dish.portionsLeft ?? '', step: '1', max: 100000,
+    placeholder: dish.portionsLeft === undefined ? '' : 'any', 'data-portions': dish.id});
   const save = () => {
     const pence = Math.round(Number(price.value) * 100);
     return report(said, () => put(path, {pricePence: pence}), `${dish.name} costs ${money(pence)}.`);

@@ -2,8 +2,8 @@
 
 import {account} from './api.js';
 import {answerOf, button, fill, h, notice, parts, select} from './dom.js';
-import {clock, isOver, money, plural, statusText, when} from './format.js';
-import {commander, linesOf, withReason} from './kitchen-cards.js';
+import {isOver, money, plural, statusText, when} from './format.js';
+import {commander, courierOf, dueAt, linesOf, withReason} from './kitchen-cards.js';
 import {markHeard} from './kitchen-heard.js';
 import {printOrder} from './kitchen-print.js';
 import {shortening} from './kitchen-shorten.js';
@@ -22,7 +22,7 @@ const minutesFromNow = minutes => new Date(Date.now() + minutes * MINUTE_MILLIS)
 /**
  * Opens an order.
  *
- * @return {id, show(order), closed: a promise}
+ * @return {id, show(order), order(): as it is shown, closed: a promise}
  */
 export function openOrder(first, minutes) {
   const leaving = new AbortController();
@@ -37,7 +37,8 @@ export function openOrder(first, minutes) {
   let details = '';
   const show = order => {
     now = order;
-    fill(state, statusText(order.status), order.wantedAt && `, for ${when(order.wantedAt)}`, order.readyAt && `, ready at ${clock(order.readyAt)}`, order.courier && `, courier ${order.courier}`);
+    fill(state, statusText(order.status), order.wantedAt && `, for ${when(order.wantedAt)}`, dueAt(order) && `, to be ready by ${when(dueAt(order))}`,
+      courierOf(order) && `. ${courierOf(order)}`);
     const newer = JSON.stringify([order.lines, order.note, order.deliverTo]);
     if (details !== newer) {
       details = newer;
@@ -53,13 +54,13 @@ export function openOrder(first, minutes) {
   const path = `/v1/orders/${encodeURIComponent(first.id)}`;
   const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
     h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${first.service === 'DELIVERY' ? 'Delivery' : 'Collection'}`),
-      button('Close', () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
+      button('Back to the list', () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
     state, actions, said, facts,
     h('p', {class: 'actions'}, button('Print for the kitchen', () => printOrder(now, false), {class: 'quiet', 'data-do': 'print'}),
       button('Print for the bag', () => printOrder(now, true), {class: 'quiet', 'data-do': 'print-bag'})),
     talk(path, leaving.signal, account()?.role === 'OPERATOR', message => markHeard(first.id, message)));
   const closed = answerOf(dialog).finally(() => leaving.abort());
-  return {id: first.id, show, closed};
+  return {id: first.id, show, order: () => now, closed};
 }
 
 function content(order) {
@@ -75,7 +76,7 @@ function content(order) {
 
 /** Operators only help out, for example when a restaurant does not answer. */
 function stopping(order, command) {
-  const cancel = withReason(`cancel-${order.id}`, 'Cancel', 'Why is it cancelled?', reason => command('cancel', {reason}));
+  const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why is it cancelled?', reason => command('cancel', {reason}));
   return !isOver(order.status) && answered(null, null, cancel);
 }
 
@@ -87,9 +88,9 @@ function commands(order, command, latest, minutes) {
     let promised = null;
     ready.input.addEventListener('change', () => (promised = null));
     const accept = press('Accept', 'accept', () => (promised ??= promise(order, Number(ready.input.value))));
-    return answered(order.wantedAt ? null : ready, accept, withReason(`reject-${order.id}`, 'Reject', 'Why not?', reason => command('reject', {reason})));
+    return answered(order.wantedAt ? null : ready, accept, withReason(`reject-${order.id}`, 'Reject', 'Why do you reject it? The customer reads this.', reason => command('reject', {reason})));
   }
-  const cancel = withReason(`cancel-${order.id}`, 'Cancel', 'Why is it cancelled?', reason => command('cancel', {reason}));
+  const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why is it cancelled?', reason => command('cancel', {reason}));
   const later = button('10 minutes more', () => command('delay', () => ({readyAt: laterThan(latest().readyAt)})), {class: 'quiet', 'data-do': 'delay'});
   const short = shortening(order, command);
   switch (order.status) {

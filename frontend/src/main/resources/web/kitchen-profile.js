@@ -3,6 +3,7 @@
 import {account, get, post, put} from './api.js';
 import {field, fill, h, notice} from './dom.js';
 import {word} from './format.js';
+import {affected} from './kitchen-affected.js';
 import {saving, tick} from './kitchen-form.js';
 import {address, go} from './router.js';
 
@@ -42,10 +43,7 @@ export async function profileView({argument: id, leaving}) {
         const wanted = form.read();
         return wanted && {...wanted, ...where.read()};
       },
-      save: async wanted => {
-        await put(`${path}/profile`, wanted);
-        return 'Saved. Customers see it from now on.';
-      },
+      save: async wanted => ['Saved.', affected(await put(`${path}/profile`, wanted))],
     }, h('h2', {}, 'What customers see'), form.content, where.element),
     offTheLists(`${path}/listed`, listed),
   ];
@@ -118,7 +116,7 @@ function reach(profile) {
 
 function offTheLists(path, isListedFirst) {
   const state = h('p', {id: 'listed', role: 'status'});
-  const wrong = h('div', {'aria-live': 'assertive'});
+  const told = h('div', {'aria-live': 'assertive'});
   const show = isListed => {
     off.input.checked = !isListed;
     state.textContent = isListed ? 'Customers find your restaurant.' : 'Customers do not find your restaurant, and it takes no orders.';
@@ -126,13 +124,14 @@ function offTheLists(path, isListedFirst) {
   const off = tick('Off the lists', {role: 'switch', id: 'off', onchange: async () => {
     const isOff = off.input.checked;
     try {
-      show((await put(path, {listed: !isOff})).listed);
-      fill(wrong);
+      const now = await put(path, {listed: !isOff});
+      show(now.listed);
+      fill(told, affected(now));
     } catch (problem) {
       show(isOff);
-      fill(wrong, notice('bad', h('p', {}, problem.message)));
+      fill(told, notice('bad', h('p', {}, problem.message)));
     }
   }});
   show(isListedFirst);
-  return h('section', {class: 'panel', 'aria-labelledby': 'lists'}, h('h2', {id: 'lists'}, 'Lists'), off, state, wrong);
+  return h('section', {class: 'panel', 'aria-labelledby': 'lists'}, h('h2', {id: 'lists'}, 'Lists'), off, state, told);
 }

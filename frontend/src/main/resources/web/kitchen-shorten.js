@@ -1,10 +1,11 @@
 // Takes dishes off an accepted order because they have run out.
 
 import {button, field, h} from './dom.js';
+import {withChoices} from './kitchen-cards.js';
 
 /** @param command (name, body) => sends it */
 export function shortening(order, command) {
-  const left = order.lines.map((line, index) => field(line.name,
+  const left = order.lines.map((line, index) => field(withChoices(line),
     {type: 'number', min: 0, max: line.quantity, value: String(line.quantity), required: true, inputmode: 'numeric', 'data-left': index}));
   const why = field('What should the customer know?', {id: `short-${order.id}-why`, required: true});
   const changed = () => order.lines.flatMap(({quantity}, line) =>

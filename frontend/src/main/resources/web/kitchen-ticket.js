@@ -2,9 +2,9 @@
 
 import {account} from './api.js';
 import {button, fill, h} from './dom.js';
-import {clock, clockLeft, plural, typed, when} from './format.js';
+import {clockLeft, plural, typed, when} from './format.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
-import {commander} from './kitchen-cards.js';
+import {commander, courierOf, dueAt, withChoices} from './kitchen-cards.js';
 
 const MINUTE_MILLIS = 60_000;
 const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
@@ -20,11 +20,12 @@ export function ticket(first, board) {
   const time = h('span', {class: 'left'});
   const action = h('span');
   const what = h('p', {class: 'what'});
+  const courier = h('p', {class: 'courier'});
   const marks = h('p', {class: 'marks'});
   const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time, action),
-    what, h('p', {class: 'whose'}, nameAndPhone(first)), marks, said);
+    what, h('p', {class: 'whose'}, nameAndPhone(first)), courier, marks, said);
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
@@ -37,7 +38,7 @@ export function ticket(first, board) {
     const until = now.answerBy ? Date.parse(now.answerBy) - Date.now() : null;
     // An order for later has days.
     const left = until > ANSWER_MILLIS_MAX ? null : until;
-    const text = left === null ? (now.readyAt ? clock(now.readyAt) : '')
+    const text = left === null ? (dueAt(now) ? when(dueAt(now)) : '')
       : left < WARN_MILLIS ? clockLeft(left) : `${Math.floor(left / MINUTE_MILLIS)} min`;
     if (time.textContent !== text) {
       time.textContent = text;
@@ -64,6 +65,8 @@ export function ticket(first, board) {
       if (what.textContent !== text) {
         what.textContent = text;
       }
+      courier.textContent = courierOf(order);
+      courier.classList.toggle('claimed', Boolean(order.courier));
       mark();
       tick();
       if (shown !== order.status) {
@@ -75,7 +78,7 @@ export function ticket(first, board) {
 }
 
 const dishes = order => `${order.service === 'DELIVERY' ? 'Delivery' : 'Collection'}: ${order.lines.map(line =>
-  `${line.quantity} × ${typed(line.name)}${line.choices.length ? ` (${line.choices.map(typed).join(', ')})` : ''}${line.note ? `: ${typed(line.note)}` : ''}`).join(', ')}`;
+  `${line.quantity} × ${withChoices(line)}${line.note ? `: ${typed(line.note)}` : ''}`).join(', ')}`;
 
 export const nameAndPhone = order => order.deliverTo
   ? [h('bdi', {}, order.deliverTo.name), order.deliverTo.phone && h('bdi', {}, order.deliverTo.phone)] : 'No name';

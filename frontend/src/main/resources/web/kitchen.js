@@ -82,6 +82,7 @@ function links() {
   const isAt = VIEWS.some(([view]) => view === here) && account();
   fill(document.getElementById('views'), isAt && VIEWS.map(([view, label]) =>
     h('a', {href: address(view, argument), 'aria-current': view === here ? 'page' : null}, label)));
+  main.classList.toggle('whole', Boolean(isAt) && name === 'inbox');
   if (isAt || !account()) {
     watch(isAt ? argument : '');
   }

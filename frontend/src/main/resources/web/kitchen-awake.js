@@ -1,0 +1,32 @@
+// Keeps the screen on, because a tablet that sleeps neither shows orders nor rings.
+
+/** Browsers have it only with https, and Safari since 16.4. */
+const locks = navigator.wakeLock ?? null;
+
+let isWanted = false;
+let isAsking = false;
+let lock = null;
+
+/** Call it again after a tap, and when the page is visible again: browsers let go of a hidden page's lock, and Safari wants a tap first. */
+export async function keepAwake(isOn) {
+  isWanted = isOn;
+  if (isWanted && !isHeld() && !isAsking && locks && !document.hidden) {
+    isAsking = true;
+    lock = await locks.request('screen').catch(() => null);
+    isAsking = false;
+  }
+  if (!isWanted && isHeld()) {
+    await lock.release();
+  }
+}
+
+const isHeld = () => lock !== null && !lock.released;
+
+/** Why the screen may go to sleep, and what helps. Empty while it stays on. */
+export function whySleeps() {
+  const setting = 'Set this device’s screen to never turn off: asleep, it does not ring.';
+  if (!locks) {
+    return `${window.isSecureContext ? 'This browser' : 'Without https, this page'} cannot keep the screen on. ${setting}`;
+  }
+  return isHeld() || (isAsking && lock === null) ? '' : `The screen may go to sleep. Tap the page. If this stays: ${setting}`;
+}

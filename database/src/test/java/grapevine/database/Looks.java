@@ -73,6 +73,7 @@ final class Looks {
     all.add(new Query.GetOrder(order, OPERATOR));
     all.add(new Query.GetOrderPart(order, OPERATOR));
     all.add(new Query.GetClaim(order));
+    all.add(new Query.GetAdjustment(order));
     all.add(new Query.GetMessage(Universe.messageId(call)));
     all.add(new Query.GetNotice("n" + Universe.messageId(call).substring(1)));
     for (String customer : Universe.CUSTOMERS) {

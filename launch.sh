@@ -226,8 +226,8 @@ prepare_data() {
   mkdir -p "$data/run" "$data/logs" 2>/dev/null || fail "cannot write to $data; choose another directory with --data"
   write_shape || exit
   if [ ! -s "$data/cluster.key" ]; then
-    # The second word rules plain text out between the processes of a new cluster.
-    echo "$(head -c 32 /dev/urandom | od -An -v -tx1 | tr -d ' \n') encrypted" | write_whole "$data/cluster.key" || exit
+    # The word in front rules plain text out between the processes of a new cluster.
+    echo "encrypted-$(head -c 32 /dev/urandom | od -An -v -tx1 | tr -d ' \n')" | write_whole "$data/cluster.key" || exit
   fi
 }
 

@@ -22,7 +22,7 @@ services:
   key:
     image: ${GRAPEVINE_IMAGE:-grapevine}
     entrypoint: [bash, -ec]
-    command: ["[ -s /key/cluster.key ] || (umask 077; echo \"$$(head -c 32 /dev/urandom | od -An -v -tx1 | tr -d ' \\n') encrypted\" >/key/cluster.key)"]
+    command: ["[ -s /key/cluster.key ] || (umask 077; echo \"encrypted-$$(head -c 32 /dev/urandom | od -An -v -tx1 | tr -d ' \\n')\" >/key/cluster.key)"]
     volumes: [key:/key]
 
   rm1:

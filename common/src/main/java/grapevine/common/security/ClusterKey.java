@@ -37,28 +37,39 @@ public final class ClusterKey {
   private static final Set<PosixFilePermission> OWNER_ONLY =
       EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
-  /** Follows the hex digits in the key file of a cluster that has encrypted from the beginning. */
-  private static final Pattern ENCRYPTED = Pattern.compile("(\\p{XDigit}+)\\s+encrypted");
+  /**
+   * The key of a new cluster, which encrypts from the beginning. The word is part of the secret, so
+   * releases that do not know its meaning still derive the same keys.
+   */
+  private static final Pattern ENCRYPTED = Pattern.compile("encrypted-\\p{XDigit}{32,}");
+
+  /** Says the same about an existing key, and keeps its secret: the word is not part of it. */
+  private static final Pattern MARKED = Pattern.compile("(\\p{XDigit}+)\\s+encrypted");
 
   private final String clusterId;
   private final Function<KeyPurpose, Optional<byte[]>> keys;
   private final String linkCredential;
   private final String metricsCredential;
   private final String linkDigest;
+  private final String firstReleaseDigest;
   private final String metricsDigest;
   private final boolean isEncrypted;
   private final ProcessKey ofProcess;
   private final Path file;
 
-  private ClusterKey(byte[] secret, boolean isEncrypted) {
+  /**
+   * @param firstReleaseSecret what the first release reads from the same file
+   */
+  private ClusterKey(byte[] secret, byte[] firstReleaseSecret, boolean isEncrypted) {
     MacKey root = new MacKey(secret);
     clusterId =
         HexFormat.of()
             .formatHex(Arrays.copyOf(root.mac("grapevine/cluster-id/1"), CLUSTER_ID_BYTES));
     keys = purpose -> Optional.of(root.mac(purpose.text()));
-    linkCredential = HexFormat.of().formatHex(root.mac("grapevine/link/1"));
+    linkCredential = linkCredential(root);
     metricsCredential = HexFormat.of().formatHex(root.mac("grapevine/metrics/1"));
     linkDigest = digest(linkCredential);
+    firstReleaseDigest = digest(linkCredential(new MacKey(firstReleaseSecret)));
     metricsDigest = digest(metricsCredential);
     this.isEncrypted = isEncrypted;
     ofProcess = null;
@@ -71,6 +82,7 @@ public final class ClusterKey {
     linkCredential = null;
     metricsCredential = null;
     linkDigest = key.linkDigest();
+    firstReleaseDigest = linkDigest;
     metricsDigest = key.metricsDigest();
     isEncrypted = true;
     ofProcess = key;
@@ -108,12 +120,8 @@ public final class ClusterKey {
 
   private static ClusterKey of(String text, String source) {
     String trimmed = text.strip();
-    Matcher marked = ENCRYPTED.matcher(trimmed);
-    String typed = marked.matches() ? marked.group(1) : trimmed;
-    byte[] secret =
-        HEX.matcher(typed).matches()
-            ? HexFormat.of().parseHex(typed)
-            : typed.getBytes(StandardCharsets.UTF_8);
+    Matcher marked = MARKED.matcher(trimmed);
+    byte[] secret = secret(marked.matches() ? marked.group(1) : trimmed);
     if (secret.length < KEY_BYTES_MIN) {
       throw new IllegalArgumentException(
           source
@@ -121,7 +129,14 @@ public final class ClusterKey {
               + 2 * KEY_BYTES_MIN
               + " random hex digits in it (openssl rand -hex 32)");
     }
-    return new ClusterKey(secret, marked.matches());
+    boolean isEncrypted = marked.matches() || ENCRYPTED.matcher(trimmed).matches();
+    return new ClusterKey(secret, secret(trimmed), isEncrypted);
+  }
+
+  private static byte[] secret(String text) {
+    return HEX.matcher(text).matches()
+        ? HexFormat.of().parseHex(text)
+        : text.getBytes(StandardCharsets.UTF_8);
   }
 
   private static void warnWhenOthersMayRead(Path file) throws IOException {
@@ -169,8 +184,16 @@ public final class ClusterKey {
     return requireWhole().linkCredential;
   }
 
+  private static String linkCredential(MacKey root) {
+    return HexFormat.of().formatHex(root.mac("grapevine/link/1"));
+  }
+
+  /**
+   * Programs of the first release take a word behind the key for a part of the secret. Their
+   * credential counts too, because it proves just as well that they have the file.
+   */
   public boolean isLinkCredential(String credential) {
-    return isSame(linkDigest, credential);
+    return isSame(linkDigest, credential) || isSame(firstReleaseDigest, credential);
   }
 
   /** Compares in constant time, so that the delay does not reveal how much was right. */

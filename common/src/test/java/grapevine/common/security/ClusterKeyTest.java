@@ -68,6 +68,29 @@ class ClusterKeyTest {
     assertThat(ClusterKey.of("a text that ends in encrypted").isEncrypted()).isFalse();
   }
 
+  /** The credential is what {@code ./grapevine credential} of 5558f39 and of cb231e3 prints. */
+  @Test
+  void the_key_of_a_new_cluster_is_the_same_secret_in_every_release_and_rules_plain_links_out() {
+    ClusterKey key = ClusterKey.of("encrypted-" + HEX + "\n");
+    assertThat(key.linkCredential())
+        .isEqualTo("2b48d1c5c3f39528e83f8d456452939bb03a312faf6d49c7dc585d96ce4c7c21");
+    assertThat(key.isEncrypted()).isTrue();
+    assertThat(ClusterKey.of("encrypted-by a sentence that somebody chose").isEncrypted())
+        .isFalse();
+  }
+
+  @Test
+  void a_key_that_cb231e3_wrote_keeps_its_meaning_and_lets_the_programs_of_5558f39_in() {
+    String ofFirstRelease = "201d6c0851e54e7290530f6fa35d74860ed55b8c90e4843da18198a3b51b5916";
+    ClusterKey key = ClusterKey.of(HEX + " encrypted\n");
+    assertThat(key.linkCredential())
+        .isEqualTo("63628d4f3071bdef17cbefc53d4c073844bc0d1f1fad9371032f5682bfbd2068");
+    assertThat(key.isEncrypted()).isTrue();
+    assertThat(key.isLinkCredential(key.linkCredential())).isTrue();
+    assertThat(key.isLinkCredential(ofFirstRelease)).isTrue();
+    assertThat(ClusterKey.of(HEX + "00 encrypted").isLinkCredential(ofFirstRelease)).isFalse();
+  }
+
   @Test
   void a_process_gets_the_keys_of_its_role_and_nothing_that_lets_it_in_elsewhere()
       throws Exception {

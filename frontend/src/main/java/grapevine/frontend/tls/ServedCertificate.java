@@ -3,6 +3,7 @@ package grapevine.frontend.tls;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Instant;
+import java.util.List;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,9 +54,9 @@ public final class ServedCertificate {
   }
 
   /**
-   * Uses the files if they have changed and fit together. Otherwise it goes on with the old ones
-   * and says why, once. Files are often replaced one after the other, so a problem counts only if
-   * the next check finds it too.
+   * Uses the files if they have changed, fit together and have the old names. Otherwise it goes on
+   * with the old ones and says why, once. Files are often replaced one after the other, so a
+   * problem counts only if the next check finds it too.
    */
   public synchronized void check() {
     String problem;
@@ -90,11 +91,32 @@ public final class ServedCertificate {
     PemFile key = PemFile.read(keyFile);
     KeyedCertificate read = KeyedCertificate.in(certificates, key);
     KeyStore store = tried(read);
+    if (used != null) {
+      requireSameNames(read);
+    }
     read.warnWhenOthersMayRead();
     usedCertificates = certificates;
     usedKey = key;
     used = read;
     return store;
+  }
+
+  /**
+   * The certificate of another site would lock all customers out. But a name may also have been
+   * dropped on purpose, so the new certificate is used once the old one is of no use any more.
+   */
+  private void requireSameNames(KeyedCertificate read) throws CertificateRefused {
+    List<String> lost = CertificateNames.of(used.own()).missingIn(CertificateNames.of(read.own()));
+    if (lost.isEmpty()) {
+      return;
+    }
+    String problem =
+        "the certificate in " + certificateFile + " is not for " + String.join(", ", lost);
+    if (Instant.now().isBefore(end())) {
+      throw new CertificateRefused(
+          problem + ": put the right one there, or restart the front end if this is intended");
+    }
+    LOG.warn("{}, but it is used, because the old one has expired", problem);
   }
 
   /** A failed reload would leave the port without any certificate, so this tries it elsewhere. */

@@ -19,6 +19,8 @@ import java.util.Base64;
 import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Certificates and keys in all forms that people have them, and what is said about bad ones. */
 class ServedCertificateTest {
@@ -143,6 +145,59 @@ class ServedCertificateTest {
     authority.write(renewed, directory);
     served.check();
     assertThat(inUse(served)).isEqualTo(renewed.certificate());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "order.example.org, mail.example.org, false",
+    "order.example.org www.example.org, www.example.org, false",
+    "order.example.org 192.0.2.1, order.example.org, false",
+    "*.example.org, order.example.org, false",
+    "example.org, *.example.org, false",
+    "a.order.example.org, *.example.org, false",
+    "CN=order.example.org, CN=mail.example.org, false",
+    "order.example.org, CN=order.example.org mail.example.org, false",
+    "order.example.org, ORDER.example.org, true",
+    "order.example.org, www.example.org order.example.org, true",
+    "order.example.org, *.example.org, true",
+    "*.example.org, *.example.org, true",
+    "CN=order.example.org, order.example.org, true"
+  })
+  void a_new_certificate_is_used_only_if_it_has_all_names_of_the_old_one(
+      String before, String after, boolean isUsed) throws Exception {
+    HeldCertificate old = named(before).build();
+    HeldCertificate next = named(after).build();
+    assertThat(inUseAfter(old, next)).isEqualTo((isUsed ? next : old).certificate());
+  }
+
+  @Test
+  void an_expired_certificate_gives_way_to_one_with_fewer_names() throws Exception {
+    HeldCertificate old =
+        named("order.example.org old.example.org").validityInterval(1_000, 2_000).build();
+    HeldCertificate next = named("order.example.org").build();
+    assertThat(inUseAfter(old, next)).isEqualTo(next.certificate());
+  }
+
+  private static HeldCertificate.Builder named(String names) {
+    HeldCertificate.Builder builder = new HeldCertificate.Builder();
+    for (String name : names.split(" ", -1)) {
+      if (name.startsWith("CN=")) {
+        builder.commonName(name.substring("CN=".length()));
+      } else {
+        builder.addSubjectAlternativeName(name);
+      }
+    }
+    return builder;
+  }
+
+  private Certificate inUseAfter(HeldCertificate old, HeldCertificate next) throws Exception {
+    authority.write(old, directory);
+    ServedCertificate served =
+        ServedCertificate.read(
+            TestAuthority.chainFile(directory), TestAuthority.keyFile(directory));
+    authority.write(next, directory);
+    served.check();
+    return inUse(served);
   }
 
   private void assertServes(HeldCertificate held, String certificates, String key)

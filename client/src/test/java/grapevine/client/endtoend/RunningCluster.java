@@ -10,6 +10,7 @@ import grapevine.common.security.ClusterKey;
 import grapevine.frontend.FrontEndProcess;
 import grapevine.frontend.cluster.LinkedReplicas;
 import grapevine.frontend.http.Access;
+import grapevine.frontend.http.AddressRange;
 import grapevine.protocol.FrontEndSettings;
 import grapevine.replica.Replica;
 import grapevine.replica.process.ReplicaConfiguration;
@@ -55,6 +56,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private final List<FrontEndProcess> frontEnds = new ArrayList<>();
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
   private boolean isPlayground;
+  private List<AddressRange> proxies = List.of();
 
   /**
    * For a static field with {@code @RegisterExtension}. The tests begin when the cluster has
@@ -111,6 +113,12 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   /** Lets everybody inject faults. Call it before the cluster starts. */
   public RunningCluster asPlayground() {
     isPlayground = true;
+    return this;
+  }
+
+  /** Trusts the proxy at this address. Call it before the cluster starts. */
+  public RunningCluster behindProxy(String address) {
+    proxies = List.of(AddressRange.parse(address));
     return this;
   }
 
@@ -269,7 +277,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     List<String> names = List.copyOf(addresses.keySet());
     return FrontEndProcess.start(
         new FrontEndProcess.Identity(name, new HostPort("127.0.0.1", 0), Optional.empty()),
-        new Access(Optional.empty(), List.of(), isPlayground),
+        new Access(Optional.empty(), proxies, isPlayground),
         FrontEndSettings.standard(names, Math.min(FAN_OUT, names.size())),
         new LinkedReplicas(name, addresses, own),
         own,

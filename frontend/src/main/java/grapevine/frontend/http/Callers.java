@@ -7,6 +7,7 @@ import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpField;
@@ -14,6 +15,8 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds out which client a request comes from. Each proxy adds the address that it was called from
@@ -21,6 +24,7 @@ import org.eclipse.jetty.server.Request;
  * added: clients can invent the rest.
  */
 final class Callers {
+  private static final Logger LOG = LoggerFactory.getLogger(Callers.class);
   private static final Pattern FOR =
       Pattern.compile("(?:^|;)\\s*for\\s*=\\s*([^;]*)", Pattern.CASE_INSENSITIVE);
   private static final Pattern HTTPS =
@@ -32,6 +36,7 @@ final class Callers {
       Pattern.compile("(?:\\[([^\\]]*)\\]|([^:]*))(?::\\d{1,5})?");
 
   private final List<AddressRange> proxies;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   Callers(List<AddressRange> proxies) {
     this.proxies = List.copyOf(proxies);
@@ -44,8 +49,23 @@ final class Callers {
       return new Caller(peer, !isNear(peer), isTls, peer.isLoopbackAddress());
     }
     HttpFields headers = request.getHeaders();
+    warnIfNobodyIsNamed(request, peer);
     InetAddress client = client(peer, headers);
     return new Caller(client, !isProxy(client) && !isNear(client), isTls || isHttps(headers), true);
+  }
+
+  /** Says it once. Only for POST, because the health checks of a proxy have no client to name. */
+  private void warnIfNobodyIsNamed(Request request, InetAddress proxy) {
+    if (request.getMethod().equals("POST")
+        && !request.getHeaders().contains(HttpHeader.X_FORWARDED_FOR)
+        && !request.getHeaders().contains(HttpHeader.FORWARDED)
+        && !hasWarned.getAndSet(true)) {
+      LOG.warn(
+          "a request from the trusted proxy {} has no X-Forwarded-For. If the proxy does not set"
+              + " it, all customers count as one, and can invent their addresses. For nginx:"
+              + " proxy_set_header X-Forwarded-For $remote_addr;",
+          proxy.getHostAddress());
+    }
   }
 
   /** Whether the request came to this front end encrypted. */

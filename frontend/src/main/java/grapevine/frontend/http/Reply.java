@@ -24,6 +24,9 @@ public final class Reply {
   private static final HttpField NO_SNIFF =
       new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
 
+  // Without it, nginx keeps events back until its buffer is full.
+  private static final HttpField NO_BUFFERING = new PreEncodedHttpField("X-Accel-Buffering", "no");
+
   private final int status;
   private final String contentType;
   private final byte[] body;
@@ -62,7 +65,12 @@ public final class Reply {
    */
   public static Reply stream(Consumer<EventStream> opened) {
     return new Reply(
-        200, "text/event-stream", new byte[0], List.of(), Optional.empty(), Optional.of(opened));
+        200,
+        "text/event-stream",
+        new byte[0],
+        List.of(NO_BUFFERING),
+        Optional.empty(),
+        Optional.of(opened));
   }
 
   public static Reply json(int status, Object value) {

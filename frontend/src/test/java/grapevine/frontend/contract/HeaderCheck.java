@@ -5,6 +5,7 @@ import grapevine.common.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,6 +39,7 @@ record HeaderCheck(Contract contract, Exchange exchange, List<String> violations
           "strict-transport-security",
           "transfer-encoding",
           "vary",
+          "x-accel-buffering",
           "x-content-type-options");
 
   /**
@@ -52,6 +54,10 @@ record HeaderCheck(Contract contract, Exchange exchange, List<String> violations
     }
     if (!exchange.got().header("X-Content-Type-Options").filter("nosniff"::equals).isPresent()) {
       violations.add("the answer lacks X-Content-Type-Options: nosniff");
+    }
+    if (exchange.got().header("Content-Type").equals(Optional.of("text/event-stream"))
+        && !exchange.got().header("X-Accel-Buffering").equals(Optional.of("no"))) {
+      violations.add("the stream lacks X-Accel-Buffering: no");
     }
   }
 

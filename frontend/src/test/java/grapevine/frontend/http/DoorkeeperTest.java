@@ -3,6 +3,9 @@ package grapevine.frontend.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.metrics.ProcessMetrics;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -97,6 +100,26 @@ class DoorkeeperTest {
         }) {
       assertThat(get(PROXY, "/who", header)).as(header).endsWith(caller(STRANGER));
     }
+  }
+
+  @Test
+  void the_log_says_once_that_a_proxy_does_not_name_its_clients() throws Exception {
+    start(false);
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    PrintStream before = System.err;
+    System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+    try {
+      get(PROXY, "/who");
+      post(STRANGER, "/v1/orders");
+      post(PROXY, "/v1/orders", "X-Forwarded-For: " + STRANGER);
+      assertThat(log.toString(StandardCharsets.UTF_8)).doesNotContain("X-Forwarded-For");
+      post(PROXY, "/v1/orders", "X-Real-IP: " + STRANGER);
+      post(PROXY, "/v1/orders");
+    } finally {
+      System.setErr(before);
+    }
+    assertThat(log.toString(StandardCharsets.UTF_8))
+        .containsOnlyOnce(PROXY + " has no X-Forwarded-For");
   }
 
   @Test

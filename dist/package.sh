@@ -53,15 +53,16 @@ pack_deb() {
   systemd=$deb/usr/lib/systemd/system
   command -v dpkg-deb >/dev/null || { echo "package.sh: dpkg-deb is missing, so there is no Debian package: install dpkg" >&2; exit 1; }
   rm -rf "$deb"
-  mkdir -p "$deb"/{DEBIAN,etc/grapevine,usr/bin,usr/sbin,usr/lib,usr/share/grapevine,usr/share/doc/grapevine} "$systemd/grapevine-.service.d"
+  mkdir -p "$deb"/{DEBIAN,etc/grapevine,etc/needrestart/conf.d,usr/bin,usr/sbin,usr/lib,usr/share/grapevine,usr/share/doc/grapevine} "$systemd/grapevine-.service.d"
   cp -a "$tree/lib" "$deb/usr/lib/grapevine"
   ln -s ../lib/grapevine/grapevine "$deb/usr/bin/grapevine"
   find "$tree" -maxdepth 1 -type f -exec cp -t "$deb/usr/share/doc/grapevine" {} +
   cp "$root"/dist/systemd/*.service "$systemd"
   cp "$root/dist/systemd/common.conf" "$systemd/grapevine-.service.d"
+  cp "$root/dist/systemd/needrestart.conf" "$deb/etc/needrestart/conf.d/grapevine.conf"
   cp "$root"/dist/debian/*.conf "$deb/usr/share/grapevine"
   cp "$root/dist/debian/grapevine-hosts" "$deb/usr/sbin"
-  cp "$root"/dist/debian/{control,postinst,prerm,postrm} "$deb/DEBIAN"
+  cp "$root"/dist/debian/{control,conffiles,postinst,prerm,postrm} "$deb/DEBIAN"
   chmod 755 "$deb"/DEBIAN/p*
 
   # Packages of one SNAPSHOT are ordered by their commits, and come before the release.

@@ -1,6 +1,6 @@
 # Three replica managers and two front ends. Push the image first (see Dockerfile), set its name below, and create the secret:
 #
-#   kubectl create secret generic grapevine --from-literal=cluster.key="$(openssl rand -hex 32) encrypted"
+#   kubectl create secret generic grapevine --from-literal=cluster.key="encrypted-$(openssl rand -hex 32)"
 #   kubectl apply -f kubernetes.yaml
 #
 # To remove rm-3, first scale down, then: grapevine cluster retire rm-3. The other way round it would return as a new member.
@@ -41,8 +41,8 @@ spec:
             - |
               name=$HOSTNAME peers='' join=''
               umask 077
-              # The group may read the mounted secret, but only its owner should.
-              cp /secret/cluster.key /run/grapevine/cluster.key
+              # The group may read the mounted secret, but only its owner should. After a crash, the last copy is still there.
+              install -m 600 /secret/cluster.key /run/grapevine/cluster.key
               echo "Authorization: Bearer $(grapevine credential --cluster-key /run/grapevine/cluster.key)" >/run/grapevine/header
               for other in rm-0 rm-1 rm-2; do
                 [ "$other" = "$name" ] || peers+=${peers:+,}$other=$other.rm:7100 join+=${join:+,}http://$other.rm:7100
@@ -102,7 +102,7 @@ spec:
           args:
             - |
               umask 077
-              cp /secret/cluster.key /run/grapevine/cluster.key
+              install -m 600 /secret/cluster.key /run/grapevine/cluster.key
               exec grapevine frontend --name "$HOSTNAME" --listen 0.0.0.0:8080 --cluster-key /run/grapevine/cluster.key \
                 --replicas rm-0=rm-0.rm:7100,rm-1=rm-1.rm:7100,rm-2=rm-2.rm:7100 ${PUBLIC_URL:+--url "$PUBLIC_URL"} \
                 ${TRUSTED_PROXY:+--trusted-proxy "$TRUSTED_PROXY"}

@@ -71,6 +71,27 @@ class MenuFileTest {
   }
 
   @Test
+  void the_owner_corrects_a_guess_and_what_is_saved_is_what_was_shown() throws IOException {
+    choose(
+        "guess.csv",
+        "Autumn\nCourse,Offering,Eat in price,Takeaway price,Diet\nSmoked,Kipper,7.15,6.15,GF\n");
+    browser.awaitText("#understood", "£7.15");
+    browser.awaitText("#how-read", "Price (a guess)");
+    browser.awaitText("#unused", "Columns: Takeaway price");
+    browser.awaitText("#unused", "Row 1, Autumn");
+    Workers.look(browser, "guessed columns");
+
+    browser.click("#column-price option[value='4']");
+    browser.awaitText("#understood", "£6.15");
+    browser.awaitText("#unused", "Columns: Eat in price");
+    browser.click("#save-menu");
+
+    browser.awaitText("#found", "1 added");
+    assertThat(dishes()).contains("Kipper", "\"pricePence\":615");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
   void a_saved_menu_can_be_read_again() {
     browser
         .driver()

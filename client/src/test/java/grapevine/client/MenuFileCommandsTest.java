@@ -72,6 +72,43 @@ class MenuFileCommandsTest {
   }
 
   @Test
+  void people_see_the_guesses_and_what_was_not_used_and_can_correct_them() throws Exception {
+    String answer =
+        """
+      {"dishes":[],"left":[{"row":3,"name":"Chop","reason":"PRICE_UNCLEAR","currency":"EUR"}],
+       "reading":{"form":null,"sheet":"Food","sheets":["Notes","Food"],"moreUnused":0,"columns":[
+        {"number":1,"letter":"A","name":"Offering","example":"Chop","use":"name","guessed":true}],
+        "unused":[{"kind":"SHEET","name":"Notes","row":null},{"kind":"OPTION","name":"Milks","row":null},
+         {"kind":"ROW","name":"Spring","row":1}]}}
+      """;
+    client.first.enqueue(json(200, answer).build());
+
+    client.runFirst(
+        "dish",
+        "import",
+        "r-1",
+        menu.toString(),
+        "--dry-run",
+        "--sheet",
+        "Food",
+        "--column",
+        "price=Eat in",
+        "--column",
+        "diet=none");
+
+    assertThat(client.first.takeRequest().getTarget())
+        .endsWith("?column=price%3DEat%20in&column=diet%3Dnone&dryRun=true&sheet=Food");
+    assertThat(client.out)
+        .containsPattern("A Offering +name \\(a guess\\) +Chop")
+        .contains(
+            "Read the sheet Food.",
+            "Sheets: Notes",
+            "Modifier sets and choices: Milks",
+            "Row 1, Spring",
+            "the price is in EUR, not in pounds");
+  }
+
+  @Test
   void an_import_changes_the_menu_and_can_be_repeated() throws Exception {
     client.first.enqueue(
         json(
@@ -148,6 +185,7 @@ class MenuFileCommandsTest {
         "dish import r-1 no-such-file",
         "dish import r-1 /",
         "dish import r-1 pom.xml --prices euros",
+        "dish import r-1 pom.xml --column colour=B",
         "dish export r-1 --format pdf",
         "dish export r-1 --format csv --json"
       })

@@ -152,4 +152,31 @@ class MenuFileApiTest {
   private String[] with(String key) {
     return new String[] {owner[0], owner[1], "Idempotency-Key", key};
   }
+
+  @Test
+  void the_owner_sees_the_guess_and_the_import_takes_the_correction() {
+    String file = "Offering,Eat in price,Takeaway price,Wine\nKipper,7.00,6.00,Hock\nChop,€9,€8,\n";
+    JsonNode tried = frontEnd.file(menu + "/import?dryRun=true", file, owner).json();
+    assertThat(tried.at("/reading/columns/1/use").asText()).isEqualTo("price");
+    assertThat(tried.at("/reading/columns/1/guessed").asBoolean()).isTrue();
+    assertThat(tried.path("refused").asText()).isEqualTo("OTHER_CURRENCY");
+
+    String inPounds = file.replace("6.00", "£6.00");
+    JsonNode done = frontEnd.file(menu + "/import?column=price%3DC", inPounds, with("k")).json();
+
+    assertThat(done.at("/left/0/currency").asText()).isEqualTo("€");
+    assertThat(done.at("/reading/unused").findValuesAsText("name"))
+        .containsExactly("Eat in price", "Wine");
+    assertThat(frontEnd.get(menu).json().at("/categories/0/items/0/pricePence").asInt())
+        .isEqualTo(600);
+    assertThat(
+            frontEnd
+                .file(menu + "/import?column=price%3DC&column=heading%3DD", inPounds, with("k"))
+                .refusal())
+        .isEqualTo("422 IDEMPOTENCY_KEY_REUSED");
+    assertThat(frontEnd.file(menu + "/import?column=colour%3DC", file, with("l")).refusal())
+        .isEqualTo("400 PARAMETER_INVALID");
+    assertThat(frontEnd.file(menu + "/import?sheet=2", file, with("m")).text("reason"))
+        .isEqualTo("NO_SUCH_SHEET");
+  }
 }

@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import grapevine.menus.Reading.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +52,15 @@ final class Allergens {
     return allergens.isEmpty() ? null : List.copyOf(allergens);
   }
 
+  /** The same, and the findings get a list that was not understood. */
+  static List<String> read(String text, Findings findings, String where, Integer row) {
+    List<String> allergens = read(text);
+    if (allergens == null && Texts.plain(text) != null) {
+      findings.unused(Kind.VALUE, where + ": " + Texts.plain(text), row);
+    }
+    return allergens;
+  }
+
   /** The allergen that a word means, or null. */
   static String named(String word) {
     return KNOWN.get(word);
@@ -70,6 +80,7 @@ final class Allergens {
 
   private static void knowBothNumbers(String word, String allergen) {
     KNOWN.put(word, allergen);
+    KNOWN.put(word.replace(" ", ""), allergen);
     KNOWN.put(word.endsWith("s") ? word.substring(0, word.length() - 1) : word + "s", allergen);
   }
 }

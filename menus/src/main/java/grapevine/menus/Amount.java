@@ -12,8 +12,9 @@ import java.util.Locale;
  *
  * @param value null unless the amount is clear
  * @param saysPounds whether the bare numbers beside it are pounds too
+ * @param currency null unless it is another than the pound; such an amount is unclear
  */
-record Amount(Kind kind, BigDecimal value, boolean saysPounds) {
+record Amount(Kind kind, BigDecimal value, boolean saysPounds, String currency) {
   enum Kind {
     MISSING,
     UNCLEAR,
@@ -30,6 +31,13 @@ record Amount(Kind kind, BigDecimal value, boolean saysPounds) {
   /** Longer cells are sentences, not prices. */
   private static final int LONGEST_PRICE = 60;
 
+  /** As in "US dollars 5". With more letters, a cell is a text that mentions money. */
+  private static final int MOST_LETTERS = 9;
+
+  private Amount(Kind kind, BigDecimal value, boolean saysPounds) {
+    this(kind, value, saysPounds, null);
+  }
+
   /** A number that was stored as one, so that its point has one meaning. */
   static Amount of(BigDecimal number) {
     return new Amount(Kind.BARE, number, hasFraction(number));
@@ -45,6 +53,13 @@ record Amount(Kind kind, BigDecimal value, boolean saysPounds) {
     }
     String lower = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
     boolean hasPoundSign = lower.contains("£") || lower.contains("gbp");
+    String other =
+        hasPoundSign || lower.chars().filter(Character::isLetter).count() > MOST_LETTERS
+            ? null
+            : Currencies.named(lower);
+    if (other != null) {
+      return UNCLEAR.in(other);
+    }
     String rest = lower.replace("£", " ").replace("gbp", " ").strip();
     rest = without(rest, " each");
     String inPence = without(without(without(rest, "pence"), "penny"), "p");
@@ -59,6 +74,23 @@ record Amount(Kind kind, BigDecimal value, boolean saysPounds) {
       return new Amount(Kind.POUNDS, number, true);
     }
     return new Amount(hasPenceSign ? Kind.PENCE : Kind.BARE, number, hasPence);
+  }
+
+  /** The same amount where the file says that it is in another currency; null says nothing. */
+  Amount in(String other) {
+    return other == null || kind == Kind.MISSING
+        ? this
+        : new Amount(Kind.UNCLEAR, null, false, other);
+  }
+
+  /** Whether it is one number, in whatever currency. */
+  boolean isNumber() {
+    return value != null || currency != null;
+  }
+
+  /** Whether a sign or its pence show that it is money, and no count. */
+  boolean isMoney() {
+    return currency != null || (value != null && (saysPounds || kind == Kind.PENCE));
   }
 
   /** Null when the amount is missing or unclear. */

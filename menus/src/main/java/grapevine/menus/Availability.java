@@ -44,8 +44,11 @@ final class Availability {
   }
 
   /** Whether a column of this name is true of dishes that are off the menu. */
-  static boolean isNameOfOff(String columnName) {
-    return OFF.contains(columnName) || columnName.equals("off the menu");
+  static boolean isNameOfOff(ColumnName name) {
+    return name.is("offthemenu")
+        || OFF.stream()
+            .map(off -> off.replace(" ", ""))
+            .anyMatch(off -> name.is(off) || name.is("is" + off));
   }
 
   private static String word(String value) {

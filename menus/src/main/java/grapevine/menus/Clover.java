@@ -1,6 +1,5 @@
 package grapevine.menus;
 
-import java.util.List;
 import java.util.Locale;
 
 /** Clover's inventory. Its headings and modifiers are in other files. */
@@ -11,20 +10,20 @@ final class Clover {
     return columns.have("name", "price", "price type");
   }
 
-  static void read(Columns columns, List<Row> rows, Findings findings) {
-    for (Row row : rows) {
-      FoundDish dish = new FoundDish(row.number());
-      dish.name = columns.text(row, "name");
-      dish.description = columns.text(row, "description");
-      dish.onMenu = !Availability.isYes(columns.cell(row, "hidden"));
-      dish.isDish = !Availability.isYes(columns.cell(row, "non-revenue item"));
+  static void read(Table table) {
+    for (Row row : table.rows) {
+      FoundDish dish = table.dish(row);
+      dish.name = table.text(row, Use.NAME, "name");
+      dish.description = table.text(row, Use.DESCRIPTION, "description");
+      dish.onMenu = !Availability.isYes(table.cell(row, Use.AVAILABLE, "hidden"));
+      dish.isDish = !Availability.isYes(table.cell(row, Use.STRUCTURE, "non-revenue item"));
       // The till asks for a variable price, so the number beside it is only a suggestion.
-      String type = columns.cell(row, "price type").toLowerCase(Locale.ROOT);
+      String type = table.cell(row, Use.STRUCTURE, "price type").toLowerCase(Locale.ROOT);
       dish.addSize(
           row.number(),
           null,
-          type.contains("variable") ? Amount.MISSING : Amount.read(columns.cell(row, "price")));
-      dish.addTo(findings, Prices.POUNDS);
+          type.contains("variable") ? Amount.MISSING : table.price(row, "price"));
+      dish.addTo(table.findings, Prices.POUNDS);
     }
   }
 }

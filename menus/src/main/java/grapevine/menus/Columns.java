@@ -1,81 +1,187 @@
 package grapevine.menus;
 
-import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
-/** The column names of a table, in lower case, and the way from them to a row's cells. */
+/**
+ * The columns of a table: their names, and what each is taken for. The owner's choices come first,
+ * and stay.
+ */
 final class Columns {
-  private final List<String> names = new ArrayList<>();
+  private final List<ColumnName> names = new ArrayList<>();
 
   /** Of the names that were asked for, because each row asks again; -1 for missing ones. */
   private final Map<String, Integer> places = new HashMap<>();
 
+  private final Map<Integer, Use> uses = new HashMap<>();
+  private final Map<Use, List<Integer>> byUse = new EnumMap<>(Use.class);
+  private final Set<Use> chosen = new HashSet<>();
+  private final Set<Integer> guessed = new HashSet<>();
+
+  /**
+   * @param row null for a table without column names
+   */
   Columns(Row row) {
-    for (int column = 0; column < row.cells().size(); column++) {
-      String name = row.text(column);
-      names.add(name == null ? "" : key(name));
+    for (int column = 0; row != null && column < row.cells().size(); column++) {
+      names.add(ColumnName.of(row.text(column)));
     }
   }
 
-  private int place(String name) {
-    return places.computeIfAbsent(name, wanted -> names.indexOf(key(wanted)));
-  }
-
-  /** Programs and people write "non-revenue item" and "Non_Revenue Item" as well. */
-  private static String key(String name) {
-    String plain = Normalizer.normalize(name, Normalizer.Form.NFKC);
-    return plain.toLowerCase(Locale.ROOT).replace('_', ' ').replace('-', ' ');
-  }
-
-  List<String> names() {
+  List<ColumnName> names() {
     return names;
   }
 
+  ColumnName name(int column) {
+    return column >= 0 && column < names.size() ? names.get(column) : ColumnName.NONE;
+  }
+
+  /** The column of this name, in English if there are several; or -1. */
+  int place(String name) {
+    return places.computeIfAbsent(
+        name,
+        any -> {
+          String key = ColumnName.of(name).key();
+          return first(column -> names.get(column).key().equals(key));
+        });
+  }
+
+  /** The first column that fits, in English if there is one; or -1. */
+  int first(IntPredicate fits) {
+    return IntStream.range(0, names.size())
+        .filter(fits)
+        .boxed()
+        .min(
+            Comparator.comparing((Integer column) -> names.get(column).isForeign())
+                .thenComparing(column -> column))
+        .orElse(-1);
+  }
+
   boolean have(String... wanted) {
-    for (String name : wanted) {
-      if (place(name) < 0) {
-        return false;
+    return Arrays.stream(wanted).allMatch(name -> place(name) >= 0);
+  }
+
+  /** The columns whose names go on after this start, such as "Price" and a shop's name. */
+  List<Integer> startingWith(String start) {
+    String key = start.replace(" ", "");
+    return IntStream.range(0, names.size())
+        .filter(
+            column ->
+                names.get(column).key().startsWith(key) && !names.get(column).key().equals(key))
+        .boxed()
+        .toList();
+  }
+
+  /** False if a column is not there, or is chosen twice. */
+  boolean choose(Corrections corrections, int width) {
+    for (Map.Entry<Use, List<String>> choice : corrections.columns().entrySet()) {
+      for (String wanted : choice.getValue()) {
+        int column = find(wanted, width);
+        if (column < 0 || isTaken(column)) {
+          return false;
+        }
+        take(column, choice.getKey());
       }
+      chosen.add(choice.getKey());
     }
     return true;
   }
 
-  List<Integer> startingWith(String start) {
-    List<Integer> found = new ArrayList<>();
-    for (int column = 0; column < names.size(); column++) {
-      if (names.get(column).startsWith(start)) {
-        found.add(column);
-      }
+  private int find(String wanted, int width) {
+    if (wanted.matches("[1-9][0-9]{0,3}") && Integer.parseInt(wanted) <= width) {
+      return Integer.parseInt(wanted) - 1;
     }
-    return found;
+    int named = named(wanted);
+    return named >= 0
+        ? named
+        : IntStream.range(0, width)
+            .filter(column -> letter(column).equalsIgnoreCase(wanted))
+            .findFirst()
+            .orElse(-1);
   }
 
-  /** What the row has under the first of these names that is filled, as written; or "". */
-  String cell(Row row, String... wanted) {
-    for (String name : wanted) {
-      String cell = row.cell(place(name));
-      if (!cell.isBlank()) {
-        return cell;
-      }
-    }
-    return "";
+  /** The column that the owner means by this name, or -1. */
+  int named(String wanted) {
+    int exact = first(column -> wanted.equalsIgnoreCase(names.get(column).written()));
+    ColumnName name = ColumnName.of(wanted);
+    return exact >= 0 || name.key().isEmpty()
+        ? exact
+        : first(
+            column ->
+                names.get(column).key().equals(name.key())
+                    && names.get(column).isForeign() == name.isForeign());
   }
 
-  String text(Row row, String... wanted) {
-    return Texts.plain(cell(row, wanted));
+  /** As a spreadsheet calls it: A for 0, AA for 26. */
+  static String letter(int column) {
+    return (column < 26 ? "" : letter(column / 26 - 1)) + (char) ('A' + column % 26);
   }
 
-  /** The first filled cell under a name that starts so, such as "Price" and a shop's name. */
-  String cellStartingWith(Row row, String start) {
-    for (int column : startingWith(start)) {
-      if (!row.cell(column).isBlank()) {
-        return row.cell(column);
-      }
+  /** Does nothing for -1, for a column that is taken, or where the owner has chosen. */
+  void take(int column, Use use) {
+    if (column >= 0 && !isTaken(column) && !isChosen(use)) {
+      uses.put(column, use);
+      byUse.computeIfAbsent(use, any -> new ArrayList<>()).add(column);
     }
-    return "";
+  }
+
+  /** Like {@link #take}, where the column's name leaves a doubt. */
+  void guess(int column, Use use) {
+    if (column >= 0 && !isTaken(column) && !isChosen(use)) {
+      guessed.add(column);
+      take(column, use);
+    }
+  }
+
+  boolean isTaken(int column) {
+    return uses.containsKey(column);
+  }
+
+  boolean isChosen(Use use) {
+    return chosen.contains(use);
+  }
+
+  /** Whether the column may serve this use: the owner has not chosen it for another. */
+  boolean isFreeFor(int column, Use use) {
+    return uses.get(column) == use || !chosen.contains(uses.get(column));
+  }
+
+  /**
+   * Whether there is still no column for this use, and the owner has not said that there is none.
+   */
+  boolean lack(Use use) {
+    return !isChosen(use) && all(use).isEmpty();
+  }
+
+  List<Integer> all(Use use) {
+    return byUse.getOrDefault(use, List.of());
+  }
+
+  /** The first column of this use, or -1. */
+  int of(Use use) {
+    return all(use).isEmpty() ? -1 : all(use).get(0);
+  }
+
+  /** Its name, or else its letter. */
+  String label(int column) {
+    return name(column).written() == null ? "Column " + letter(column) : name(column).written();
+  }
+
+  Reading.Column described(int column, String example) {
+    return new Reading.Column(
+        column + 1,
+        letter(column),
+        Texts.shown(name(column).written()),
+        Texts.shown(example),
+        uses.get(column),
+        guessed.contains(column));
   }
 }

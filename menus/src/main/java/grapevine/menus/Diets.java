@@ -1,24 +1,122 @@
 package grapevine.menus;
 
+import grapevine.menus.Reading.Kind;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The diets that a dish suits, where the file states them. Nothing is concluded from them. */
 final class Diets {
   static final List<String> KNOWN = List.of("vegetarian", "vegan", "halal", "kosher");
 
+  /** As British menus use them. They count only in a column for diets. */
+  static final Map<String, String> LETTERS =
+      Map.of("v", "vegetarian", "vg", "vegan", "ve", "vegan", "vgn", "vegan");
+
+  /** Other letters that stand beside those without a comma, as in "V GF". */
+  private static final Set<String> OTHER_LETTERS =
+      Set.of("gf", "df", "nf", "ng", "ngci", "lf", "n", "h", "k", "vo", "vgo", "veo", "gfo", "dfo");
+
+  /** These hold for the rest of a list: "not suitable for vegetarians, vegans". */
+  private static final Pattern DENIAL =
+      Pattern.compile(
+          "\\b(not|no|unsuitable|except|can be|may be|ask (for|about))\\b.*\\b(vegetarian|veggie|vegan|halal|kosher|v\\b|vg\\b|ve\\b)");
+
+  /** These hold for all that is joined to them: "vegetarian and vegan on request". */
+  private static final Pattern CONDITION =
+      Pattern.compile(
+          "\\b(request|options?|available|ask|possible|alternatives?|versions?|if|without)\\b");
+
+  private static final Pattern ONLY_CONDITION =
+      Pattern.compile("\\(?((available )?(on|upon|by) request|if .*|without .*)\\)?");
+
+  /**
+   * What a text says.
+   *
+   * @param unread the entries that state none of the known diets
+   */
+  record Stated(List<String> diets, List<String> unread) {}
+
   private Diets() {}
 
-  /** In the file's order. "Vegan on request" is not vegan, so only whole entries count. */
+  /** Of tags and other lists, in which a letter may mean anything. */
   static List<String> read(String text) {
-    List<String> diets = new ArrayList<>();
-    for (String entry : Words.entries(text, ",;/|&+•")) {
-      String diet = entry.startsWith("suitable for ") ? entry.substring(13) : entry;
-      diet = diet.endsWith("s") ? diet.substring(0, diet.length() - 1) : diet;
-      if (KNOWN.contains(diet) && !diets.contains(diet)) {
-        diets.add(diet);
+    return read(text, Map.of()).diets();
+  }
+
+  /** Of a cell or field for diets. The findings get what was not understood. */
+  static List<String> read(String text, Findings findings, String where, Integer row) {
+    return read(text, LETTERS, findings, where, row);
+  }
+
+  static List<String> read(
+      String text, Map<String, String> letters, Findings findings, String where, Integer row) {
+    Stated stated = read(text, letters);
+    if (!stated.unread().isEmpty() && !stated.unread().equals(List.of("none"))) {
+      findings.unused(Kind.VALUE, where + ": " + String.join(", ", stated.unread()), row);
+    }
+    return stated.diets();
+  }
+
+  /** In the file's order. "Vegan on request" is not vegan, so only whole entries count. */
+  static Stated read(String text, Map<String, String> letters) {
+    Set<String> diets = new LinkedHashSet<>();
+    List<String> unread = new ArrayList<>();
+    String lines = text == null ? "" : text.replace('\n', ',').replace('_', ' ');
+    String plain = Objects.requireNonNullElse(Texts.plain(lines), "").toLowerCase(Locale.ROOT);
+    for (String clause : plain.split("[;|•]", -1)) {
+      List<String> groups =
+          Arrays.stream(clause.split(",", -1))
+              .map(String::strip)
+              .filter(group -> !group.isEmpty())
+              .toList();
+      boolean isDenied = false;
+      for (int i = 0; i < groups.size(); i++) {
+        String group = groups.get(i);
+        isDenied |= group.length() > Limits.SHOWN_CHARS || DENIAL.matcher(group).find();
+        boolean isConditional =
+            CONDITION.matcher(group).find()
+                || (i + 1 < groups.size() && ONLY_CONDITION.matcher(groups.get(i + 1)).matches());
+        if (isDenied || isConditional) {
+          unread.add(group);
+        } else {
+          Words.entries(group, "/&+").forEach(entry -> entry(entry, letters, diets, unread));
+        }
       }
     }
-    return List.copyOf(diets);
+    return new Stated(List.copyOf(diets), unread);
+  }
+
+  private static void entry(
+      String entry, Map<String, String> letters, Set<String> diets, List<String> unread) {
+    String listed = entry.startsWith("suitable for ") ? entry.substring(13) : entry;
+    List<String> words = Words.entries(listed, " ()[].-");
+    if (!words.stream()
+        .allMatch(word -> named(word, letters) != null || OTHER_LETTERS.contains(word))) {
+      unread.add(entry);
+      return;
+    }
+    // In "Vegan (V)" the letter is the word's short form, and no second diet.
+    boolean hasWord = words.stream().anyMatch(word -> named(word, Map.of()) != null);
+    for (String word : words) {
+      String diet = named(word, hasWord ? Map.of() : letters);
+      if (diet != null) {
+        diets.add(diet);
+      } else if (!letters.containsKey(word)) {
+        unread.add(word);
+      }
+    }
+  }
+
+  /** The diet that one word means, or null. */
+  static String named(String word, Map<String, String> letters) {
+    String one = word.endsWith("s") ? word.substring(0, word.length() - 1) : word;
+    return KNOWN.contains(one) ? one : word.equals("veggie") ? "vegetarian" : letters.get(word);
   }
 }

@@ -5,9 +5,12 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import grapevine.common.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.StringJoiner;
 
 /** Reads JSON that others wrote. A field that is missing or of another kind counts as empty. */
@@ -27,12 +30,14 @@ final class Fields {
   private static final List<String> STATES_OFF =
       List.of("hidden", "archived", "unavailable", "inactive", "draft", "sold_out");
 
+  private static final List<String> LANGUAGES = List.of("en-gb", "en");
+
   private Fields() {}
 
   /** Null when the text is not JSON. */
-  static JsonNode tree(String json) {
+  static JsonNode tree(String json, JsonNodeFactory nodes) {
     try {
-      return LENIENT.readValue(json);
+      return LENIENT.with(nodes).readValue(json);
     } catch (JsonProcessingException notJson) {
       return null;
     }
@@ -92,5 +97,26 @@ final class Fields {
       }
     }
     return !Availability.isOff(raw(node.path("status")));
+  }
+
+  /** British English if there is any, else other English, else the first language. */
+  static String translated(JsonNode text) {
+    JsonNode languages = text.path("translations").isObject() ? text.path("translations") : text;
+    if (!languages.isObject()) {
+      return Texts.plain(raw(languages));
+    }
+    String best = null;
+    int bestRank = Integer.MAX_VALUE;
+    for (Map.Entry<String, JsonNode> language : languages.properties()) {
+      String code = language.getKey().toLowerCase(Locale.ROOT).replace('_', '-');
+      int exact = LANGUAGES.indexOf(code);
+      int rank = exact >= 0 ? exact : code.startsWith("en") ? 2 : 3;
+      String translation = Texts.plain(raw(language.getValue()));
+      if (translation != null && rank < bestRank) {
+        best = language.getKey();
+        bestRank = rank;
+      }
+    }
+    return best == null ? null : text(languages, best);
   }
 }

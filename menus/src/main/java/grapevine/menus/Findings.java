@@ -1,17 +1,45 @@
 package grapevine.menus;
 
 import grapevine.menus.Left.Reason;
+import grapevine.menus.Reading.Kind;
+import grapevine.menus.Reading.Unused;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
-/** Collects what a reader finds, keeps it within the limits and puts it into the file's order. */
+/**
+ * Collects what a reader finds and passes over, keeps it within the limits and puts it into the
+ * file's order.
+ */
 final class Findings {
   private record FoundAt(int row, ImportedDish dish) {}
 
   private final List<FoundAt> dishes = new ArrayList<>();
   private final List<Left> left = new ArrayList<>();
+  private final Set<Unused> unused = new LinkedHashSet<>();
   private int choices;
+  private String form;
+  private String sheet;
+  private List<String> sheets = List.of();
+  private List<Reading.Column> columns = List.of();
+
+  void form(String name) {
+    form = name;
+  }
+
+  void sheet(int read, List<String> all) {
+    sheet = all.get(read);
+    sheets = all;
+    all.stream()
+        .filter(other -> !other.equals(sheet))
+        .forEach(other -> unused(Kind.SHEET, other, null));
+  }
+
+  void columns(List<Reading.Column> all) {
+    columns = all;
+  }
 
   /** JSON and web pages have no rows; their dishes come in order. */
   void dish(Integer row, ImportedDish dish) {
@@ -26,8 +54,27 @@ final class Findings {
   }
 
   void left(Integer row, String name, Reason reason) {
+    left(new Left(row, name, reason));
+  }
+
+  /** For a price that gives no pence. */
+  void left(Integer row, String name, Amount price) {
+    left(new Left(row, name, price.reason(), price.currency()));
+  }
+
+  private void left(Left one) {
     Limits.atMost(Limits.ROWS, left.size());
-    left.add(new Left(row, name, reason));
+    left.add(one);
+  }
+
+  void unused(Kind kind, String name, Integer row) {
+    Limits.atMost(Limits.CELLS, unused.size());
+    unused.add(new Unused(kind, name == null ? "no name" : Texts.shown(name), row));
+  }
+
+  void unused(Row row) {
+    unused(
+        Kind.ROW, String.join(", ", row.filled().stream().map(row::text).toList()), row.number());
   }
 
   boolean isEmpty() {
@@ -35,8 +82,29 @@ final class Findings {
   }
 
   MenuImport inOrder() {
+    if (dishes.isEmpty() && left.stream().anyMatch(one -> one.currency() != null)) {
+      return refused(Refusal.OTHER_CURRENCY);
+    }
     dishes.sort(Comparator.comparingInt(FoundAt::row));
     left.sort(Comparator.comparingInt(item -> item.row() == null ? 0 : item.row()));
-    return new MenuImport(dishes.stream().map(FoundAt::dish).toList(), List.copyOf(left));
+    List<Unused> named =
+        unused.stream()
+            .sorted(
+                Comparator.comparing(Unused::kind)
+                    .thenComparingInt(one -> one.row() == null ? 0 : one.row()))
+            .limit(Limits.UNUSED)
+            .toList();
+    return new MenuImport(
+        dishes.stream().map(FoundAt::dish).toList(),
+        List.copyOf(left),
+        null,
+        new Reading(form, sheet, sheets, columns, named, unused.size() - named.size()));
+  }
+
+  /** With the columns and sheets, if there are any: another choice of them may help. */
+  MenuImport refused(Refusal reason) {
+    boolean hasChoice = columns.size() > 1 || sheets.size() > 1;
+    return MenuImport.refused(reason)
+        .with(hasChoice ? new Reading(form, sheet, sheets, columns, List.of(), 0) : null);
   }
 }

@@ -3,6 +3,7 @@ package grapevine.menus;
 import grapevine.menus.Left.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A dish while its file is being read. Most forms give every size a row of its own, so its price is
@@ -10,6 +11,9 @@ import java.util.List;
  */
 final class FoundDish {
   private record Size(Integer row, String name, Amount price) {}
+
+  /** A spreadsheet's last row may add up the prices. */
+  private static final Pattern SUM = Pattern.compile("(?i)(grand |sub[ -]?)?totals?:?");
 
   private final List<Size> sizes = new ArrayList<>();
 
@@ -20,6 +24,9 @@ final class FoundDish {
   String name;
   String description;
   boolean onMenu = true;
+
+  /** By a column that the owner chose, whatever else the form says. */
+  boolean isTakenOff;
 
   /** False for what the file marks as something else. */
   boolean isDish = true;
@@ -54,16 +61,14 @@ final class FoundDish {
   void addTo(Findings findings, Prices unit) {
     List<Size> priced = new ArrayList<>();
     for (Size size : sizes) {
-      Reason reason =
-          !isDish
-              ? Reason.NOT_A_DISH
-              : name == null
-                  ? Reason.NAME_MISSING
-                  : size.price.pence(unit) == null ? size.price.reason() : null;
-      if (reason == null) {
-        priced.add(size);
+      if (!isDish || (name != null && SUM.matcher(name).matches())) {
+        findings.left(size.row, name, Reason.NOT_A_DISH);
+      } else if (name == null) {
+        findings.left(size.row, null, Reason.NAME_MISSING);
+      } else if (size.price.pence(unit) == null) {
+        findings.left(size.row, name, size.price);
       } else {
-        findings.left(size.row, name, reason);
+        priced.add(size);
       }
     }
     if (!priced.isEmpty()) {
@@ -85,6 +90,14 @@ final class FoundDish {
     all.addAll(options);
     Limits.atMost(Limits.OPTIONS_A_DISH, all.size());
     return new ImportedDish(
-        null, section, name, description, cheapest, onMenu, diet, allergens, List.copyOf(all));
+        null,
+        section,
+        name,
+        description,
+        cheapest,
+        onMenu && !isTakenOff,
+        diet,
+        allergens,
+        List.copyOf(all));
   }
 }

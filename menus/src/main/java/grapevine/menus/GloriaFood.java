@@ -1,10 +1,12 @@
 package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.menus.Reading.Kind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -12,27 +14,38 @@ import java.util.Set;
  * its dishes.
  */
 final class GloriaFood {
-  private final boolean isInPounds;
+  private final Findings findings;
   private final Set<String> seen = new HashSet<>();
 
-  private GloriaFood(JsonNode menu) {
-    String currency = Fields.text(menu, "currency");
-    isInPounds = currency == null || currency.equalsIgnoreCase("GBP");
+  private GloriaFood(Findings findings) {
+    this.findings = findings;
   }
 
+  /** Web sites have categories with items too, but their whole numbers may be pence. */
   static boolean wrote(JsonNode menu) {
     JsonNode category = menu.path("categories").path(0);
-    return category.isObject() && (category.has("items") || category.has("groups"));
+    JsonNode item = category.path("items").path(0);
+    boolean hasOwnFields =
+        menu.has("restaurant_id")
+            || category.has("active")
+            || item.has("groups")
+            || (item.has("sizes") && item.has("price"));
+    return category.has("groups") || (category.has("items") && hasOwnFields);
   }
 
   static void read(JsonNode menu, Findings findings) {
-    GloriaFood reader = new GloriaFood(menu);
+    GloriaFood reader = new GloriaFood(findings);
     for (JsonNode category : Fields.list(menu.path("categories"))) {
       List<ImportedOption> shared = reader.options(category.path("groups"));
       for (JsonNode item : Fields.list(category.path("items"))) {
         String id = Fields.raw(item.path("id"));
         if (id == null || reader.seen.add(id)) {
           reader.dish(category, item, shared).addTo(findings, Prices.POUNDS);
+        } else {
+          findings.unused(
+              Kind.PART,
+              Fields.text(item, "name") + " under " + Fields.text(category, "name"),
+              null);
         }
       }
     }
@@ -44,13 +57,19 @@ final class GloriaFood {
     dish.section = Fields.text(category, "name");
     dish.description = Fields.text(item, "description");
     dish.onMenu = Fields.isOnMenu(category) && Fields.isOnMenu(item);
-    dish.diet = Diets.read(Fields.joined(item.path("tags")));
+    dish.diet =
+        Diets.read(
+            Fields.joined(item.path("tags")), Map.of(), findings, "Tags of " + dish.name, null);
     dish.allergens =
-        Allergens.read(Fields.joined(item.path("extras").path("menu_item_allergens_values")));
-    Amount price = amount(item.path("price"));
+        Allergens.read(
+            Fields.joined(item.path("extras").path("menu_item_allergens_values")),
+            findings,
+            "Allergens of " + dish.name,
+            null);
+    Amount price = Fields.amount(item.path("price"));
     List<JsonNode> sizes = Fields.list(item.path("sizes"));
     for (JsonNode size : sizes) {
-      dish.addSize(null, Fields.text(size, "name"), price.plus(amount(size.path("price"))));
+      dish.addSize(null, Fields.text(size, "name"), price.plus(Fields.amount(size.path("price"))));
     }
     if (sizes.isEmpty()) {
       dish.addSize(null, null, price);
@@ -59,6 +78,13 @@ final class GloriaFood {
     // Options that only some sizes have cannot be told apart later, so they are left out.
     if (sizes.stream().map(size -> size.path("groups")).distinct().count() == 1) {
       options.addAll(options(sizes.get(0).path("groups")));
+    } else {
+      sizes.stream()
+          .flatMap(size -> Fields.list(size.path("groups")).stream())
+          .forEach(
+              group ->
+                  findings.unused(
+                      Kind.OPTION, Fields.text(group, "name") + " of " + dish.name, null));
     }
     options.addAll(options(item.path("groups")));
     options.addAll(shared);
@@ -73,9 +99,13 @@ final class GloriaFood {
       for (JsonNode choice : Fields.list(group.path("options"))) {
         String name = Fields.text(choice, "name");
         Integer pence =
-            Amount.of(BigDecimal.ZERO).plus(amount(choice.path("price"))).pence(Prices.POUNDS);
+            Amount.of(BigDecimal.ZERO)
+                .plus(Fields.amount(choice.path("price")))
+                .pence(Prices.POUNDS);
         if (name != null && pence != null) {
           choices.add(new ImportedChoice(name, pence));
+        } else {
+          findings.unused(Kind.OPTION, Fields.text(group, "name") + ": " + name, null);
         }
       }
       String name = Fields.text(group, "name");
@@ -84,12 +114,10 @@ final class GloriaFood {
         int min = isRequired ? Math.max(1, group.path("force_min").asInt(1)) : 0;
         int max = group.path("force_max").asInt(0);
         options.add(Options.of(name, min, max, choices));
+      } else {
+        findings.unused(Kind.OPTION, name, null);
       }
     }
     return options;
-  }
-
-  private Amount amount(JsonNode price) {
-    return isInPounds ? Fields.amount(price) : Amount.UNCLEAR;
   }
 }

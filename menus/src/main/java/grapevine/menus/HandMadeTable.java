@@ -1,26 +1,27 @@
 package grapevine.menus;
 
-import grapevine.menus.Layout.PriceColumn;
 import grapevine.menus.Left.Reason;
+import grapevine.menus.PriceHeading.PriceColumn;
+import grapevine.menus.Reading.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A list that somebody made in a spreadsheet. Its headings may be a column, or rows of their own; a
  * row with one text is a heading if dishes follow, and a closing note if none do.
  */
 final class HandMadeTable {
-  /** Some put a title, a date or an address above the column names. */
-  private static final int ROWS_ABOVE = 30;
-
-  private final Layout layout;
+  private final Table table;
+  private final Columns columns;
+  private final Findings findings;
   private final Row names;
+  private final List<PriceColumn> prices;
   private final Prices unit;
   private final boolean isSectionInFirstRows;
-  private final Findings findings = new Findings();
 
   /** Rows with one text, until the next row tells what they are. */
   private final List<Row> alone = new ArrayList<>();
@@ -29,59 +30,72 @@ final class HandMadeTable {
   private FoundDish dish;
   private final Set<String> sizes = new HashSet<>();
 
-  private HandMadeTable(Layout layout, Row names, List<Row> rows, Prices unit) {
-    this.layout = layout;
+  private HandMadeTable(Table table, Row names, Prices answer) {
+    this.table = table;
+    this.columns = table.columns;
+    this.findings = table.findings;
     this.names = names;
-    this.unit = unit;
-    this.isSectionInFirstRows = !hasSameSectionTwice(rows);
+    this.prices = columns.all(Use.PRICE).stream().map(this::priceColumn).toList();
+    this.unit = unit(answer);
+    this.isSectionInFirstRows = !hasSameSectionTwice(table.rows);
   }
 
-  static MenuImport read(List<Row> rows, Prices prices) {
-    for (int i = 0; i < Math.min(rows.size(), ROWS_ABOVE); i++) {
-      Layout layout = Headings.read(rows.get(i));
-      if (layout != null) {
-        return read(layout, rows.get(i), rows.subList(i + 1, rows.size()), prices);
+  /**
+   * @param names the row of column names, or null
+   * @return why the table is refused, or null
+   */
+  static Refusal read(Table table, Row names, Prices answer) {
+    Columns columns = table.columns;
+    LayoutGuess cells = new LayoutGuess(table.rows);
+    Headings headings = new Headings(columns);
+    boolean isForDishes =
+        (headings.isForDishes() || columns.isChosen(Use.NAME)) && !table.rows.isEmpty();
+    if (names == null) {
+      cells.takeAll(columns);
+    } else {
+      table.claims.takeColumns();
+      headings.take(cells);
+      if (columns.lack(Use.PRICE)) {
+        columns.guess(
+            cells.price(column -> !columns.isTaken(column) && names.text(column) == null),
+            Use.PRICE);
       }
     }
-    Layout guessed = LayoutGuess.of(rows);
-    return guessed == null
-        ? MenuImport.refused(Refusal.NOT_A_MENU)
-        : read(guessed, null, rows, prices);
+    if (columns.lack(Use.PRICE) || columns.lack(Use.NAME)) {
+      return isForDishes && columns.lack(Use.PRICE) ? Refusal.NO_PRICE_COLUMN : Refusal.NOT_A_MENU;
+    }
+    HandMadeTable reader = new HandMadeTable(table, names, answer);
+    if (reader.unit == Prices.UNKNOWN) {
+      return Refusal.PRICES_AMBIGUOUS;
+    }
+    table.rows.forEach(reader::row);
+    reader.end();
+    return table.findings.isEmpty() ? Refusal.NOT_A_MENU : null;
   }
 
-  private static MenuImport read(Layout named, Row names, List<Row> rows, Prices prices) {
-    Layout layout = named;
-    if (layout.prices().isEmpty()) {
-      int price = LayoutGuess.unnamedPrice(names, rows);
-      if (price < 0) {
-        return MenuImport.refused(
-            layout.isForDishes() && !rows.isEmpty() ? Refusal.NO_PRICE_COLUMN : Refusal.NOT_A_MENU);
-      }
-      layout = layout.withPrice(price);
-    }
-    Prices unit = unit(layout, rows, prices);
-    if (unit == Prices.UNKNOWN) {
-      return MenuImport.refused(Refusal.PRICES_AMBIGUOUS);
-    }
-    HandMadeTable table = new HandMadeTable(layout, names, rows, unit);
-    rows.forEach(table::row);
-    table.end();
-    return table.findings.isEmpty()
-        ? MenuImport.refused(Refusal.NOT_A_MENU)
-        : table.findings.inOrder();
+  /** Of several columns that the owner chose, each is a size, whatever its name. */
+  private PriceColumn priceColumn(int column) {
+    ColumnName name = columns.name(column);
+    PriceColumn known = PriceHeading.read(column, name);
+    Prices unit =
+        known != null ? known.unit() : name.words().contains("£") ? Prices.POUNDS : Prices.UNKNOWN;
+    String size = known == null ? null : known.size();
+    boolean isSize =
+        size == null && columns.isChosen(Use.PRICE) && columns.all(Use.PRICE).size() > 1;
+    return new PriceColumn(column, isSize ? columns.label(column) : size, unit, true);
   }
 
   /** What bare numbers are: told by a column's name, by another price, or by the restaurant. */
-  private static Prices unit(Layout layout, List<Row> rows, Prices answer) {
+  private Prices unit(Prices answer) {
     boolean needsUnit = false;
-    for (PriceColumn price : layout.prices()) {
+    for (PriceColumn price : prices) {
       if (price.unit() != Prices.UNKNOWN) {
         return price.unit();
       }
     }
-    for (PriceColumn price : layout.prices()) {
-      for (Row row : rows) {
-        Amount amount = Amount.read(row.cell(price.column()));
+    for (PriceColumn price : prices) {
+      for (Row row : table.rows) {
+        Amount amount = table.priceIn(row, price.column());
         if (amount.saysPounds()) {
           return Prices.POUNDS;
         }
@@ -92,69 +106,95 @@ final class HandMadeTable {
   }
 
   private void row(Row row) {
-    int filled = 0;
-    int only = -1;
-    for (int column = 0; column < row.cells().size(); column++) {
-      String cell = row.text(column);
-      // Long lists repeat the column names on each page.
-      if (cell != null && (names == null || !cell.equals(names.text(column)))) {
-        filled++;
-        only = column;
-      }
-    }
-    if (filled == 1 && isHeadingOrNote(row, only)) {
+    List<Integer> filled = filled(row);
+    if (row.number() == null) {
+      // A member of a list in JSON is never a heading, and takes none from the member before.
+      section = row.text(columns.of(Use.HEADING));
+      dishRow(row);
+    } else if (filled.size() == 1 && isHeadingOrNote(row, filled.get(0))) {
       alone.add(row);
-    } else if (filled > 0) {
+    } else if (!filled.isEmpty()) {
       headings(row);
       dishRow(row);
     }
   }
 
+  /** Long lists repeat the column names on each page. */
+  private List<Integer> filled(Row row) {
+    return row.filled().stream()
+        .filter(column -> names == null || !row.text(column).equals(names.text(column)))
+        .toList();
+  }
+
   /** A price alone has lost its name. A text is a heading, even in the first column of prices. */
   private boolean isHeadingOrNote(Row row, int column) {
     boolean isWordAbovePrices =
-        column < layout.name() && Amount.read(row.cell(column)).kind() == Amount.Kind.MISSING;
-    return column != layout.sizes() && (!layout.hasPriceIn(column) || isWordAbovePrices);
+        column < columns.of(Use.NAME)
+            && Amount.read(row.cell(column)).kind() == Amount.Kind.MISSING;
+    return column != columns.of(Use.SIZE)
+        && (!columns.all(Use.PRICE).contains(column) || isWordAbovePrices);
   }
 
   /** Decides what the rows with one text above this dish are. */
   private void headings(Row next) {
-    String own = next.text(layout.section());
+    String own = next.text(columns.of(Use.HEADING));
+    Row heading = null;
     for (Row row : alone) {
-      String name = row.text(layout.name());
-      boolean isSizeNext = next.text(layout.name()) == null && next.text(layout.sizes()) != null;
+      String name = row.text(columns.of(Use.NAME));
+      boolean isSizeNext =
+          next.text(columns.of(Use.NAME)) == null && next.text(columns.of(Use.SIZE)) != null;
       if (name != null && isSizeNext && row.equals(alone.get(alone.size() - 1))) {
         startDish(row);
       } else if (name != null && own != null) {
         // The dish below has a heading of its own, so this is a dish without a price.
         findings.left(row.number(), name, Reason.PRICE_MISSING);
+      } else if (isRestOfDish(row)) {
+        findings.unused(row);
       } else {
+        if (heading != null) {
+          findings.unused(heading);
+        }
+        heading = row;
         section = onlyText(row);
       }
     }
     alone.clear();
-    if (own != null || (layout.section() >= 0 && !isSectionInFirstRows)) {
+    if (own != null || (columns.of(Use.HEADING) >= 0 && !isSectionInFirstRows)) {
       section = own;
+    }
+    if (heading != null && !onlyText(heading).equals(section)) {
+      findings.unused(heading);
     }
   }
 
+  /** A second line of a description, or of a list of allergens, is no heading. */
+  private boolean isRestOfDish(Row row) {
+    int column = filled(row).get(0);
+    return column > columns.of(Use.NAME)
+        && Stream.of(Use.DESCRIPTION, Use.DIET, Use.ALLERGENS)
+            .anyMatch(use -> columns.all(use).contains(column));
+  }
+
   private void dishRow(Row row) {
-    String name = row.text(layout.name());
-    String size = row.text(layout.sizes());
+    String name = row.text(columns.of(Use.NAME));
+    String size = row.text(columns.of(Use.SIZE));
     boolean isNextSize =
         dish != null
             && size != null
             && (name == null || name.equals(dish.name))
-            && !sizes.contains(size);
-    if (!isNextSize) {
+            && !sizes.contains(size)
+            && (name == null || Objects.equals(section, dish.section));
+    if (isNextSize) {
+      nextSize(row);
+    } else {
       startDish(row);
     }
     sizes.add(size);
     int priced = 0;
-    for (PriceColumn price : layout.prices()) {
-      Amount amount = Amount.read(row.cell(price.column()));
+    for (PriceColumn price : prices) {
+      Amount amount = table.priceIn(row, price.column());
       // A dash among several prices only says that the dish does not come in this size.
-      if (layout.prices().size() == 1 || amount.kind() != Amount.Kind.MISSING) {
+      if (prices.size() == 1 || amount.kind() != Amount.Kind.MISSING) {
         dish.addSize(row.number(), sizeName(size, price.size()), amount);
         priced++;
       }
@@ -173,46 +213,24 @@ final class HandMadeTable {
   private void startDish(Row row) {
     endDish();
     dish = new FoundDish(row.number());
-    dish.name = row.text(layout.name());
+    dish.name = row.text(columns.of(Use.NAME));
     dish.section = section;
-    dish.description = row.text(layout.description());
-    dish.diet = diet(row);
-    dish.allergens =
-        layout.allergens() >= 0
-            ? Allergens.read(row.cell(layout.allergens()))
-            : markedAllergens(row);
-    for (Map.Entry<Integer, Boolean> state : layout.states().entrySet()) {
-      String cell = row.cell(state.getKey());
-      boolean isOff = state.getValue() ? Availability.isYes(cell) : Availability.isOff(cell);
-      dish.onMenu &= !isOff;
-    }
+    dish.description = row.text(columns.of(Use.DESCRIPTION));
+    dish.onMenu = !table.isOff(row);
+    table.claims.first(dish, row);
   }
 
-  private List<String> diet(Row row) {
-    List<String> diet = new ArrayList<>(Diets.read(row.cell(layout.diet())));
-    layout
-        .dietMarks()
-        .forEach(
-            (column, word) -> {
-              if (Availability.isYes(row.cell(column)) && !diet.contains(word)) {
-                diet.add(word);
-              }
-            });
-    return List.copyOf(diet);
-  }
-
-  /** Marks under all fourteen names, or a clear no, would be needed to say that there are none. */
-  private List<String> markedAllergens(Row row) {
-    List<String> allergens = new ArrayList<>();
-    for (Map.Entry<Integer, String> mark : layout.allergenMarks().entrySet()) {
-      String cell = row.cell(mark.getKey());
-      if (Availability.isYes(cell)) {
-        allergens.add(mark.getValue());
-      } else if (!cell.isBlank() && !Availability.isNo(cell)) {
-        return null; // "may contain"
-      }
+  private void nextSize(Row row) {
+    if (dish.hasSizes()) {
+      table.claims.next(dish, row);
+    } else {
+      table.claims.first(dish, row); // The row above had only the name.
     }
-    return allergens.isEmpty() ? null : allergens.stream().distinct().toList();
+    table.otherDescription(dish, row.text(columns.of(Use.DESCRIPTION)), row);
+    if (table.isOff(row) == dish.onMenu
+        && columns.all(Use.AVAILABLE).stream().anyMatch(column -> row.text(column) != null)) {
+      findings.unused(Kind.VALUE, dish.name + ": whether one size is available", row.number());
+    }
   }
 
   private void endDish() {
@@ -231,20 +249,14 @@ final class HandMadeTable {
   }
 
   private String onlyText(Row row) {
-    for (int column = 0; column < row.cells().size(); column++) {
-      String cell = row.text(column);
-      if (cell != null && (names == null || !cell.equals(names.text(column)))) {
-        return cell;
-      }
-    }
-    return null;
+    return row.text(filled(row).get(0));
   }
 
   /** Who writes a heading twice in a row writes it always, and an empty cell means none. */
   private boolean hasSameSectionTwice(List<Row> rows) {
     String last = null;
     for (Row row : rows) {
-      String here = row.text(layout.section());
+      String here = row.text(columns.of(Use.HEADING));
       if (here != null && here.equals(last)) {
         return true;
       }

@@ -1,200 +1,211 @@
 package grapevine.menus;
 
-import grapevine.menus.Layout.PriceColumn;
-import java.util.ArrayList;
+import grapevine.menus.PriceHeading.PriceColumn;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Understands the column names that people give to their lists. */
+/**
+ * Understands the column names that people give to their lists. Names are joined here, as {@link
+ * ColumnName} joins them.
+ */
 final class Headings {
   private static final List<String> DISH =
-      List.of(
-          "dish",
-          "dish name",
-          "name of dish",
-          "dishes",
-          "item name",
-          "menu item",
-          "menu item name",
-          "food item",
-          "item",
-          "items",
-          "product name",
-          "product",
-          "meal",
-          "food",
-          "drink");
-  private static final List<String> NAME = List.of("name", "title", "menu");
+      names(
+          "dish dishname nameofdish dishtitle dishes itemname itemtitle nameofitem menuitem menuitemname fooditem foodname item items productname producttitle product products mealname meal food drinkname drink");
+  private static final List<String> NAME =
+      names("name title displayname menu gericht plat nom nombre nome nazwa");
   private static final List<String> SECTION =
-      List.of(
-          "section",
-          "menu section",
-          "heading",
-          "category",
-          "categories",
-          "menu category",
-          "category name",
-          "course",
-          "group",
-          "department",
-          "type");
+      names(
+          "section menusection heading category categories menucategory categoryname sectionname itemcategory productcategory dishcategory foodcategory categorytitle menuheading course group groupname menugroup itemgroup productgroup department kategorie catégorie categoria categoría kategoria");
   private static final List<String> DESCRIPTION =
-      List.of(
-          "description",
-          "dish description",
-          "item description",
-          "short description",
-          "details",
-          "ingredients",
-          "notes");
+      names(
+          "description dishdescription itemdescription productdescription menudescription shortdescription longdescription desc details blurb beschreibung descripción descrizione opis");
   private static final List<String> SIZE =
-      List.of("size", "portion", "portion size", "variant", "variation", "size name");
-  private static final List<String> OTHER_PRICES = List.of("cost", "amount", "charge", "eat in");
-  private static final Set<String> STATES =
-      Set.of(
-          "available",
-          "on menu",
-          "on the menu",
-          "active",
-          "published",
-          "visible",
-          "enabled",
-          "for sale",
-          "available for sale",
-          "in stock",
-          "status",
-          "state",
-          "availability",
-          "visibility",
-          "live");
+      names("size portion portionsize variant variation sizename variantname");
+  private static final List<String> STATES =
+      names(
+          "available isavailable onmenu onthemenu active isactive published visible enabled forsale availableforsale instock status state availability visibility live");
 
-  /** Fewer columns that are named like allergens may be anything, such as kinds of fish. */
-  private static final int FEWEST_ALLERGEN_COLUMNS = 3;
+  // These may mean something else, so the owner is told that they are guesses.
+  private static final List<String> MAYBE_SECTION =
+      names("type itemtype dishtype producttype subsection subcategory");
+  private static final List<String> MAYBE_DESCRIPTION = names("ingredients notes");
+  private static final List<String> MAYBE_PRICE = names("cost amount charge eatin");
 
-  private Headings() {}
+  private final Columns columns;
 
-  /** Null when the row does not hold the column names of a list of dishes. */
-  static Layout read(Row row) {
-    List<String> names = new ArrayList<>();
-    List<PriceColumn> prices = new ArrayList<>();
-    int filled = 0;
-    for (String name : new Columns(row).names()) {
-      names.add(withoutRemark(name));
-      filled += name.isEmpty() ? 0 : 1;
-      PriceColumn price = PriceHeading.read(names.size() - 1, row.text(names.size() - 1));
-      if (price != null) {
-        prices.add(price);
-      }
-    }
-    int dish = first(names, DISH);
-    int description = first(names, DESCRIPTION);
-    int name = dish >= 0 ? dish : first(names, NAME);
-    if (name < 0 && description >= 0 && !prices.isEmpty()) {
-      name = description; // two columns: the description is the name
-      description = -1;
-    }
-    int section = first(names, SECTION);
-    int allergens = startingWith(names, "allerg", "contains");
-    int diet = startingWith(names, "diet", "suitable for", "tags");
-    boolean isForDishes =
-        dish >= 0 || Math.max(Math.max(section, description), Math.max(diet, allergens)) >= 0;
-    if (name < 0 || filled < 2 || hasAmount(row, prices) || !(isForDishes || !prices.isEmpty())) {
-      return null;
-    }
-    return new Layout(
-        name,
-        section,
-        description,
-        first(names, SIZE),
-        diet,
-        allergens,
-        chosen(prices, names, dish >= 0),
-        marks(names, false),
-        marks(names, true),
-        states(names),
-        isForDishes);
+  Headings(Columns columns) {
+    this.columns = columns;
   }
 
-  /** "Price" alone, or a price for each size. A second price without a size is another matter. */
-  private static List<PriceColumn> chosen(
-      List<PriceColumn> prices, List<String> names, boolean isForDishes) {
-    List<PriceColumn> chosen = new ArrayList<>();
-    boolean hasPlain = false;
-    for (PriceColumn price : prices) {
-      if (price.size() != null || !hasPlain) {
-        chosen.add(price);
-        hasPlain |= price.size() == null;
-      }
+  private static List<String> names(String spaced) {
+    return List.of(spaced.split(" ", -1));
+  }
+
+  /**
+   * How many of a row's cells are names that we know; 0 if it cannot be the row of column names.
+   */
+  int knownNames(Row row) {
+    List<PriceColumn> prices = prices();
+    boolean hasName = hasName();
+    boolean saysPrice = prices.stream().anyMatch(PriceColumn::saysPrice);
+    boolean hasOtherPrice =
+        !prices.isEmpty() || (first(MAYBE_PRICE) >= 0 && !LayoutGuess.isOtherList(row));
+    boolean isList =
+        hasName
+            ? isForDishes() || hasOtherPrice
+            : (saysPrice || (hasOtherPrice && isForDishes()))
+                && (isForDishes() || !LayoutGuess.isOtherList(row));
+    if (!isList || row.filled().size() < 2 || hasAmount(row, prices)) {
+      return 0;
     }
-    int other = first(names, OTHER_PRICES);
-    if (chosen.isEmpty() && isForDishes && other >= 0) {
-      chosen.add(new PriceColumn(other, null, Prices.UNKNOWN));
-    }
-    return chosen;
+    return prices.size()
+        + (hasName ? 2 : 0)
+        + (int)
+            Stream.of(SECTION, DESCRIPTION, SIZE, MAYBE_PRICE)
+                .filter(names -> first(names) >= 0)
+                .count();
+  }
+
+  boolean hasName() {
+    return first(DISH) >= 0 || first(NAME) >= 0;
+  }
+
+  /** Whether the names leave no doubt that the rows are dishes. */
+  boolean isForDishes() {
+    return Stream.of(DISH, SECTION, DESCRIPTION, MAYBE_SECTION, MAYBE_DESCRIPTION)
+            .anyMatch(names -> first(names) >= 0)
+        || columns.names().stream().anyMatch(name -> Claims.isNameOfList(name) || name.is("tags"));
   }
 
   private static boolean hasAmount(Row row, List<PriceColumn> prices) {
-    for (int column = 0; column < row.cells().size(); column++) {
-      int here = column;
-      boolean isHeading = prices.stream().anyMatch(price -> price.column() == here);
-      if (!isHeading && Amount.read(row.cell(column)).value() != null) {
+    Set<Integer> ofPrices = prices.stream().map(PriceColumn::column).collect(Collectors.toSet());
+    for (int column : row.filled()) {
+      Amount amount = Amount.read(row.cell(column));
+      if (ofPrices.contains(column)
+          ? amount.saysPounds()
+              || (amount.currency() != null && PriceDigits.hasPence(row.cell(column)))
+          : amount.isNumber()) {
         return true;
       }
     }
-    return prices.stream().anyMatch(price -> Amount.read(row.cell(price.column())).saysPounds());
+    return false;
   }
 
-  private static Map<Integer, String> marks(List<String> names, boolean areAllergens) {
-    Map<Integer, String> marks = new TreeMap<>();
-    for (int column = 0; column < names.size(); column++) {
-      String name = names.get(column);
-      List<String> diet = Diets.read(name);
-      String word = areAllergens ? Allergens.named(name) : diet.size() == 1 ? diet.get(0) : null;
-      if (word != null) {
-        marks.put(column, word);
+  /** Takes the columns that the owner has left to us, as far as their names tell. */
+  void take(LayoutGuess cells) {
+    takePrices(cells);
+    takeName(cells);
+    columns.take(first(SECTION), Use.HEADING);
+    columns.take(first(SIZE), Use.SIZE);
+    columns.take(first(DESCRIPTION), Use.DESCRIPTION);
+    guessIfLacking(MAYBE_SECTION, Use.HEADING);
+    guessIfLacking(MAYBE_DESCRIPTION, Use.DESCRIPTION);
+    for (int column = 0; column < columns.names().size(); column++) {
+      ColumnName name = columns.name(column);
+      if (STATES.stream().anyMatch(name::is) || Availability.isNameOfOff(name)) {
+        columns.take(column, Use.AVAILABLE);
       }
     }
-    return areAllergens && marks.size() < FEWEST_ALLERGEN_COLUMNS ? Map.of() : marks;
   }
 
-  private static Map<Integer, Boolean> states(List<String> names) {
-    Map<Integer, Boolean> states = new TreeMap<>();
-    for (int column = 0; column < names.size(); column++) {
-      String name = names.get(column);
-      if (STATES.contains(name) || Availability.isNameOfOff(name)) {
-        states.put(column, Availability.isNameOfOff(name));
+  private void takeName(LayoutGuess cells) {
+    List<String> both = Stream.concat(DISH.stream(), NAME.stream()).toList();
+    int name = first(both, column -> !columns.isTaken(column));
+    // "Item" may count the rows, beside a column "Name".
+    int withNames = first(both, column -> !columns.isTaken(column) && cells.holdsNames(column));
+
+    int rival =
+        first(
+            both,
+            column ->
+                column != withNames
+                    && cells.holdsNames(column)
+                    && !columns.name(column).isForeign());
+    if (rival >= 0 || withNames < 0) {
+      columns.guess(withNames, Use.NAME);
+    } else {
+      columns.take(withNames, Use.NAME);
+    }
+    if (columns.lack(Use.NAME)) {
+      // Only in a list without other texts does the description stand for the name.
+      int unknown = cells.names(column -> !columns.isTaken(column) && !isKnown(column));
+      int description = first(DESCRIPTION);
+      columns.guess(
+          unknown >= 0
+              ? unknown
+              : name >= 0 ? name : description >= 0 ? description : first(MAYBE_DESCRIPTION),
+          Use.NAME);
+    }
+  }
+
+  private boolean isKnown(int column) {
+    ColumnName name = columns.name(column);
+    return name.key()
+            .matches("sub(sec|cat|head|group).*|.*(sku|code|url|image|photo|picture|slug)|id")
+        || Currencies.isNameOfField(name.bare())
+        || Stream.of(SECTION, DESCRIPTION, SIZE, STATES, MAYBE_SECTION, MAYBE_DESCRIPTION)
+            .flatMap(List::stream)
+            .anyMatch(name::is);
+  }
+
+  /**
+   * "Price" alone, or a price for each size. Of two prices without a size, the first is a guess. So
+   * is "Half" beside "Price", which may count or mark something.
+   */
+  private void takePrices(LayoutGuess cells) {
+    List<PriceColumn> all =
+        prices().stream().filter(price -> !columns.isTaken(price.column())).toList();
+    List<PriceColumn> inPounds =
+        all.stream().filter(price -> columns.name(price.column()).currency() == null).toList();
+    List<PriceColumn> prices = inPounds.isEmpty() ? all : inPounds;
+    List<PriceColumn> plain = prices.stream().filter(price -> price.size() == null).toList();
+    for (PriceColumn price : prices) {
+      boolean isInDoubt =
+          price.size() == null ? plain.size() > 1 : !price.saysPrice() && !plain.isEmpty();
+      if (!isInDoubt) {
+        columns.take(price.column(), Use.PRICE);
+      } else if (price.size() == null
+          ? price.equals(plain.get(0))
+          : cells.holdsMoney(price.column())) {
+        columns.guess(price.column(), Use.PRICE);
       }
     }
-    return states;
+    guessIfLacking(MAYBE_PRICE, Use.PRICE);
   }
 
-  /** Of "Item name*" and "Category (optional)" only what comes before. */
-  private static String withoutRemark(String name) {
-    int end = 0;
-    while (end < name.length() && "(*:?".indexOf(name.charAt(end)) < 0) {
-      end++;
+  private List<PriceColumn> prices() {
+    return IntStream.range(0, columns.names().size())
+        .mapToObj(column -> PriceHeading.read(column, columns.name(column)))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private void guessIfLacking(List<String> names, Use use) {
+    if (columns.lack(use)) {
+      columns.guess(first(names), use);
     }
-    return name.substring(0, end).strip().replace('_', ' ');
   }
 
-  private static int first(List<String> names, List<String> wanted) {
-    return wanted.stream()
-        .mapToInt(names::indexOf)
-        .filter(column -> column >= 0)
-        .findFirst()
-        .orElse(-1);
+  private int first(List<String> names) {
+    return first(names, column -> !columns.isTaken(column));
   }
 
-  private static int startingWith(List<String> names, String... starts) {
-    for (int column = 0; column < names.size(); column++) {
-      for (String start : starts) {
-        if (names.get(column).startsWith(start)) {
-          return column;
-        }
+  /** English before other languages, then in the order of the names; or -1. */
+  private int first(List<String> names, IntPredicate isAllowed) {
+    int foreign = -1;
+    for (String name : names) {
+      int column = columns.first(one -> columns.name(one).is(name) && isAllowed.test(one));
+      if (column >= 0 && !columns.name(column).isForeign()) {
+        return column;
       }
+      foreign = foreign < 0 ? column : foreign;
     }
-    return -1;
+    return foreign;
   }
 }

@@ -1,14 +1,17 @@
 package grapevine.menus;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
-/** Finds out what the columns of a list hold when it has no names for them. */
+/** Finds out what the columns of a list hold where their names do not tell. */
 final class LayoutGuess {
   /** Words above the columns of other lists that a restaurant keeps. */
   private static final Set<String> OTHER_LISTS =
@@ -38,50 +41,98 @@ final class LayoutGuess {
           "quantity",
           "qty");
 
+  /** Such as "A12" and "PIE-001". */
+  private static final Pattern CODE =
+      Pattern.compile("[A-Za-z]{1,4}[-_]?[0-9]+[A-Za-z]?|https?://.*");
+
+  private static final int LONG_NAME = 30;
+
+  /** Enough rows to tell. */
+  private static final int SAMPLE_ROWS = 500;
+
   /** Rows with one filled cell are headings and notes, which tell nothing about columns. */
   private final List<Row> rows;
 
-  private LayoutGuess(List<Row> rows) {
-    this.rows = rows.stream().filter(row -> filled(row) > 1).toList();
+  LayoutGuess(List<Row> rows) {
+    this.rows = rows.stream().filter(row -> filled(row) > 1).limit(SAMPLE_ROWS).toList();
   }
 
-  /** Null when there are no names with prices. */
-  static Layout of(List<Row> rows) {
-    LayoutGuess guess = new LayoutGuess(rows);
-    int price = guess.price(column -> true);
-    return price < 0 || guess.isOtherList() ? null : guess.around(price);
-  }
-
-  /** The column without a name that holds prices, or -1. */
-  static int unnamedPrice(Row names, List<Row> below) {
-    return new LayoutGuess(below).price(column -> names.text(column) == null);
-  }
-
-  private Layout around(int price) {
+  /**
+   * For a list without column names. Takes nothing if it has no prices, or is another kind of list.
+   */
+  void takeAll(Columns columns) {
+    if (rows.isEmpty()
+        || (isOtherList(rows.get(0)) && columns.lack(Use.NAME) && columns.lack(Use.PRICE))) {
+      return;
+    }
+    columns.guess(price(column -> !columns.isTaken(column)), Use.PRICE);
+    if (columns.lack(Use.PRICE)) {
+      return;
+    }
     List<Integer> texts = new ArrayList<>();
-    int diet = -1;
-    int allergens = -1;
     for (int column = 0; column < width(); column++) {
-      if (column == price || 2 * count(column, LayoutGuess::hasLetter) <= rows.size() / 2) {
+      if (columns.isTaken(column) || 2 * count(column, LayoutGuess::hasLetter) <= rows.size() / 2) {
         continue;
       }
       int filled = count(column, cell -> true);
-      if (!texts.isEmpty() && count(column, cell -> !Diets.read(cell).isEmpty()) == filled) {
-        diet = column;
-      } else if (!texts.isEmpty()
-          && count(column, cell -> Allergens.read(cell) != null) == filled) {
-        allergens = column;
-      } else if (2 * count(column, LayoutGuess::hasLetter) > filled) {
+      boolean isAfterName = !texts.isEmpty() || !columns.lack(Use.NAME);
+      if (isAfterName
+          && count(column, cell -> !Diets.read(cell, Diets.LETTERS).diets().isEmpty()) == filled) {
+        columns.guess(column, Use.DIET);
+      } else if (isAfterName && count(column, cell -> Allergens.read(cell) != null) == filled) {
+        columns.guess(column, Use.ALLERGENS);
+      } else if (holdsNames(column)) {
         texts.add(column);
       }
     }
-    if (texts.isEmpty()) {
-      return null;
+    if (columns.lack(Use.HEADING) && texts.size() > (columns.lack(Use.NAME) ? 1 : 0)) {
+      columns.guess(section(texts), Use.HEADING);
     }
-    int section = texts.size() == 1 ? -1 : section(texts);
-    texts.remove((Integer) section);
-    int description = texts.size() > 1 ? texts.get(1) : -1;
-    return Layout.guessed(texts.get(0), section, description, diet, allergens, price);
+    // A name stands before its description, unless their lengths say otherwise.
+    texts.sort(
+        Comparator.comparing(
+            column -> holdsSentences(column) || 2 * count(column, cell -> true) <= rows.size()));
+    for (Use use : List.of(Use.NAME, Use.DESCRIPTION)) {
+      texts.stream()
+          .filter(column -> !columns.isTaken(column))
+          .findFirst()
+          .ifPresent(column -> columns.guess(column, use));
+    }
+  }
+
+  boolean holdsMoney(int column) {
+    return count(column, cell -> Amount.read(cell).isMoney()) > 0;
+  }
+
+  /** Whether most of its cells are as long as descriptions are. */
+  private boolean holdsSentences(int column) {
+    return 2 * count(column, cell -> cell.length() > LONG_NAME) > count(column, cell -> true);
+  }
+
+  /** Whether most of its cells are words, and no numbers or codes. */
+  boolean holdsNames(int column) {
+    return 2 * count(column, cell -> hasLetter(cell) && !CODE.matcher(cell.strip()).matches())
+        > count(column, cell -> true);
+  }
+
+  /** Dishes differ from each other more than their headings do, and each has a name. Or -1. */
+  int names(IntPredicate isAllowed) {
+    int best = -1;
+    long most = 0;
+    for (int column = 0; column < width(); column++) {
+      int here = column;
+      long different =
+          rows.stream().map(row -> row.text(here)).filter(Objects::nonNull).distinct().count()
+              * (holdsSentences(column) ? 2 : 3);
+      if (different > most
+          && isAllowed.test(column)
+          && holdsNames(column)
+          && 2 * count(column, cell -> true) > rows.size()) {
+        best = column;
+        most = different;
+      }
+    }
+    return best;
   }
 
   /** Headings come again in each row of their group, or stand in its first row only. */
@@ -101,13 +152,14 @@ final class LayoutGuess {
   }
 
   /** Amounts that look like money win over whole numbers, which may count calories. */
-  private int price(Predicate<Integer> isAllowed) {
+  int price(IntPredicate isAllowed) {
     int best = -1;
     int bestScore = 0;
     for (int column = 0; column < width(); column++) {
-      int amounts = count(column, cell -> Amount.read(cell).value() != null);
-      int money = count(column, LayoutGuess::isMoney);
-      int score = amounts + 1_000 * money;
+      int amounts = count(column, cell -> Amount.read(cell).isNumber());
+      int money = count(column, cell -> Amount.read(cell).isMoney());
+      int pounds = count(column, cell -> Amount.read(cell).kind() == Amount.Kind.POUNDS);
+      int score = amounts + 1_000 * (money + pounds);
       if (isAllowed.test(column)
           && amounts > 0
           && 2 * amounts >= count(column, cell -> true)
@@ -119,13 +171,7 @@ final class LayoutGuess {
     return best;
   }
 
-  private static boolean isMoney(String cell) {
-    Amount amount = Amount.read(cell);
-    return amount.value() != null && (amount.saysPounds() || amount.kind() == Amount.Kind.PENCE);
-  }
-
-  private boolean isOtherList() {
-    Row first = rows.get(0);
+  static boolean isOtherList(Row first) {
     for (int column = 0; column < first.cells().size(); column++) {
       String cell = first.text(column);
       if (cell != null && OTHER_LISTS.contains(cell.toLowerCase(Locale.ROOT))) {
@@ -136,7 +182,7 @@ final class LayoutGuess {
   }
 
   private int width() {
-    return rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0);
+    return Row.width(rows);
   }
 
   private int count(int column, Predicate<String> isCounted) {
@@ -153,6 +199,6 @@ final class LayoutGuess {
   }
 
   private static boolean hasLetter(String cell) {
-    return cell.chars().anyMatch(Character::isLetter) && Amount.read(cell).value() == null;
+    return cell.chars().anyMatch(Character::isLetter) && !Amount.read(cell).isNumber();
   }
 }

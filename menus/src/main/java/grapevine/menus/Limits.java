@@ -37,6 +37,17 @@ final class Limits {
   /** What a cell of a spreadsheet can hold. HTML takes longer than its length to read. */
   static final int TEXT_CHARS = 32_767;
 
+  /** Sheets that are searched for a menu. The owner can choose any other. */
+  static final int SHEETS_SEARCHED = 20;
+
+  static final int SHEETS = 1_000;
+
+  /** Things that a preview names as unused; the rest is counted. */
+  static final int UNUSED = 2_000;
+
+  /** Of a name or an example in the preview. */
+  static final int SHOWN_CHARS = 120;
+
   static final int DISHES = 1_000;
   static final int OPTIONS_A_DISH = 100;
   static final int CHOICES_AN_OPTION = 500;

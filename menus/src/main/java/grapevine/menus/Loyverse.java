@@ -1,9 +1,11 @@
 package grapevine.menus;
 
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Loyverse's items. Rows of one handle are sizes, and only the first of them has a name. A set has
@@ -17,47 +19,52 @@ final class Loyverse {
         && (columns.have("option 1 value") || columns.have("sku of included item"));
   }
 
-  static void read(Columns columns, List<Row> rows, Findings findings) {
-    int price = firstOf(columns, "price");
-    int forSale = firstOf(columns, "available for sale");
+  static void read(Table table) {
+    List<Integer> price = firstOf(table.columns, "price", "default price");
+    List<Integer> forSale = firstOf(table.columns, "available for sale");
     Map<String, FoundDish> dishes = new LinkedHashMap<>();
-    for (Row row : rows) {
-      String handle = columns.text(row, "handle");
+    for (Row row : table.rows) {
+      String handle = table.text(row, Use.STRUCTURE, "handle");
       String key =
           handle == null ? "row " + row.number() : "handle " + handle.toLowerCase(Locale.ROOT);
       FoundDish dish = dishes.get(key);
-      Properties properties = Properties.of(columns, row, "option # name", "option # value");
-      String cell = row.cell(price);
+      Properties properties = Properties.of(table, row, "option # name", "option # value");
+      String cell = table.cell(row, Use.PRICE, price);
       if (dish == null) {
-        dish = dish(columns, row, properties);
+        dish = dish(table, row, properties);
         dishes.put(key, dish);
       } else if (cell.isBlank()
           && properties.values() == null
-          && columns.text(row, "sku of included item") != null) {
-        continue; // one more item of the set
+          && row.text(table.columns.place("sku of included item")) != null) {
+        table.findings.unused(row); // one more item of the set
+        continue;
+      } else {
+        table.claims.next(dish, row);
       }
-      if (cell.isBlank() && price < 0) {
-        cell = columns.cell(row, "default price");
-      }
-      dish.addSize(row.number(), properties.values(), Amount.read(cell));
-      dish.onMenu |= !Availability.isNo(row.cell(forSale));
+      dish.addSize(row.number(), properties.values(), table.price(row, price));
+      dish.onMenu |= !Availability.isNo(table.cell(row, Use.AVAILABLE, forSale));
     }
-    dishes.values().forEach(dish -> dish.addTo(findings, Prices.POUNDS));
+    dishes.values().forEach(dish -> dish.addTo(table.findings, Prices.POUNDS));
   }
 
-  private static FoundDish dish(Columns columns, Row row, Properties properties) {
-    FoundDish dish = new FoundDish(row.number());
-    dish.name = columns.text(row, "name");
-    dish.section = columns.text(row, "category");
-    dish.description = columns.text(row, "description");
+  private static FoundDish dish(Table table, Row row, Properties properties) {
+    FoundDish dish = table.dish(row);
+    dish.name = table.text(row, Use.NAME, "name");
+    dish.section = table.text(row, Use.HEADING, "category");
+    dish.description = table.text(row, Use.DESCRIPTION, "description");
     dish.sizesName = properties.names();
     dish.onMenu = false; // until a size is for sale
     return dish;
   }
 
   /** The column of the first shop, such as "Price [Corn Exchange]", or the only one. */
-  private static int firstOf(Columns columns, String name) {
-    List<Integer> ofShops = columns.startingWith(name + " [");
-    return ofShops.isEmpty() ? columns.names().indexOf(name) : ofShops.get(0);
+  private static List<Integer> firstOf(Columns columns, String... names) {
+    Stream<Integer> ofShops =
+        columns.startingWith(names[0]).stream()
+            .filter(column -> !Currencies.isNameOfField(columns.name(column).key()));
+    return Stream.concat(ofShops, Arrays.stream(names).map(columns::place))
+        .filter(column -> column >= 0)
+        .limit(1)
+        .toList();
   }
 }

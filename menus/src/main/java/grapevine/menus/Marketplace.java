@@ -1,6 +1,7 @@
 package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.menus.Reading.Kind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,7 +9,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -17,7 +17,6 @@ import java.util.Set;
  * only in the names of fields. Choices are items too, so a dish is what a heading lists.
  */
 final class Marketplace {
-  private static final List<String> LANGUAGES = List.of("en-gb", "en");
 
   private final Map<String, JsonNode> items;
   private final Map<String, JsonNode> groups;
@@ -25,7 +24,13 @@ final class Marketplace {
   /** Groups without price changes for a single dish are the same for all dishes. */
   private final Map<String, ImportedOption> options = new HashMap<>();
 
-  private Marketplace(JsonNode menu) {
+  /** The items that are a dish or a choice. */
+  private final Set<String> placed = new HashSet<>();
+
+  private final Findings findings;
+
+  private Marketplace(JsonNode menu, Findings findings) {
+    this.findings = findings;
     items = byId(menu.path("items"));
     groups = byId(either(menu, "modifier_groups", "modifiers"));
   }
@@ -37,7 +42,7 @@ final class Marketplace {
 
   static void read(JsonNode file, Findings findings) {
     JsonNode menu = menu(file);
-    Marketplace reader = new Marketplace(menu);
+    Marketplace reader = new Marketplace(menu, findings);
     Map<String, JsonNode> categories = byId(menu.path("categories"));
     Set<String> listed = new LinkedHashSet<>();
     for (JsonNode one : Fields.list(either(menu, "menus", "mealtimes"))) {
@@ -57,9 +62,31 @@ final class Marketplace {
         JsonNode item = reader.items.get(itemId);
         if (item != null && seen.add(itemId)) {
           reader.dish(category, item, isShown).addTo(findings, Prices.PENCE);
+        } else {
+          findings.unused(
+              Kind.PART,
+              (item == null ? "Item " + itemId : name(item)) + " under " + name(category),
+              null);
         }
       }
     }
+    reader.placed.addAll(seen);
+    reader.nameUnplaced();
+  }
+
+  private void nameUnplaced() {
+    groups.forEach(
+        (id, group) -> {
+          if (!options.containsKey(id) || options.get(id).choices().isEmpty()) {
+            findings.unused(Kind.OPTION, name(group), null);
+          }
+        });
+    items.forEach(
+        (id, item) -> {
+          if (!placed.contains(id)) {
+            findings.unused(Kind.PART, name(item) + ", which no heading lists", null);
+          }
+        });
   }
 
   /** Deliveroo puts the menu of a site into a field. */
@@ -71,12 +98,22 @@ final class Marketplace {
     FoundDish dish = new FoundDish(null);
     dish.name = name(item);
     dish.section = name(category);
-    dish.description = translated(item.path("description"));
+    dish.description = Fields.translated(item.path("description"));
     dish.onMenu = isShown && Fields.isOnMenu(item) && !isSuspended(item);
     JsonNode info = item.path("dish_info");
     JsonNode labels = info.path("classifications").path("dietary_label_info").path("labels");
-    dish.diet = Diets.read(Fields.joined(item.has("diets") ? item.path("diets") : labels));
-    dish.allergens = Allergens.read(Fields.joined(either(item, "allergies", "allergens")));
+    dish.diet =
+        Diets.read(
+            Fields.joined(item.has("diets") ? item.path("diets") : labels),
+            findings,
+            "Diet of " + dish.name,
+            null);
+    dish.allergens =
+        Allergens.read(
+            Fields.joined(either(item, "allergies", "allergens")),
+            findings,
+            "Allergens of " + dish.name,
+            null);
     dish.addSize(null, null, Fields.amount(item.path("price_info").path("price")));
     dish.options = options(item);
     return dish;
@@ -91,6 +128,8 @@ final class Marketplace {
       if (option != null && !option.choices().isEmpty()) {
         found.add(option);
         Limits.atMost(Limits.OPTIONS_A_DISH, found.size());
+      } else if (group == null) {
+        findings.unused(Kind.OPTION, id, null);
       }
     }
     return found;
@@ -102,8 +141,17 @@ final class Marketplace {
       JsonNode choice = items.get(choiceId);
       String name = choice == null ? null : name(choice);
       Integer pence = name == null ? null : priceInside(id, choice).pence(Prices.PENCE);
-      if (pence != null) {
-        choices.add(new ImportedChoice(name, pence));
+      placed.add(choiceId);
+      if (pence == null) {
+        findings.unused(Kind.OPTION, name(group) + ": " + (name == null ? choiceId : name), null);
+        continue;
+      }
+      choices.add(new ImportedChoice(name, pence));
+      if (!(Fields.joined(either(choice, "allergies", "allergens"))
+                  + Fields.joined(choice.path("diets")))
+              .isEmpty()
+          || choice.has("dish_info")) {
+        findings.unused(Kind.VALUE, "Diets and allergens of the choice " + name, null);
       }
     }
     JsonNode quantity = group.path("quantity_info").path("quantity");
@@ -132,28 +180,7 @@ final class Marketplace {
   }
 
   private static String name(JsonNode node) {
-    return translated(either(node, "title", "name"));
-  }
-
-  /** British English if there is any, else other English, else the first language. */
-  private static String translated(JsonNode text) {
-    JsonNode languages = text.path("translations").isObject() ? text.path("translations") : text;
-    if (!languages.isObject()) {
-      return Texts.plain(Fields.raw(languages));
-    }
-    String best = null;
-    int bestRank = Integer.MAX_VALUE;
-    for (Map.Entry<String, JsonNode> language : languages.properties()) {
-      String code = language.getKey().toLowerCase(Locale.ROOT).replace('_', '-');
-      int exact = LANGUAGES.indexOf(code);
-      int rank = exact >= 0 ? exact : code.startsWith("en") ? 2 : 3;
-      String translation = Texts.plain(Fields.raw(language.getValue()));
-      if (translation != null && rank < bestRank) {
-        best = translation;
-        bestRank = rank;
-      }
-    }
-    return best;
+    return Fields.translated(either(node, "title", "name"));
   }
 
   private static JsonNode either(JsonNode node, String name, String otherName) {

@@ -2,6 +2,7 @@ package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.menus.Left.Reason;
+import grapevine.menus.Reading.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,18 +22,18 @@ final class OwnJson {
       if (name == null) {
         findings.left(null, null, Reason.NAME_MISSING);
       } else if (pence == null) {
-        findings.left(null, name, Fields.amount(dish.path("pricePence")).reason());
+        findings.left(null, name, Fields.amount(dish.path("pricePence")));
       } else {
-        findings.dish(null, dish(dish, name, pence));
+        findings.dish(null, dish(dish, name, pence, findings));
       }
     }
   }
 
-  private static ImportedDish dish(JsonNode dish, String name, int pence) {
-    List<String> diet = words(dish.path("diet"));
+  private static ImportedDish dish(JsonNode dish, String name, int pence, Findings findings) {
+    List<String> diet = diet(dish, findings);
     List<ImportedOption> options = new ArrayList<>();
     for (JsonNode option : dish.path("options")) {
-      options.add(option(option));
+      options.add(option(option, findings));
     }
     Limits.atMost(Limits.OPTIONS_A_DISH, options.size());
     return new ImportedDish(
@@ -43,23 +44,27 @@ final class OwnJson {
         pence,
         dish.path("onMenu").asBoolean(true),
         diet == null ? List.of() : diet,
-        words(dish.path("allergens")),
+        allergens(dish, findings),
         List.copyOf(options));
   }
 
-  private static ImportedOption option(JsonNode option) {
+  private static ImportedOption option(JsonNode option, Findings findings) {
     List<ImportedChoice> choices = new ArrayList<>();
     for (JsonNode choice : option.path("choices")) {
       String name = text(choice, "name");
       Integer pence = pence(choice);
+      if (pence == null && choice.hasNonNull("pricePence")) {
+        findings.unused(Kind.OPTION, text(option, "name") + ": " + name, null);
+        continue;
+      }
       JsonNode onMenu = choice.path("onMenu");
       choices.add(
           new ImportedChoice(
               name == null ? "" : name,
               pence == null ? 0 : pence,
               onMenu.isBoolean() ? onMenu.asBoolean() : null,
-              words(choice.path("diet")),
-              words(choice.path("allergens"))));
+              diet(choice, findings),
+              allergens(choice, findings)));
     }
     Limits.atMost(Limits.CHOICES_AN_OPTION, choices.size());
     String name = text(option, "name");
@@ -81,12 +86,19 @@ final class OwnJson {
     return text == null || text.isEmpty() ? null : text;
   }
 
-  private static List<String> words(JsonNode list) {
-    if (!list.isArray()) {
-      return null;
-    }
-    List<String> words = new ArrayList<>();
-    list.forEach(word -> words.add(word.asText()));
-    return List.copyOf(words);
+  private static List<String> diet(JsonNode owner, Findings findings) {
+    return owner.hasNonNull("diet")
+        ? Diets.read(
+            Fields.joined(owner.path("diet")), findings, "Diet of " + text(owner, "name"), null)
+        : null;
+  }
+
+  /** Our files have null for "not stated", so an empty list says that there are none. */
+  private static List<String> allergens(JsonNode owner, Findings findings) {
+    JsonNode list = owner.path("allergens");
+    return list.isArray() && list.isEmpty()
+        ? List.of()
+        : Allergens.read(
+            Fields.joined(list), findings, "Allergens of " + text(owner, "name"), null);
   }
 }

@@ -1,11 +1,11 @@
 package grapevine.menus;
 
 import grapevine.menus.Left.Reason;
+import grapevine.menus.Reading.Kind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The table of {@link MenuExport}, which people change and send back. A dish has a row for each
@@ -32,11 +32,21 @@ final class OwnTable {
           "Choice diet",
           "Choice allergens");
 
-  private static final int DISH_CELLS = 8;
+  private static final List<Use> DISH_USES =
+      List.of(
+          Use.STRUCTURE,
+          Use.HEADING,
+          Use.NAME,
+          Use.DESCRIPTION,
+          Use.PRICE,
+          Use.AVAILABLE,
+          Use.DIET,
+          Use.ALLERGENS);
+  private static final int DISH_CELLS = DISH_USES.size();
   private static final int OPTION_CELLS = 4;
   private static final String NONE = "none";
 
-  private final Columns columns;
+  private final Table table;
   private final Findings findings;
 
   /** The dish that is being read, and its first row; null before the first and below a bad one. */
@@ -46,9 +56,9 @@ final class OwnTable {
   private Row optionRow;
   private List<ImportedChoice> choices = new ArrayList<>();
 
-  private OwnTable(Columns columns, Findings findings) {
-    this.columns = columns;
-    this.findings = findings;
+  private OwnTable(Table table) {
+    this.table = table;
+    this.findings = table.findings;
   }
 
   static List<List<String>> rows(List<ImportedDish> dishes) {
@@ -131,23 +141,32 @@ final class OwnTable {
     return columns.have("dish", "price (£)", "option", "choice", "adds (£)");
   }
 
-  static void read(Columns columns, List<Row> rows, Findings findings) {
-    OwnTable table = new OwnTable(columns, findings);
-    for (Row row : rows) {
-      boolean isDish =
-          !(table.cell(row, "Dish") + table.cell(row, "Price (£)") + table.cell(row, "Dish id"))
-              .isBlank();
-      if (isDish) {
-        table.endDish();
-        table.dishRow = row;
+  static void read(Table table) {
+    OwnTable reader = new OwnTable(table);
+    for (Row row : table.rows) {
+      if (!(reader.cell(row, "Dish") + reader.cell(row, "Price (£)") + reader.cell(row, "Dish id"))
+          .isBlank()) {
+        reader.endDish();
+        reader.dishRow = row;
+      } else if (reader.dishRow != null) {
+        reader.passOverDishCells(row);
       }
-      if (table.dishRow == null) {
-        findings.left(row.number(), table.text(row, "Choice"), Reason.NAME_MISSING);
+      if (reader.dishRow == null) {
+        table.findings.left(row.number(), reader.text(row, "Choice"), Reason.NAME_MISSING);
       } else {
-        table.option(row);
+        reader.option(row);
       }
     }
-    table.endDish();
+    reader.endDish();
+  }
+
+  private void passOverDishCells(Row row) {
+    for (String column : COLUMNS.subList(0, DISH_CELLS)) {
+      String cell = cell(row, column);
+      if (!cell.isBlank() && !cell.equals(cell(dishRow, column))) {
+        findings.unused(Kind.VALUE, column + ": " + cell, row.number());
+      }
+    }
   }
 
   private void option(Row row) {
@@ -159,7 +178,11 @@ final class OwnTable {
     if (name == null) {
       return;
     }
-    Integer pence = addedPence(cell(row, "Adds (£)"));
+    // An empty cell adds nothing.
+    Integer pence =
+        cell(row, "Adds (£)").isBlank()
+            ? Integer.valueOf(0)
+            : table.priceIn(row, table.columns.place("Adds (£)")).pence(Prices.POUNDS);
     if (pence == null || optionRow == null) {
       findings.left(row.number(), name, pence == null ? Reason.PRICE_UNCLEAR : Reason.NAME_MISSING);
       return;
@@ -170,14 +193,9 @@ final class OwnTable {
             name,
             pence,
             onMenu.isBlank() ? null : !Availability.isOff(onMenu),
-            words(cell(row, "Choice diet")),
-            words(cell(row, "Choice allergens"))));
+            diet(row, "Choice diet"),
+            allergens(row, "Choice allergens")));
     Limits.atMost(Limits.CHOICES_AN_OPTION, choices.size());
-  }
-
-  /** An empty cell adds nothing. */
-  private static Integer addedPence(String cell) {
-    return cell.isBlank() ? Integer.valueOf(0) : Amount.read(cell).pence(Prices.POUNDS);
   }
 
   private void endOption() {
@@ -200,14 +218,14 @@ final class OwnTable {
     endOption();
     if (dishRow != null) {
       String name = text(dishRow, "Dish");
-      Amount price = Amount.read(cell(dishRow, "Price (£)"));
+      Amount price = table.price(dishRow, "Price (£)");
       Integer pence = price.pence(Prices.POUNDS);
       if (name == null) {
         findings.left(dishRow.number(), null, Reason.NAME_MISSING);
       } else if (pence == null) {
-        findings.left(dishRow.number(), name, price.reason());
+        findings.left(dishRow.number(), name, price);
       } else {
-        List<String> diet = words(cell(dishRow, "Diet"));
+        List<String> diet = diet(dishRow, "Diet");
         findings.dish(
             dishRow.number(),
             new ImportedDish(
@@ -216,9 +234,9 @@ final class OwnTable {
                 name,
                 text(dishRow, "Description"),
                 pence,
-                !Availability.isOff(cell(dishRow, "On menu")),
+                !Availability.isOff(cell(dishRow, "On menu")) && !table.isOff(dishRow),
                 diet == null ? List.of() : diet,
-                words(cell(dishRow, "Allergens")),
+                allergens(dishRow, "Allergens"),
                 List.copyOf(options)));
       }
     }
@@ -227,7 +245,8 @@ final class OwnTable {
   }
 
   private String cell(Row row, String column) {
-    return columns.cell(row, column.toLowerCase(Locale.ROOT));
+    int place = COLUMNS.indexOf(column);
+    return table.cell(row, place < DISH_CELLS ? DISH_USES.get(place) : Use.OPTIONS, column);
   }
 
   /** As written: our own texts need no cleaning, and come back unchanged. */
@@ -236,17 +255,13 @@ final class OwnTable {
     return text.isEmpty() ? null : text;
   }
 
-  private static List<String> words(String cell) {
-    if (cell.isBlank()) {
-      return null;
-    }
-    if (cell.strip().equalsIgnoreCase(NONE)) {
-      return List.of();
-    }
-    return Arrays.stream(cell.split(",", -1))
-        .map(String::strip)
-        .filter(word -> !word.isEmpty())
-        .toList();
+  private List<String> diet(Row row, String column) {
+    String cell = cell(row, column);
+    return cell.isBlank() ? null : Diets.read(cell, findings, column, row.number());
+  }
+
+  private List<String> allergens(Row row, String column) {
+    return Allergens.read(cell(row, column), findings, column, row.number());
   }
 
   private static int number(String cell, int otherwise) {

@@ -1,16 +1,18 @@
 package grapevine.menus;
 
-import grapevine.menus.Layout.PriceColumn;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Understands the name of a price column: "Price (£)", "Large price", "12oz". */
 final class PriceHeading {
-  private static final Set<String> PRICE = Set.of("price", "prices");
+  private static final Set<String> PRICE =
+      Set.of("price", "prices", "preis", "prix", "precio", "prezzo", "prijs", "cena");
   private static final Set<String> POUNDS = Set.of("£", "gbp", "pounds", "£gbp");
-  private static final Set<String> PENCE = Set.of("pence", "p");
+  private static final Set<String> PENCE = Set.of("pence", "pennies", "p");
 
   /** Words that change nothing about a price. */
   private static final Set<String> FILLERS =
@@ -35,7 +37,11 @@ final class PriceHeading {
           "takeaway",
           "new",
           "current",
-          "list");
+          "list",
+          "amount",
+          "value",
+          "base",
+          "gross");
 
   private static final Set<String> SIZES =
       Set.of(
@@ -84,34 +90,67 @@ final class PriceHeading {
           "litre",
           "pieces");
 
+  /**
+   * A column of prices.
+   *
+   * @param size what its name says beside "price", or null
+   * @param unit what its name says about bare numbers
+   * @param saysPrice false for a name that is only a size
+   */
+  record PriceColumn(int column, String size, Prices unit, boolean saysPrice) {}
+
   private PriceHeading() {}
 
-  /** Null when the column does not hold prices. */
-  static PriceColumn read(int column, String heading) {
-    if (heading == null) {
-      return null;
-    }
+  /** Null when the name is not that of a column of prices. */
+  static PriceColumn read(int column, ColumnName name) {
     Prices unit = Prices.UNKNOWN;
     boolean isPrice = false;
     List<String> size = new ArrayList<>();
-    for (String word : heading.replace("£", " £ ").split("[\\s()\\[\\]:,.*-]+", -1)) {
-      String lower = word.toLowerCase(Locale.ROOT);
-      if (PRICE.contains(lower)) {
+    for (String word : parted(name.words())) {
+      if (PRICE.contains(word) || Currencies.named(word) != null) {
         isPrice = true;
-      } else if (POUNDS.contains(lower)) {
+      } else if (POUNDS.contains(word)) {
         unit = Prices.POUNDS;
-      } else if (PENCE.contains(lower)) {
+      } else if (PENCE.contains(word)) {
         unit = Prices.PENCE;
-      } else if (SIZES.contains(lower) || startsWithDigit(lower)) {
+      } else if (SIZES.contains(word) || startsWithDigit(word)) {
         size.add(word);
-      } else if (!lower.isEmpty() && !FILLERS.contains(lower)) {
+      } else if (!FILLERS.contains(word)) {
         return null; // "Cost price", "Price on request", "Net sales (£)"
       }
     }
-    if (!isPrice && unit == Prices.UNKNOWN && size.isEmpty()) {
+    isPrice |= unit != Prices.UNKNOWN;
+    return isPrice || !size.isEmpty()
+        ? new PriceColumn(column, asWritten(size, name.written()), unit, isPrice)
+        : null;
+  }
+
+  /** "UNITPRICE" and "pricegbp" have nothing that shows where their words end. */
+  private static List<String> parted(List<String> words) {
+    List<String> parted = new ArrayList<>();
+    for (String word : words) {
+      int at = word.equals("prices") ? -1 : word.indexOf("price");
+      parted.addAll(
+          at < 0
+              ? List.of(word)
+              : List.of(
+                  word.substring(0, at),
+                  "price",
+                  word.substring(at + 5).replaceFirst("^in(?=pence|pounds|gbp)", "")));
+    }
+    parted.removeIf(String::isEmpty);
+    return parted;
+  }
+
+  /** From the first word of the size to its last, with the file's capitals and signs, as in 12". */
+  private static String asWritten(List<String> size, String written) {
+    if (size.isEmpty()) {
       return null;
     }
-    return new PriceColumn(column, size.isEmpty() ? null : String.join(" ", size), unit);
+    String words = size.stream().map(Pattern::quote).collect(Collectors.joining("\\W{0,3}"));
+    Matcher found =
+        Pattern.compile("(?i)(?:(?<!\\p{L})|(?<=price))" + words + "[\"”″]?").matcher(written);
+    return found.find() ? found.group() : String.join(" ", size);
   }
 
   private static boolean startsWithDigit(String word) {

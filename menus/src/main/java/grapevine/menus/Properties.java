@@ -11,12 +11,15 @@ record Properties(String names, String values) {
   private static final String BETWEEN = " / ";
 
   /** Reads up to three pairs of columns, in whose names # stands for the pair's number. */
-  static Properties of(Columns columns, Row row, String nameColumn, String valueColumn) {
+  static Properties of(Table table, Row row, String nameColumn, String valueColumn) {
+    if (table.columns.isChosen(Use.SIZE)) {
+      return new Properties(null, table.text(row, Use.SIZE));
+    }
     List<String> names = new ArrayList<>();
     List<String> values = new ArrayList<>();
     for (String number : List.of("1", "2", "3")) {
-      String value = columns.text(row, valueColumn.replace("#", number));
-      String name = columns.text(row, nameColumn.replace("#", number));
+      String value = table.text(row, Use.SIZE, valueColumn.replace("#", number));
+      String name = table.text(row, Use.SIZE, nameColumn.replace("#", number));
       if (value != null) {
         values.add(value);
         if (name != null) {

@@ -15,5 +15,11 @@ public enum Refusal {
   ENCODING_UNKNOWN,
   /** More bytes, rows, text or choices than any menu has, packed or unpacked. */
   TOO_LARGE,
-  TOO_MANY_DISHES
+  TOO_MANY_DISHES,
+  /** No dish has a price in pounds, and some have one in another currency. */
+  OTHER_CURRENCY,
+  /** The owner chose a sheet that the file does not have. */
+  NO_SUCH_SHEET,
+  /** The owner chose a column that the file does not have, or one column for two uses. */
+  NO_SUCH_COLUMN
 }

@@ -1,12 +1,15 @@
 package grapevine.menus;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.menus.Reading.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Menus that a web page states for search engines, in JSON-LD scripts with the words of schema.org.
@@ -27,16 +30,22 @@ final class SchemaOrg {
   private final Set<String> seen = new HashSet<>();
   private final Findings findings;
 
+  /** Another currency that the page names anywhere, for the offers that name none; or null. */
+  private String currency;
+
   private SchemaOrg(Findings findings) {
     this.findings = findings;
   }
 
-  static void readPage(String html, Findings findings) {
+  static void readPage(String html, JsonParts parts, Findings findings) {
+    findings.unused(Kind.PART, "The text of the page, besides its data for search engines", null);
     List<JsonNode> scripts = new ArrayList<>();
     for (String data : PageScripts.jsonLd(html)) {
-      JsonNode tree = Fields.tree(data);
+      JsonNode tree = parts.tree(data);
       if (tree != null) {
         scripts.add(tree);
+      } else {
+        findings.unused(Kind.PART, "A script that is not JSON: " + data.strip(), null);
       }
     }
     read(scripts, findings);
@@ -49,6 +58,10 @@ final class SchemaOrg {
   }
 
   private void indexIds(JsonNode node) {
+    for (String field : List.of("priceCurrency", "currenciesAccepted")) {
+      String stated = Fields.joined(node.path(field));
+      currency = currency != null || stated.contains("GBP") ? currency : Currencies.stated(stated);
+    }
     if (!isPointer(node) && node.path("@id").isTextual()) {
       byId.putIfAbsent(node.path("@id").asText(), node);
     }
@@ -85,6 +98,9 @@ final class SchemaOrg {
       return;
     }
     String name = is(node, field, "MenuSection") ? Fields.text(node, "name") : null;
+    if (name != null && PARTS.stream().noneMatch(node::has)) {
+      findings.unused(Kind.PART, "The heading " + name + ", which has no dishes", null);
+    }
     String heading = name == null ? section : name;
     for (JsonNode part : node.isArray() ? node : List.<JsonNode>of()) {
       search(part, field, heading, depth + 1);
@@ -116,8 +132,10 @@ final class SchemaOrg {
     dish.name = Fields.text(item, "name");
     dish.section = section;
     dish.description = Fields.text(item, "description");
-    dish.diet = diet(item.path("suitableForDiet"));
-    dish.allergens = Allergens.read(Fields.joined(item.path("allergens")));
+    dish.diet = diet(item.path("suitableForDiet"), dish.name);
+    dish.allergens =
+        Allergens.read(
+            Fields.joined(item.path("allergens")), findings, "Allergens of " + dish.name, null);
     List<JsonNode> offers = Fields.list(item.path("offers"));
     List<JsonNode> named = offers.stream().filter(offer -> offerName(offer) != null).toList();
     if (offers.size() > 1 && named.size() == offers.size()) {
@@ -131,13 +149,13 @@ final class SchemaOrg {
     return dish;
   }
 
-  private static List<String> diet(JsonNode stated) {
+  private List<String> diet(JsonNode stated, String dish) {
     List<String> words = new ArrayList<>();
     for (JsonNode diet : Fields.list(stated)) {
       String word = lastPart(diet.isObject() ? diet.path("@id").asText() : diet.asText());
       words.add(word.endsWith("Diet") ? word.substring(0, word.length() - 4) : word);
     }
-    return Diets.read(String.join(",", words));
+    return Diets.read(String.join(",", words), findings, "Diet of " + dish, null);
   }
 
   private static String offerName(JsonNode offer) {
@@ -146,7 +164,7 @@ final class SchemaOrg {
   }
 
   /** Without names, nothing tells what the second price is for. */
-  private static Amount onlyPrice(List<JsonNode> offers) {
+  private Amount onlyPrice(List<JsonNode> offers) {
     Amount only = Amount.MISSING;
     for (JsonNode offer : offers) {
       Amount price = price(offer);
@@ -158,18 +176,25 @@ final class SchemaOrg {
     return only;
   }
 
-  private static Amount price(JsonNode offer) {
+  private Amount price(JsonNode offer) {
     JsonNode specification =
         Fields.list(offer.path("priceSpecification")).stream().findFirst().orElse(offer);
     JsonNode holder = offer.has("price") || offer.has("lowPrice") ? offer : specification;
-    String currency = Fields.text(holder, "priceCurrency");
-    if (currency != null && !currency.equalsIgnoreCase("GBP") && !currency.equals("£")) {
-      return Amount.UNCLEAR;
-    }
+    String stated =
+        Stream.of(holder, offer, specification)
+            .map(part -> Fields.text(part, "priceCurrency"))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
     if (holder.has("lowPrice") && !holder.path("lowPrice").equals(holder.path("highPrice"))) {
       return Amount.UNCLEAR; // "from £5"
     }
-    return Fields.amount(holder.has("price") ? holder.path("price") : holder.path("lowPrice"));
+    Amount amount =
+        Fields.amount(holder.has("price") ? holder.path("price") : holder.path("lowPrice"));
+    return amount.in(
+        stated != null || amount.kind() == Amount.Kind.POUNDS
+            ? Currencies.stated(stated)
+            : currency);
   }
 
   private static boolean isAvailable(JsonNode offer) {

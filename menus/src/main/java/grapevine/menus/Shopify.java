@@ -1,7 +1,6 @@
 package grapevine.menus;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -21,40 +20,42 @@ final class Shopify {
         && (columns.have("variant price") || columns.have("option1 value", "price"));
   }
 
-  static void read(Columns columns, List<Row> rows, Findings findings) {
+  static void read(Table table) {
     Map<String, FoundDish> dishes = new LinkedHashMap<>();
-    for (Row row : rows) {
-      String handle = columns.text(row, HANDLE);
+    for (Row row : table.rows) {
+      String handle = table.text(row, Use.STRUCTURE, HANDLE);
       String key =
           handle == null ? "row " + row.number() : "handle " + handle.toLowerCase(Locale.ROOT);
       FoundDish dish = dishes.get(key);
-      Properties properties = Properties.of(columns, row, "option# name", "option# value");
+      Properties properties = Properties.of(table, row, "option# name", "option# value");
       if ("Default Title".equals(properties.values())) {
         properties = new Properties(null, null); // Shopify's name for a product without sizes
       }
-      String price = columns.cell(row, PRICE);
+      String price = table.cell(row, Use.PRICE, PRICE);
       if (dish == null) {
-        dish = dish(columns, row, properties);
+        dish = dish(table, row, properties);
         dishes.put(key, dish);
       } else if (price.isBlank() && properties.values() == null) {
-        continue; // one more picture
+        table.findings.unused(row); // one more picture
+        continue;
+      } else {
+        table.claims.nextIfFilled(dish, row);
       }
-      dish.addSize(row.number(), properties.values(), Amount.read(price));
+      dish.addSize(row.number(), properties.values(), table.price(row, PRICE));
     }
-    dishes.values().forEach(dish -> dish.addTo(findings, Prices.POUNDS));
+    dishes.values().forEach(dish -> dish.addTo(table.findings, Prices.POUNDS));
   }
 
-  private static FoundDish dish(Columns columns, Row row, Properties properties) {
-    FoundDish dish = new FoundDish(row.number());
-    dish.name = columns.text(row, "title");
-    dish.section = columns.text(row, "type", "custom product type");
-    dish.description = columns.text(row, "body (html)", "description");
-    dish.diet = Diets.read(columns.cell(row, "tags"));
-    dish.allergens = Allergens.read(columns.cellStartingWith(row, "allergen"));
+  private static FoundDish dish(Table table, Row row, Properties properties) {
+    FoundDish dish = table.dish(row);
+    dish.name = table.text(row, Use.NAME, "title");
+    dish.section = table.text(row, Use.HEADING, "type", "custom product type");
+    dish.description = table.text(row, Use.DESCRIPTION, "body (html)", "description");
     dish.onMenu =
-        !Availability.isOff(columns.cell(row, "published", "published on online store"))
-            && !Availability.isOff(columns.cell(row, "status"));
-    dish.isDish = !Availability.isYes(columns.cell(row, "gift card"));
+        !Availability.isOff(
+                table.cell(row, Use.AVAILABLE, "published", "published on online store"))
+            && !Availability.isOff(table.cell(row, Use.AVAILABLE, "status"));
+    dish.isDish = !Availability.isYes(table.cell(row, Use.STRUCTURE, "gift card"));
     dish.sizesName = properties.names();
     return dish;
   }

@@ -1,5 +1,6 @@
 package grapevine.menus;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -20,68 +21,71 @@ final class Square {
     return columns.have("item name", "variation name");
   }
 
-  static void read(Columns columns, List<Row> rows, Findings findings) {
+  static void read(Table table) {
+    List<Integer> prices = new ArrayList<>(table.columns.startingWith("price"));
+    prices.removeIf(column -> Currencies.isNameOfField(table.columns.name(column).key()));
+    prices.add(table.columns.place("price"));
+    List<Integer> shops = table.columns.startingWith("enabled");
     FoundDish dish = null;
     Set<String> sizes = new HashSet<>();
-    for (Row row : rows) {
-      String name = columns.text(row, "item name");
-      String size = columns.text(row, "variation name");
+    for (Row row : table.rows) {
+      String name = table.text(row, Use.NAME, "item name");
+      String size = table.text(row, Use.SIZE, "variation name");
       boolean isSameName = dish != null && name != null && name.equals(dish.name);
       if (!isSameName || sizes.contains(size)) {
         if (dish != null) {
-          dish.addTo(findings, Prices.POUNDS);
+          dish.addTo(table.findings, Prices.POUNDS);
         }
-        dish = dish(columns, row, name);
+        dish = dish(table, row, name);
         sizes.clear();
+      } else {
+        table.claims.next(dish, row);
+        table.otherDescription(dish, table.text(row, Use.DESCRIPTION, "description"), row);
       }
       sizes.add(size);
-      Properties properties = Properties.of(columns, row, "option name #", "option value #");
+      Properties properties = Properties.of(table, row, "option name #", "option value #");
       if (dish.sizesName == null) {
         dish.sizesName = properties.names();
       }
-      String shopPrice = columns.cellStartingWith(row, "price ");
+
       dish.addSize(
           row.number(),
           properties.values() == null ? size : properties.values(),
-          Amount.read(shopPrice.isEmpty() ? columns.cell(row, "price") : shopPrice));
-      dish.onMenu |= isOnMenu(columns, row);
+          table.price(row, prices));
+      dish.onMenu |= isOnMenu(table, row, shops);
     }
     if (dish != null) {
-      dish.addTo(findings, Prices.POUNDS);
+      dish.addTo(table.findings, Prices.POUNDS);
     }
   }
 
-  private static FoundDish dish(Columns columns, Row row, String name) {
-    FoundDish dish = new FoundDish(row.number());
+  private static FoundDish dish(Table table, Row row, String name) {
+    FoundDish dish = table.dish(row);
     dish.name = name;
-    dish.section = section(columns, row);
-    dish.description = columns.text(row, "description");
+    dish.section = section(table, row);
+    dish.description = table.text(row, Use.DESCRIPTION, "description");
     dish.onMenu = false; // until a size is on it
-    String type = columns.cell(row, "item type").toLowerCase(Locale.ROOT);
+    String type = table.cell(row, Use.STRUCTURE, "item type").toLowerCase(Locale.ROOT);
     dish.isDish = OTHER_ITEMS.stream().noneMatch(type::contains);
     return dish;
   }
 
-  private static boolean isOnMenu(Columns columns, Row row) {
-    boolean isSoldNowhere = false;
-    for (int column : columns.startingWith("enabled ")) {
-      if (!Availability.isNo(row.cell(column))) {
-        isSoldNowhere = false;
-        break;
-      }
-      isSoldNowhere = true;
+  private static boolean isOnMenu(Table table, Row row, List<Integer> shops) {
+    boolean isSoldNowhere = !shops.isEmpty();
+    for (int shop : shops) {
+      isSoldNowhere &= Availability.isNo(table.cell(row, Use.AVAILABLE, List.of(shop)));
     }
     return !isSoldNowhere
-        && !Availability.isOff(columns.cell(row, "square online item visibility"))
-        && !Availability.isYes(columns.cell(row, "archived"))
-        && !Availability.isNo(columns.cell(row, "sellable"));
+        && !Availability.isOff(table.cell(row, Use.AVAILABLE, "square online item visibility"))
+        && !Availability.isYes(table.cell(row, Use.AVAILABLE, "archived"))
+        && !Availability.isNo(table.cell(row, Use.AVAILABLE, "sellable"));
   }
 
   /** Of "MAINS > FISH" the last part, without the token that parts headings of one name. */
-  private static String section(Columns columns, Row row) {
-    String one = columns.text(row, "reporting category");
+  private static String section(Table table, Row row) {
+    String one = table.text(row, Use.HEADING, "reporting category");
     if (one == null) {
-      String all = columns.text(row, "categories", "category", "additional categories");
+      String all = table.text(row, Use.HEADING, "categories", "category", "additional categories");
       one = all == null ? null : all.substring(0, endOfFirst(all));
     }
     if (one == null) {

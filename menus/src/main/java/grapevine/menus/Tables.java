@@ -1,52 +1,137 @@
 package grapevine.menus;
 
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** Tells by its column names which program wrote a table. All others count as made by hand. */
+/**
+ * Finds the column names of a table, and tells by them which program wrote it. All others count as
+ * made by hand.
+ */
 final class Tables {
   /** Some put a title, a date or instructions above the column names. */
   private static final int ROWS_ABOVE = 30;
 
-  private interface Form {
-    void read(Columns columns, List<Row> rows, Findings findings);
+  /**
+   * A program's export.
+   *
+   * @param lacks uses for which it can take no column. If the owner chooses one, the table is read
+   *     as made by hand.
+   */
+  private record Form(
+      String name, Predicate<Columns> wrote, Consumer<Table> reader, Set<Use> lacks) {}
+
+  private static final Form OWN =
+      new Form("Grapevine", OwnTable::wrote, OwnTable::read, Set.of(Use.SIZE));
+  private static final List<Form> FORMS =
+      List.of(
+          OWN,
+          new Form("Square", Square::wrote, Square::read, Set.of()),
+          new Form("Loyverse", Loyverse::wrote, Loyverse::read, Set.of()),
+          new Form("Shopify", Shopify::wrote, Shopify::read, Set.of()),
+          new Form("WooCommerce", WooCommerce::wrote, WooCommerce::read, Set.of()),
+          new Form("Clover", Clover::wrote, Clover::read, Set.of(Use.SIZE)),
+          new Form("CoopCycle", CoopCycle::wrote, CoopCycle::read, Set.of(Use.SIZE)));
+
+  private final List<Row> rows;
+  private final Prices prices;
+  private final Corrections corrections;
+  private final Findings findings;
+
+  Tables(List<Row> rows, Prices prices, Corrections corrections, Findings findings) {
+    this.rows = rows;
+    this.prices = prices;
+    this.corrections = corrections;
+    this.findings = findings;
   }
 
-  private Tables() {}
-
-  static MenuImport read(List<Row> rows, Prices prices) {
-    for (int i = 0; i < Math.min(rows.size(), ROWS_ABOVE); i++) {
-      Columns columns = new Columns(rows.get(i));
-      List<Row> below = rows.subList(i + 1, rows.size());
-      Findings findings = new Findings();
-      if (OwnTable.wrote(columns)) {
-        OwnTable.read(columns, below, findings);
-        return findings.inOrder();
-      }
-      Form form = form(columns);
-      if (form != null) {
-        form.read(columns, below, findings);
-        return findings.isEmpty() ? MenuImport.refused(Refusal.NOT_A_MENU) : findings.inOrder();
+  MenuImport read() {
+    List<Columns> candidates = rows.stream().limit(ROWS_ABOVE).map(Columns::new).toList();
+    for (int i = 0; i < candidates.size(); i++) {
+      for (Form form : FORMS) {
+        if (form.wrote.test(candidates.get(i))
+            && form.lacks.stream()
+                .allMatch(use -> corrections.columns().getOrDefault(use, List.of()).isEmpty())) {
+          return read(i, form);
+        }
       }
     }
-    return HandMadeTable.read(rows, prices);
+    return read(rowOfNames(candidates), null);
   }
 
-  private static Form form(Columns columns) {
-    if (Square.wrote(columns)) {
-      return Square::read;
+  /** For a table whose first row is known to hold the names. */
+  MenuImport readBelowNames() {
+    return read(0, null);
+  }
+
+  /**
+   * A title can look like names too, so of the rows above the first price the best is taken. Or -1.
+   */
+  private int rowOfNames(List<Columns> candidates) {
+    int best = -1;
+    int most = 0;
+    boolean isBelowPrice = false;
+    for (int i = 0; i < candidates.size(); i++) {
+      Columns columns = candidates.get(i);
+      Headings headings = new Headings(columns);
+      int known = isBelowPrice && !headings.hasName() ? 0 : headings.knownNames(rows.get(i));
+      if (!isBelowPrice) {
+        known +=
+            (int)
+                corrections.columns().values().stream()
+                    .flatMap(List::stream)
+                    .filter(chosen -> chosen.length() > 2 && columns.named(chosen) >= 0)
+                    .count();
+      }
+      if (known > most) {
+        best = i;
+        most = known;
+      }
+      isBelowPrice |=
+          rows.get(i).cells().stream()
+              .map(Amount::read)
+              .anyMatch(
+                  best >= 0 && known == 0 && rows.get(i).filled().size() > 1
+                      ? Amount::isNumber
+                      : Amount::isMoney);
+      if (isBelowPrice && best >= 0) {
+        break;
+      }
     }
-    if (Loyverse.wrote(columns)) {
-      return Loyverse::read;
+    return best;
+  }
+
+  /**
+   * @param names the place of the row of column names, or -1
+   * @param form null for a list made by hand
+   */
+  private MenuImport read(int names, Form form) {
+    Row namesRow = names < 0 ? null : rows.get(names);
+    Columns columns = new Columns(namesRow);
+    boolean areChosenThere = columns.choose(corrections, Row.width(rows));
+    Table table =
+        new Table(
+            columns,
+            rows.subList(0, Math.max(0, names)),
+            rows.subList(names + 1, rows.size()),
+            prices,
+            findings);
+    Refusal refusal;
+    if (!areChosenThere) {
+      refusal = Refusal.NO_SUCH_COLUMN;
+    } else if (form == null) {
+      refusal = HandMadeTable.read(table, namesRow, prices);
+    } else {
+      findings.form(form.name);
+      if (!form.equals(OWN)) {
+        table.claims.takeColumns();
+      }
+      form.reader.accept(table);
+      // Our own export of an empty menu has no dishes.
+      refusal = findings.isEmpty() && !form.equals(OWN) ? Refusal.NOT_A_MENU : null;
     }
-    if (Shopify.wrote(columns)) {
-      return Shopify::read;
-    }
-    if (WooCommerce.wrote(columns)) {
-      return WooCommerce::read;
-    }
-    if (Clover.wrote(columns)) {
-      return Clover::read;
-    }
-    return CoopCycle.wrote(columns) ? CoopCycle::read : null;
+    table.account();
+    return refusal == null ? findings.inOrder() : findings.refused(refusal);
   }
 }

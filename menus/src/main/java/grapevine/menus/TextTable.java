@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -47,7 +48,7 @@ final class TextTable {
   private static int agreeing(String text, char separator) {
     Map<Integer, Integer> counts = new HashMap<>();
     int rows = 0;
-    try (CSVParser parser = CSVParser.parse(text, format(separator))) {
+    try (CSVParser parser = CSVParser.parse(text, format(text, separator))) {
       for (CSVRecord record : parser) {
         if (record.size() > 1) {
           counts.merge(record.size(), 1, Integer::sum);
@@ -64,7 +65,7 @@ final class TextTable {
 
   private static List<Row> rows(String text, char separator) {
     List<Row> rows = new ArrayList<>();
-    try (CSVParser parser = CSVParser.parse(text, format(separator))) {
+    try (CSVParser parser = CSVParser.parse(text, format(text, separator))) {
       for (CSVRecord record : parser) {
         Limits.atMost(Limits.ROWS_WITH_EMPTY, record.getRecordNumber());
         Limits.atMost(Limits.COLUMNS, record.size());
@@ -85,10 +86,14 @@ final class TextTable {
     }
   }
 
-  private static CSVFormat format(char separator) {
+  private static CSVFormat format(String text, char separator) {
+    // People type a space after the comma. Otherwise spaces stay, for our own files keep them.
+    Pattern spaceBeforeQuote =
+        Pattern.compile("(?m)(^|" + Pattern.quote(String.valueOf(separator)) + ") ++\"(?!\")");
     return CSVFormat.DEFAULT
         .builder()
         .setDelimiter(separator)
+        .setIgnoreSurroundingSpaces(spaceBeforeQuote.matcher(text).find())
         .setIgnoreEmptyLines(false)
         .setTrailingData(true)
         .setLenientEof(true)

@@ -16,6 +16,14 @@ final class Texts {
     return folded.isEmpty() ? null : Normalizer.normalize(folded, Normalizer.Form.NFC);
   }
 
+  /** Cut to a length that a preview can show; null stays null. */
+  static String shown(String text) {
+    if (text == null || text.codePointCount(0, text.length()) <= Limits.SHOWN_CHARS) {
+      return text;
+    }
+    return text.substring(0, text.offsetByCodePoints(0, Limits.SHOWN_CHARS - 1)) + "…";
+  }
+
   /** Trimmed, with one space for each run of white space, line ends and no-break spaces. */
   private static String folded(String text) {
     StringBuilder folded = new StringBuilder(text.length());

@@ -13,22 +13,27 @@ import java.util.Map;
 final class WooCommerce {
   private record Product(Row row, FoundDish dish) {}
 
-  private final Columns columns;
+  private final Table table;
+  private final List<Integer> attributes;
   private final List<Product> products = new ArrayList<>();
   private final Map<String, FoundDish> parents = new HashMap<>();
 
-  private WooCommerce(Columns columns) {
-    this.columns = columns;
+  private WooCommerce(Table table) {
+    this.table = table;
+    this.attributes =
+        table.columns.startingWith("attribute").stream()
+            .filter(column -> table.columns.name(column).key().endsWith("values"))
+            .toList();
   }
 
   static boolean wrote(Columns columns) {
     return columns.have("type", "name", "regular price");
   }
 
-  static void read(Columns columns, List<Row> rows, Findings findings) {
-    WooCommerce shop = new WooCommerce(columns);
+  static void read(Table table) {
+    WooCommerce shop = new WooCommerce(table);
     List<Row> sizes = new ArrayList<>();
-    for (Row row : rows) {
+    for (Row row : table.rows) {
       if (shop.type(row).contains("variation")) {
         sizes.add(row);
       } else {
@@ -40,23 +45,23 @@ final class WooCommerce {
       if (!product.dish.hasSizes()) {
         product.dish.addSize(product.row.number(), null, shop.price(product.row));
       }
-      product.dish.addTo(findings, Prices.POUNDS);
+      product.dish.addTo(table.findings, Prices.POUNDS);
     }
   }
 
   private String type(Row row) {
-    return columns.cell(row, "type").toLowerCase(Locale.ROOT);
+    return table.cell(row, Use.STRUCTURE, "type").toLowerCase(Locale.ROOT);
   }
 
   private Amount price(Row row) {
-    return Amount.read(columns.cell(row, "regular price", "sale price"));
+    return table.price(row, "regular price", "sale price");
   }
 
   private void addDish(Row row) {
     FoundDish dish = dish(row);
     products.add(new Product(row, dish));
-    String id = columns.text(row, "id");
-    String sku = columns.text(row, "sku");
+    String id = table.text(row, Use.STRUCTURE, "id");
+    String sku = table.text(row, Use.STRUCTURE, "sku");
     if (id != null) {
       parents.put("id:" + id, dish);
     }
@@ -66,46 +71,58 @@ final class WooCommerce {
   }
 
   private void addSize(Row row) {
-    String parent = columns.text(row, "parent");
+    String parent = table.text(row, Use.STRUCTURE, "parent");
     FoundDish dish = parent == null ? null : parents.get(parent);
     if (dish == null) {
       // Its dish is not in the file. The size has a name of its own.
       addDish(row);
       return;
     }
-    List<String> names = new ArrayList<>();
-    List<String> values = new ArrayList<>();
-    for (int column : columns.startingWith("attribute ")) {
-      String columnName = columns.names().get(column);
-      String value = line(row.cell(column));
-      if (columnName.endsWith(" value(s)") && value != null) {
-        values.add(value);
-        String name = columns.text(row, columnName.replace(" value(s)", " name"));
-        if (name != null) {
-          names.add(name);
-        }
-      }
-    }
-    Properties properties = Properties.of(names, values);
+    table.claims.nextIfFilled(dish, row);
+    Properties properties = properties(row);
     if (dish.sizesName == null) {
       dish.sizesName = properties.names();
     }
-    String name = properties.values() == null ? columns.text(row, "name") : properties.values();
+    String name =
+        properties.values() == null ? table.text(row, Use.NAME, "name") : properties.values();
     dish.addSize(row.number(), name, price(row));
   }
 
+  private Properties properties(Row row) {
+    if (table.columns.isChosen(Use.SIZE)) {
+      return new Properties(null, table.text(row, Use.SIZE));
+    }
+    List<String> names = new ArrayList<>();
+    List<String> values = new ArrayList<>();
+    for (int column : attributes) {
+      String value = line(table.cell(row, Use.SIZE, List.of(column)));
+      String name =
+          value == null
+              ? null
+              : table.text(
+                  row, Use.SIZE, table.columns.name(column).key().replace("values", "name"));
+      if (value != null) {
+        values.add(value);
+      }
+      if (name != null) {
+        names.add(name);
+      }
+    }
+    return Properties.of(names, values);
+  }
+
   private FoundDish dish(Row row) {
-    FoundDish dish = new FoundDish(row.number());
-    dish.name = columns.text(row, "name");
-    dish.section = section(columns.cell(row, "categories"));
-    String description = line(columns.cell(row, "short description"));
-    dish.description = description == null ? line(columns.cell(row, "description")) : description;
-    dish.diet = Diets.read(columns.cell(row, "tags"));
-    String published = columns.cell(row, "published");
+    FoundDish dish = table.dish(row);
+    dish.name = table.text(row, Use.NAME, "name");
+    dish.section = section(table.cell(row, Use.HEADING, "categories"));
+    String description = line(table.cell(row, Use.DESCRIPTION, "short description"));
+    dish.description =
+        description == null ? line(table.cell(row, Use.DESCRIPTION, "description")) : description;
+    String published = table.cell(row, Use.AVAILABLE, "published");
     dish.onMenu =
         (published.isBlank() || Availability.isYes(published)) // 0 is private, -1 a draft
-            && !Availability.isOff(columns.cell(row, "visibility in catalog"))
-            && !Availability.isOff(columns.cell(row, "in stock?"));
+            && !Availability.isOff(table.cell(row, Use.AVAILABLE, "visibility in catalog"))
+            && !Availability.isOff(table.cell(row, Use.AVAILABLE, "in stock?"));
     dish.isDish = !type(row).contains("gift") && !type(row).contains("donation");
     return dish;
   }

@@ -39,8 +39,10 @@ class GeneratedFilesTest {
             Fuzz.Refused.class,
             (file, dishes) -> {
               MenuImport same = new MenuImport(dishes, List.of());
-              assertThat(MenuFile.read(MenuExport.json(dishes), Prices.UNKNOWN)).isEqualTo(same);
-              assertThat(MenuFile.read(MenuExport.csv(dishes), Prices.UNKNOWN)).isEqualTo(same);
+              assertThat(MenuFile.read(MenuExport.json(dishes), Prices.UNKNOWN).with(null))
+                  .isEqualTo(same);
+              assertThat(MenuFile.read(MenuExport.csv(dishes), Prices.UNKNOWN).with(null))
+                  .isEqualTo(same);
             });
   }
 }

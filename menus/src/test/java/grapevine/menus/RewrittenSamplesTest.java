@@ -112,7 +112,7 @@ class RewrittenSamplesTest {
 
     MenuImport menu = MenuFile.read(file, variant.sample().prices());
 
-    assertThat(Json.text(menu)).isEqualTo(expected(variant));
+    assertThat(Json.text(menu.with(null))).isEqualTo(expected(variant));
   }
 
   /** Rows above and between move what was left. */

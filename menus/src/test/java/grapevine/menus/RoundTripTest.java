@@ -98,7 +98,7 @@ class RoundTripTest {
 
       MenuImport menu = MenuFile.read(export.apply(dishes), Prices.UNKNOWN);
 
-      assertThat(menu).as("seed %d", seed).isEqualTo(new MenuImport(dishes, List.of()));
+      assertThat(menu.with(null)).as("seed %d", seed).isEqualTo(new MenuImport(dishes, List.of()));
     }
   }
 

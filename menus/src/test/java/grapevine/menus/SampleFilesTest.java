@@ -38,7 +38,7 @@ class SampleFilesTest {
   void a_sample_gives_exactly_the_expected_menu(Case sample) throws IOException {
     MenuImport menu = MenuFile.read(bytes(sample.file()), sample.prices());
 
-    assertThat(Json.text(menu)).isEqualTo(sample.expected());
+    assertThat(Json.text(menu.with(null))).isEqualTo(sample.expected());
   }
 
   static byte[] bytes(String file) throws IOException {

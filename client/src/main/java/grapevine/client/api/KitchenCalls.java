@@ -7,6 +7,7 @@ import grapevine.api.internal.Answer;
 import grapevine.api.internal.Call;
 import grapevine.api.internal.FrontEnds;
 import java.nio.file.Path;
+import java.util.List;
 import okhttp3.HttpUrl;
 
 /** The calls with which owners run a restaurant. {@code key} is the idempotency key. */
@@ -55,15 +56,36 @@ public final class KitchenCalls {
    */
   public Answer importMenu(
       String restaurantId, Path file, String prices, boolean isWhole, String key) {
+    return importMenu(restaurantId, file, prices, isWhole, key, null, List.of());
+  }
+
+  /**
+   * The same, with the owner's corrections.
+   *
+   * @param sheet null for the first with a menu
+   * @param columns each like "name=B"
+   */
+  public Answer importMenu(
+      String restaurantId,
+      Path file,
+      String prices,
+      boolean isWhole,
+      String key,
+      String sheet,
+      List<String> columns) {
+    HttpUrl.Builder url = menu(restaurantId).addPathSegment("import");
+    columns.forEach(column -> url.addQueryParameter("column", column));
     String relative =
         Call.relative(
-            menu(restaurantId).addPathSegment("import"),
+            url,
             "dryRun",
             key == null ? "true" : null,
             "prices",
             prices,
             "replace",
-            isWhole ? "true" : null);
+            isWhole ? "true" : null,
+            "sheet",
+            sheet);
     return frontEnds.send(Call.upload(relative, file, key));
   }
 

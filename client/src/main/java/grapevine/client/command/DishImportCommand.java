@@ -8,6 +8,7 @@ import grapevine.client.text.MenuFileText;
 import grapevine.client.text.Screen;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  grapevine dish import RESTAURANT menu.csv --dry-run",
       "  grapevine dish import RESTAURANT menu.xlsx --prices pounds",
+      "  grapevine dish import RESTAURANT menu.xlsx --sheet Food --column name=C",
       "",
       "--dry-run changes nothing and shows how the file is understood. If a file",
       "cannot be understood, nothing is changed and the exit code is 4."
@@ -44,6 +46,19 @@ final class DishImportCommand extends ApiCommand {
   @Option(names = "--replace", description = "Take dishes off the menu that are not in the file.")
   private boolean isWhole;
 
+  @Option(
+      names = "--sheet",
+      paramLabel = "SHEET",
+      description = "The sheet to read, by name or number. Default: the first with a menu.")
+  private String sheet;
+
+  @Option(
+      names = "--column",
+      paramLabel = "USE=COLUMN",
+      description =
+          "Take this column, by name, letter or number, for the name, price, heading, description, size, diet, allergens or available. USE=none takes no column. Can be repeated.")
+  private List<String> columns = new ArrayList<>();
+
   @Mixin private KeyOption key;
 
   @Override
@@ -51,12 +66,20 @@ final class DishImportCommand extends ApiCommand {
     if (prices != null && !prices.matches("pounds|pence")) {
       throw usage("--prices must be pounds or pence");
     }
+    if (!columns.stream()
+        .allMatch(
+            column ->
+                column.matches(
+                    "(?i)(name|price|heading|description|size|diet|allergens|available) *=.+"))) {
+      throw usage("--column must be like name=B, price=Takeaway or diet=none");
+    }
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw usage("cannot read the file " + file);
     }
     String usedKey = isDryRun ? null : key.announce(this);
     try {
-      return api.kitchen().importMenu(restaurant.id(), file, prices, isWhole, usedKey);
+      return api.kitchen()
+          .importMenu(restaurant.id(), file, prices, isWhole, usedKey, sheet, columns);
     } catch (RequestFailed e) {
       throw MenuFileText.whatToDo(e.problem())
           .map(detail -> new RequestFailed(e.problem().withDetail(detail), e.idempotencyKey()))

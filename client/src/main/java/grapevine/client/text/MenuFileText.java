@@ -16,9 +16,15 @@ public final class MenuFileText {
           "The file does not say if its prices are pounds or pence. Add --prices pounds or"
               + " --prices pence.",
           "NO_PRICE_COLUMN",
-          "The file has dishes, but no prices. Add a column with the name Price.",
+          "No column with prices was found. Give it the name Price, or choose it, like --column price=C.",
           "NOT_A_MENU",
-          "No dishes were found in the file. Give a table with the columns Name and Price.",
+          "No dishes were found in the file. Give a table with the columns Name and Price, or choose them, like --column name=A.",
+          "OTHER_CURRENCY",
+          "The prices are not in pounds, and nothing is converted. Write them in pounds, with £.",
+          "NO_SUCH_SHEET",
+          "The file has no such sheet. --dry-run lists its sheets.",
+          "NO_SUCH_COLUMN",
+          "The file lacks a column that was chosen, or one was chosen twice. --dry-run lists its columns.",
           "ENCODING_UNKNOWN",
           "Some letters in the file cannot be read. Save it again as UTF-8, or as an Excel file.",
           "TOO_LARGE",
@@ -48,24 +54,31 @@ public final class MenuFileText {
     String refused = Printable.of(file, "refused");
     if (!refused.isEmpty()) {
       String why = REFUSALS.getOrDefault(refused, "The file cannot be understood.");
-      return screen.wrap(why + " (" + refused + ")").stream().map(screen::bad).toList();
+      List<String> lines =
+          new ArrayList<>(
+              screen.wrap(why + " (" + refused + ")").stream().map(screen::bad).toList());
+      lines.addAll(FileReadingText.choices(screen, file.path("reading")));
+      return lines;
     }
     Table table =
         new Table(
             Column.flexible("Heading").optional(),
             Column.flexible("Dish"),
             Column.right("Price"),
-            Column.flexible("Sizes and options").optional());
+            Column.flexible("Sizes and options").optional(),
+            Column.flexible("Diets and allergens").optional());
     for (JsonNode dish : file.path("dishes")) {
       table.row(
           Printable.of(dish, "section"),
           Printable.of(dish, "name"),
           screen.money(dish.path("pricePence").asLong()),
-          choices(screen, dish));
+          choices(screen, dish),
+          claims(dish));
     }
     List<String> lines = new ArrayList<>(table.lines(screen.width()));
     lines.set(0, screen.bold(lines.get(0)));
     addLeft(lines, screen, file);
+    lines.addAll(FileReadingText.of(screen, file.path("reading")));
     lines.add("");
     lines.add("Dishes: " + file.path("dishes").size() + ". Nothing was changed.");
     return lines;
@@ -82,7 +95,19 @@ public final class MenuFileText {
                     answer.path("removed").asInt(),
                     answer.path("unchanged").asInt())));
     addLeft(lines, screen, answer);
+    lines.addAll(FileReadingText.of(screen, answer.path("reading")));
     return lines;
+  }
+
+  private static String claims(JsonNode dish) {
+    List<String> claims = new ArrayList<>();
+    dish.path("diet").forEach(diet -> claims.add(diet.asText()));
+    List<String> allergens = new ArrayList<>();
+    dish.path("allergens").forEach(allergen -> allergens.add(allergen.asText()));
+    if (dish.path("allergens").isArray()) {
+      claims.add(allergens.isEmpty() ? "no allergens" : "contains " + String.join(", ", allergens));
+    }
+    return Printable.clean(String.join(", ", claims));
   }
 
   private static String choices(Screen screen, JsonNode dish) {
@@ -110,7 +135,9 @@ public final class MenuFileText {
               row
                   + (name.isEmpty() ? "no name" : name)
                   + ": "
-                  + REASONS.getOrDefault(reason, reason)));
+                  + (left.has("currency")
+                      ? "the price is in " + Printable.of(left, "currency") + ", not in pounds"
+                      : REASONS.getOrDefault(reason, reason))));
     }
   }
 }

@@ -7,12 +7,14 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
+import grapevine.menus.Corrections;
 import grapevine.menus.ImportedDish;
 import grapevine.menus.Left;
 import grapevine.menus.MenuExport;
 import grapevine.menus.MenuFile;
 import grapevine.menus.MenuImport;
 import grapevine.menus.Prices;
+import grapevine.menus.Reading;
 import grapevine.menus.Refusal;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
@@ -48,15 +50,28 @@ final class MenuFileApi {
   }
 
   record Imported(
-      String restaurantId, int added, int changed, int removed, int unchanged, List<Left> left) {}
+      String restaurantId,
+      int added,
+      int changed,
+      int removed,
+      int unchanged,
+      List<Left> left,
+      Reading reading) {}
 
   /** How the file is to be imported. */
-  private record Wanted(Prices prices, boolean replaces) {}
+  private record Wanted(Prices prices, boolean replaces, Corrections corrections) {
+    /** Without corrections it is the text of earlier releases, so a retry may reach either. */
+    String asText() {
+      String text = "Wanted[prices=" + prices + ", replaces=" + replaces + "]";
+      return corrections.equals(Corrections.NONE) ? text : text + " " + corrections;
+    }
+  }
 
   private CompletableFuture<Reply> read(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("dryRun", "prices", "replace"));
-    Wanted wanted = new Wanted(prices(parameters), parameters.flag("replace"));
+    parameters.requireOnly(List.of("dryRun", "prices", "replace", "sheet", "column"));
+    Wanted wanted =
+        new Wanted(prices(parameters), parameters.flag("replace"), corrections(parameters));
     boolean isDryRun = parameters.flag("dryRun");
     IdempotencyKey key = isDryRun ? IdempotencyKey.ofOrFresh(request) : IdempotencyKey.of(request);
     return calls.answer(
@@ -66,7 +81,10 @@ final class MenuFileApi {
                 .thenCompose(
                     kitchen ->
                         reader
-                            .run(() -> MenuFile.read(request.body(), wanted.prices))
+                            .run(
+                                () ->
+                                    MenuFile.read(
+                                        request.body(), wanted.prices, wanted.corrections))
                             .thenCompose(
                                 file ->
                                     isDryRun
@@ -81,6 +99,14 @@ final class MenuFileApi {
       case "pence" -> Prices.PENCE;
       default -> throw QueryParameters.refusal("prices must be pounds or pence.").refused();
     };
+  }
+
+  private static Corrections corrections(QueryParameters parameters) {
+    try {
+      return Corrections.of(parameters.text("sheet").orElse(null), parameters.all("column"));
+    } catch (IllegalArgumentException wrong) {
+      throw QueryParameters.refusal(wrong.getMessage()).refused();
+    }
   }
 
   private CompletableFuture<Kitchen> kitchen(ClusterCall call, ApiRequest request) {
@@ -102,7 +128,8 @@ final class MenuFileApi {
                 merged.changed(),
                 merged.removed(),
                 merged.unchanged(),
-                file.left()));
+                file.left(),
+                file.reading()));
     if (merged.changesNothing()) {
       return CompletableFuture.completedFuture(done);
     }
@@ -116,7 +143,7 @@ final class MenuFileApi {
     }
     ApiRequest request = call.request();
     // The same file means something else with other parameters, so it is another request.
-    String asked = request.path() + " " + wanted;
+    String asked = request.path() + " " + wanted.asText();
     return call.update(call.callId(key), CanonicalHash.requestHash(asked, request.body()), edit)
         .thenApply(acknowledged -> done);
   }
@@ -139,8 +166,15 @@ final class MenuFileApi {
       case PRICES_AMBIGUOUS ->
           "Are the prices in pounds or in pence? Send the file again with prices=pounds or"
               + " prices=pence.";
-      case NO_PRICE_COLUMN -> "The file has dishes, but no prices. Add a column with the prices.";
-      case NOT_A_MENU -> "No dishes were found in this file. Save the menu as CSV or Excel.";
+      case NO_PRICE_COLUMN ->
+          "No column with prices was found. Add one, or choose it, like column=price=C.";
+      case NOT_A_MENU ->
+          "No dishes were found in this file. Give a table with the columns Name and Price, or choose them, like column=name=A.";
+      case OTHER_CURRENCY ->
+          "The prices are not in pounds, and nothing is converted. Write them in pounds, with £.";
+      case NO_SUCH_SHEET -> "The file has no such sheet. A dry run lists its sheets.";
+      case NO_SUCH_COLUMN ->
+          "The file lacks a column that was chosen, or one was chosen twice. A dry run lists its columns.";
       case TOO_LARGE -> "The file is too large. Split it, or remove what is not part of the menu.";
       case TOO_MANY_DISHES -> "A menu can have at most " + Bounds.MENU_DISHES + " dishes.";
       case ENCODING_UNKNOWN -> "The letters of this file cannot be read. Save it as UTF-8.";

@@ -165,7 +165,15 @@ final class ExchangeCheck {
 
     private void query(Map<String, Part> declared, HttpUrl url) {
       for (String name : url.queryParameterNames()) {
-        if (declared.containsKey(name)) {
+        if (declared.containsKey(name)
+            && declared.get(name).schema().node().path("type").asText().equals("array")) {
+          // A list is sent by repeating its parameter.
+          JsonNode values = Json.mapper().valueToTree(url.queryParameterValues(name));
+          contract
+              .schemas()
+              .violations(declared.get(name).schema(), values)
+              .forEach(wrong -> violations.add("accepted " + name + ": " + wrong));
+        } else if (declared.containsKey(name)) {
           text(name, declared.get(name), url.queryParameter(name));
         } else {
           violations.add("accepted the parameter " + name + ", which is not declared");

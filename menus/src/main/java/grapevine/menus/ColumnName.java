@@ -1,0 +1,114 @@
+package grapevine.menus;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The name of a column, however it is joined or cased: "ItemName", "item_name" and "ITEM-NAME (EN)"
+ * are one name.
+ *
+ * @param written null if the column has no name
+ * @param words in lower case, without the language
+ * @param key the words, joined
+ * @param bare the key without a remark: of "Category (optional)" only what comes before
+ * @param isForeign whether it names a language other than English
+ */
+record ColumnName(String written, List<String> words, String key, String bare, boolean isForeign) {
+  static final ColumnName NONE = new ColumnName(null, List.of(), "", "", false);
+
+  /** Longer texts are sentences, not names. */
+  private static final int LONGEST = 200;
+
+  private static final Pattern BETWEEN =
+      Pattern.compile(
+          "[^\\p{L}\\p{M}\\p{N}\\p{Sc}#%]+|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll}{2})|(?=\\p{Sc})|(?<=\\p{Sc})");
+  private static final Pattern REMARK = Pattern.compile("(?<=.)[(\\[*:?].*");
+  private static final Set<String> ENGLISH = Set.of("en", "eng", "english", "engb", "enus");
+  private static final Set<String> REGIONS =
+      Set.of(
+          "gb", "uk", "us", "ie", "cn", "tw", "hk", "br", "ca", "at", "ch", "be", "mx", "hans",
+          "hant");
+  private static final Set<String> LANGUAGES = languages();
+
+  /** Not all codes: "id", "no" and "in" mean something else in a column's name. */
+  private static Set<String> languages() {
+    Set<String> languages = new HashSet<>(ENGLISH);
+    languages.addAll(
+        List.of(
+            "ar bg bn cn cs cy da de el es fa fi fr ga gd gu he hi hu it ja jp ko lt nl pa pl pt ro ru sk sv ta th tr ur vi zh"
+                .split(" ", -1)));
+    for (String code : Locale.getISOLanguages()) {
+      languages.add(
+          Locale.forLanguageTag(code).getDisplayLanguage(Locale.ENGLISH).toLowerCase(Locale.ROOT));
+    }
+    languages.addAll(
+        List.of("cymraeg", "deutsch", "español", "français", "italiano", "polski", "中文"));
+    return languages;
+  }
+
+  static ColumnName of(String written) {
+    if (written == null || written.length() > LONGEST) {
+      return new ColumnName(written, List.of(), "", "", false);
+    }
+    String plain = Normalizer.normalize(written, Normalizer.Form.NFKC);
+    List<String> words = words(plain);
+    String language = takeLanguage(words);
+    List<String> bare = words(REMARK.matcher(plain).replaceFirst(""));
+    takeLanguage(bare);
+    return new ColumnName(
+        written,
+        List.copyOf(words),
+        String.join("", words),
+        String.join("", bare),
+        language != null && !ENGLISH.contains(language));
+  }
+
+  private static List<String> words(String text) {
+    return BETWEEN
+        .splitAsStream(text)
+        .filter(word -> !word.isEmpty())
+        .map(word -> word.toLowerCase(Locale.ROOT))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  /** Removes the language from the end of the words, or from their start, and returns it. */
+  private static String takeLanguage(List<String> words) {
+    int last = words.size() - 1;
+    if (last > 1
+        && LANGUAGES.contains(words.get(last - 1))
+        && (REGIONS.contains(words.get(last)) || words.get(last).equals(words.get(last - 1)))) {
+      words.remove(last--);
+    }
+    if (last < 1) {
+      return null;
+    }
+    if (LANGUAGES.contains(words.get(last))) {
+      String language = words.remove(last);
+      if (last > 1 && words.get(last - 1).equals("in")) {
+        words.remove(last - 1);
+      }
+      return language;
+    }
+    return LANGUAGES.contains(words.get(0)) ? words.remove(0) : null;
+  }
+
+  /**
+   * Whether it is this name, with or without a remark. The name is given joined and in lower case.
+   */
+  boolean is(String name) {
+    return bare.startsWith(name)
+        && (bare.length() == name.length() || ENGLISH.contains(bare.substring(name.length())));
+  }
+
+  /** Another currency that it names, or null. */
+  String currency() {
+    return Currencies.named(
+        String.join(" ", words).replaceFirst("^(price|cost)(?=\\p{L}{3})", "price "));
+  }
+}

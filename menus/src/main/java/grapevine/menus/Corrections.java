@@ -1,0 +1,57 @@
+package grapevine.menus;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the owner says about a file where we would have to guess.
+ *
+ * @param sheet its name or number; null for the first with a menu
+ * @param columns by number, name or letter; an empty list if no column has this use
+ */
+public record Corrections(String sheet, Map<Use, List<String>> columns) {
+  public static final Corrections NONE = new Corrections(null, Map.of());
+  private static final int COLUMNS_MAX = 50;
+
+  /**
+   * @param columns each like "name=Entry" or "diet=none"
+   * @throws IllegalArgumentException if one is written otherwise; the message is for the owner
+   */
+  public static Corrections of(String sheet, List<String> columns) {
+    if (columns.size() > COLUMNS_MAX) {
+      throw new IllegalArgumentException("At most " + COLUMNS_MAX + " columns can be chosen.");
+    }
+    Map<Use, List<String>> chosen = new EnumMap<>(Use.class);
+    for (String choice : columns) {
+      String[] parts = choice.split("=", 2);
+      Use use = use(parts[0].strip());
+      String column = parts.length == 2 ? parts[1].strip() : "";
+      if (use == null || column.isEmpty()) {
+        throw new IllegalArgumentException(
+            "Choose a column like name=B or diet=none. Before the = stands one of: "
+                + String.join(", ", Use.CHOOSABLE.stream().map(Use::word).toList())
+                + ".");
+      }
+      List<String> ofUse = chosen.computeIfAbsent(use, any -> new ArrayList<>());
+      if (!column.equalsIgnoreCase("none")) {
+        ofUse.add(column);
+      } else if (use == Use.NAME || use == Use.PRICE) {
+        throw new IllegalArgumentException("A menu needs a column for the " + use.word() + ".");
+      }
+      if (ofUse.size() > 1
+          && List.of(Use.NAME, Use.HEADING, Use.DESCRIPTION, Use.SIZE).contains(use)) {
+        throw new IllegalArgumentException("Choose one column for the " + use.word() + ".");
+      }
+    }
+    return new Corrections(sheet, chosen);
+  }
+
+  private static Use use(String word) {
+    return Use.CHOOSABLE.stream()
+        .filter(use -> use.word().equalsIgnoreCase(word))
+        .findFirst()
+        .orElse(null);
+  }
+}

@@ -1,0 +1,154 @@
+package grapevine.menus;
+
+import grapevine.menus.Reading.Kind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The rows below a table's column names. Readers get their cells through it, so it knows at the end
+ * which columns were used, and it gives them the owner's column where one was chosen.
+ */
+final class Table {
+  private static final Pattern MODIFIER_SET =
+      Pattern.compile("(?i)modifiers?[ _-]*(?:sets?|groups?)?[ _:-]*\"?(.*?)\"?");
+
+  final Columns columns;
+  final List<Row> rows;
+  final Findings findings;
+  final Claims claims;
+  private final TablePrices prices;
+
+  Table(Columns columns, List<Row> above, List<Row> rows, Prices answer, Findings findings) {
+    this.columns = columns;
+    this.rows = rows;
+    this.findings = findings;
+    this.claims = new Claims(columns, above, rows, findings);
+    this.prices = new TablePrices(columns, above, rows, answer);
+    above.forEach(findings::unused);
+  }
+
+  /** What the row has under the first of these names that is filled, as written; or "". */
+  String cell(Row row, Use use, String... names) {
+    return cell(row, use, places(names));
+  }
+
+  String cell(Row row, Use use, List<Integer> candidates) {
+    // Forms read these in their own sense, such as "Hidden". A chosen one is read by dish().
+    boolean isReplaced = use == Use.AVAILABLE && columns.isChosen(use);
+    return isReplaced ? "" : row.cell(filled(row, use, candidates));
+  }
+
+  String text(Row row, Use use, String... names) {
+    return Texts.plain(cell(row, use, names));
+  }
+
+  Amount price(Row row, String... names) {
+    return price(row, places(names));
+  }
+
+  /** Of the first of these columns that is filled. */
+  Amount price(Row row, List<Integer> candidates) {
+    return priceIn(row, filled(row, Use.PRICE, candidates));
+  }
+
+  Amount priceIn(Row row, int column) {
+    return prices.read(row, column);
+  }
+
+  private List<Integer> places(String... names) {
+    return Arrays.stream(names).map(columns::place).toList();
+  }
+
+  private int filled(Row row, Use use, List<Integer> candidates) {
+    for (int column : columns.isChosen(use) ? columns.all(use) : candidates) {
+      if (!row.cell(column).isBlank() && columns.isFreeFor(column, use)) {
+        columns.take(column, use);
+        return column;
+      }
+    }
+    return -1;
+  }
+
+  /** A dish of a known form, with what any form may have a column for. */
+  FoundDish dish(Row row) {
+    FoundDish dish = new FoundDish(row.number());
+    dish.section = text(row, Use.HEADING);
+    dish.isTakenOff = columns.isChosen(Use.AVAILABLE) && isOff(row);
+    claims.first(dish, row);
+    return dish;
+  }
+
+  /** A dish has one description, that of its first row. */
+  void otherDescription(FoundDish dish, String description, Row row) {
+    if (description != null && !description.equals(dish.description)) {
+      findings.unused(Kind.VALUE, "Description of one size: " + description, row.number());
+    }
+  }
+
+  /** Whether one of the columns that were taken for it takes the row off the menu. */
+  boolean isOff(Row row) {
+    return columns.all(Use.AVAILABLE).stream()
+        .anyMatch(
+            column ->
+                Availability.isNameOfOff(columns.name(column))
+                    ? Availability.isYes(row.cell(column))
+                    : Availability.isOff(row.cell(column)));
+  }
+
+  /**
+   * The end of the reading: tells the findings what each column was taken for, and which were not
+   * used.
+   */
+  void account() {
+    List<Reading.Column> described = new ArrayList<>();
+    String[] examples = examples();
+    for (int column = 0; column < examples.length; column++) {
+      Reading.Column one = columns.described(column, examples[column]);
+      if (one.name() == null && one.example() == null) {
+        continue;
+      }
+      described.add(one);
+      if (one.use() == null) {
+        findings.unused(
+            one.example() == null ? Kind.EMPTY_COLUMN : Kind.COLUMN, columns.label(column), null);
+        modifierSets(column);
+      }
+    }
+    findings.columns(List.copyOf(described));
+  }
+
+  private String[] examples() {
+    String[] examples = new String[Math.max(columns.names().size(), Row.width(rows))];
+    for (Row row : rows) {
+      for (int column = 0; column < row.cells().size(); column++) {
+        examples[column] = examples[column] == null ? row.text(column) : examples[column];
+      }
+    }
+    return examples;
+  }
+
+  /**
+   * Tills name their sets in a column each, or in the cells of one, and keep the choices in another
+   * file.
+   */
+  private void modifierSets(int column) {
+    Matcher set = MODIFIER_SET.matcher(Texts.shown(columns.label(column)));
+    if (!set.matches()) {
+      return;
+    }
+    if (!set.group(1).isEmpty()) {
+      findings.unused(Kind.OPTION, set.group(1), null);
+      return;
+    }
+    for (Row row : rows) {
+      Arrays.stream(row.cell(column).split("[,;]", -1))
+          .map(Texts::plain)
+          .filter(Objects::nonNull)
+          .forEach(name -> findings.unused(Kind.OPTION, name, null));
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package grapevine.menus;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Reads the prices of a table in the currency that it gives them: in the cell, in a column for it,
+ * in the column's name, in a note, or beside other prices.
+ */
+final class TablePrices {
+  /** What holds for all bare numbers of a column: another currency, or null. */
+  private record OfColumn(String currency) {}
+
+  private final Columns columns;
+  private final List<Row> rows;
+  private final Prices answer;
+
+  private final Map<Integer, OfColumn> ofColumns = new HashMap<>();
+  private String noted;
+
+  TablePrices(Columns columns, List<Row> above, List<Row> rows, Prices answer) {
+    this.columns = columns;
+    this.rows = rows;
+    this.answer = answer;
+    for (int column = 0, width = Row.width(rows); column < width; column++) {
+      if (Currencies.isNameOfField(columns.name(column).bare())) {
+        columns.take(column, Use.CURRENCY);
+      } else if (holdsCurrencies(column)) {
+        columns.guess(column, Use.CURRENCY);
+      }
+    }
+    above.forEach(row -> note(String.join(" ", row.cells())));
+    for (Row row : rows) {
+      String text = String.join(" ", row.cells()).toLowerCase(Locale.ROOT);
+      if ((text.contains("price") || text.contains("currency")) && row.filled().size() == 1) {
+        note(text);
+      }
+    }
+  }
+
+  private boolean holdsCurrencies(int column) {
+    List<String> cells =
+        rows.stream().map(row -> row.cell(column).strip()).filter(cell -> !cell.isEmpty()).toList();
+    return !cells.isEmpty()
+        && cells.stream().allMatch(Currencies::isSignOrCode)
+        && !columns.name(column).words().contains("price");
+  }
+
+  private void note(String text) {
+    noted = noted == null ? Currencies.inNote(text) : noted;
+  }
+
+  Amount read(Row row, int column) {
+    Amount amount = Amount.read(row.cell(column));
+    if (amount.kind() == Amount.Kind.MISSING || amount.currency() != null) {
+      return amount;
+    }
+    if (column == columns.names().size() - 1
+        && amount.needsUnit()
+        && !amount.saysPounds()
+        && row.cell(column + 1).matches("[0-9]{1,2}")) {
+      return Amount.UNCLEAR; // "4,50" without quotes, cut in two at its comma
+    }
+    for (int stated : columns.all(Use.CURRENCY)) {
+      if (row.text(stated) != null) {
+
+        String other = Currencies.stated(row.cell(stated));
+        return amount.in(other == null ? columns.name(column).currency() : other);
+      }
+    }
+    return amount.kind() == Amount.Kind.POUNDS
+        ? amount
+        : amount.in(ofColumns.computeIfAbsent(column, this::ofColumn).currency());
+  }
+
+  private OfColumn ofColumn(int column) {
+    ColumnName name = columns.name(column);
+    if (name.currency() != null || name.words().contains("£") || name.words().contains("gbp")) {
+      return new OfColumn(name.currency());
+    }
+    // The prices beside a bare number are only a hint, so the owner's answer outweighs them.
+    return new OfColumn(noted != null || answer != Prices.UNKNOWN ? noted : beside(column));
+  }
+
+  private String beside(int column) {
+    String other = null;
+    for (Row row : rows) {
+      Amount amount = Amount.read(row.cell(column));
+      if (amount.kind() == Amount.Kind.POUNDS) {
+        return null;
+      }
+      other = other == null ? amount.currency() : other;
+      if (other == null && amount.kind() == Amount.Kind.MISSING) {
+        other = Currencies.named(row.cell(column)); // a column's name that we do not know
+      }
+      for (int stated : columns.all(Use.CURRENCY)) {
+        other = other == null ? Currencies.stated(row.cell(stated)) : other;
+      }
+    }
+    return other;
+  }
+}

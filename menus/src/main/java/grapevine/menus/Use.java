@@ -1,0 +1,31 @@
+package grapevine.menus;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
+import java.util.Locale;
+
+/** What a column of a file is taken for. */
+public enum Use {
+  NAME,
+  PRICE,
+  HEADING,
+  DESCRIPTION,
+  SIZE,
+  DIET,
+  ALLERGENS,
+  /** Whether the dish is on the menu. */
+  AVAILABLE,
+  CURRENCY,
+  OPTIONS,
+  /** It ties rows together, or says which of them are dishes. */
+  STRUCTURE;
+
+  /** The uses for which an owner can choose the column. */
+  static final List<Use> CHOOSABLE =
+      List.of(NAME, PRICE, HEADING, DESCRIPTION, SIZE, DIET, ALLERGENS, AVAILABLE);
+
+  @JsonValue
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -186,6 +186,9 @@ class TerminalTest {
                 "courier", "--timeout", "60", "--front-end", url, "--session", session
               })) {
         terminal.awaitPrompt("courier >");
+        assertThat(terminal.awaitWritten("courier"))
+            .as("a question to the terminal, whose late answer would be read as typing")
+            .doesNotContain("\033[c");
         terminal.enter("claim 1");
         terminal.awaitText("waiting for an answer");
         terminal.press("C-c");

@@ -50,7 +50,18 @@ final class Tmux implements AutoCloseable {
     Files.writeString(script, script(environment, arguments));
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
     tmux.command(
-        "-f", "/dev/null", "new-session", "-d", "-x", "" + width, "-y", "" + HEIGHT, "" + script);
+        "-f",
+        "/dev/null",
+        "new-session",
+        "-d",
+        "-x",
+        "" + width,
+        "-y",
+        "" + HEIGHT,
+        "" + script,
+        ";",
+        "pipe-pane",
+        "cat > " + quoted("" + tmux.folder.resolve("written")));
     return tmux;
   }
 
@@ -113,6 +124,15 @@ final class Tmux implements AutoCloseable {
         .atMost(PATIENCE)
         .pollInterval(POLL)
         .untilAsserted(() -> assertThat(words(screen()).stripTrailing()).endsWith(text));
+  }
+
+  /** Waits until the client has written this text, and returns all that it has written. */
+  String awaitWritten(String text) {
+    return await()
+        .atMost(PATIENCE)
+        .pollInterval(POLL)
+        .ignoreExceptions()
+        .until(() -> Files.readString(folder.resolve("written")), all -> all.contains(text));
   }
 
   /** The text on the screen, with wrapped lines joined. */

@@ -106,6 +106,14 @@ class OffersAreTakenTest {
     assertThat(shop.order("ann", basket).refusal()).isEqualTo("409 VOUCHER_USED_UP");
   }
 
+  @Test
+  void a_dish_is_not_in_stock_while_its_required_choices_are_off_the_menu() {
+    shop.put(
+        "/menu/items/" + pie,
+        "{'options':[{'name':'Size','min':1,'choices':[{'name':'Big','onMenu':false}]}]}");
+    assertThat(shop.get("/menu").findValuesAsText("inStock")).containsExactly("false");
+  }
+
   /** The first begins on the day before the clocks go forward. */
   @ParameterizedTest
   @ValueSource(strings = {"2027-03-27", "2027-06-10"})

@@ -12,7 +12,7 @@ public final class ProfileText {
     List<String> lines = new ArrayList<>();
     screen.wrap(Printable.of(profile, "name")).forEach(line -> lines.add(screen.bold(line)));
     add(lines, screen, "Id", Printable.of(profile, "restaurantId"));
-    add(lines, screen, "Cuisines", list(profile.path("cuisines")));
+    add(lines, screen, "Cuisines", RestaurantsText.cuisines(profile));
     add(lines, screen, "About", Printable.of(profile, "description"));
     add(lines, screen, "Address", Printable.of(profile, "address"));
     add(lines, screen, "Postcode", Printable.of(profile, "postcode"));

@@ -76,13 +76,7 @@ public final class QuoteText {
     List<String> choices = new ArrayList<>();
     line.path("choices").forEach(choice -> choices.add(Printable.clean(choice.asText())));
     String chosen = choices.isEmpty() ? "" : " (" + String.join(", ", choices) + ")";
-    return "%2d x %s%s".formatted(line.path("quantity").asInt(), name(line), chosen);
-  }
-
-  /** The name of a line's dish, with its heading if another dish has the same name. */
-  static String name(JsonNode line) {
-    String heading = Printable.of(line, "heading");
-    return Printable.of(line, "name") + (heading.isEmpty() ? "" : " (" + heading + ")");
+    return "%2d x %s%s".formatted(line.path("quantity").asInt(), OrderText.dish(line), chosen);
   }
 
   private static void addAmount(

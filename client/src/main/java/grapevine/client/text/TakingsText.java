@@ -39,7 +39,7 @@ public final class TakingsText {
     Table table = new Table(Column.flexible("Dish"), Column.right("Sold"), Column.right("Sum"));
     for (JsonNode dish : dishes) {
       table.row(
-          QuoteText.name(dish),
+          OrderText.dish(dish),
           dish.path("quantity").asText(),
           screen.money(dish.path("totalPence").asLong()));
     }

@@ -160,7 +160,7 @@ class MoneyAddsUpTest {
       basket.put("voucher", List.of("TEN", "WELCOME10", "FREEDEL").get(dice.nextInt(3)));
     }
     if (dice.nextInt(3) == 0) {
-      long ahead = HOUR + dice.nextInt(dice.nextBoolean() ? 3 * HOUR : 30 * HOUR);
+      int ahead = HOUR + dice.nextInt(dice.nextBoolean() ? 3 * HOUR : 30 * HOUR);
       basket.put("wantedAt", Rfc3339.ofMillis(Quarter.of(frontEnd.clock().get() + ahead)));
     }
     return basket;

@@ -1,6 +1,6 @@
 // Vector timestamps as a table: how many records of each replica manager a process has seen.
 
-import {el} from './cluster-dom.js';
+import {el, plural} from './cluster-dom.js';
 import {components, isHeard, lag, maxima} from './cluster-frames.js';
 
 const FAR_BEHIND = 10;
@@ -23,7 +23,7 @@ export function drawMatrix(table, frame, token) {
     rows.push(row(frontEnd.name, 'front end', frontEnd.timestamp, columns, most, 'front-end'));
   }
   if (token) {
-    const writes = token.pending.length > 0 ? `${token.pending.length} own writes not read yet` : 'this browser';
+    const writes = token.pending.length > 0 ? `${plural(token.pending.length, 'own write')} not read yet` : 'this browser';
     rows.push(row('my token', writes, token.timestamp, columns, most, 'token'));
   }
   table.replaceChildren(el('thead', {}, head), el('tbody', {}, rows));

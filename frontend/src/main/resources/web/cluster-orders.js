@@ -17,6 +17,8 @@ export class TestOrders {
    * The takers are the replica managers that confirmed it to the front end.
    */
   placed = [];
+  /** What the tokens of this page's orders name, as a timestamp. Most are of a new customer, so no one token has them all. */
+  #acknowledged = {};
   #count = 0;
   #timer = 0;
 
@@ -24,11 +26,18 @@ export class TestOrders {
   async place(isMine = false) {
     const name = `order ${++this.#count}`;
     const since = performance.now();
-    const {body, trace} = await this.#call('POST', '/v1/cluster/test-orders', {'Idempotency-Key': newKey(), 'Content-Type': 'application/json'}, isMine);
+    const {body, trace, token} = await this.#call('POST', '/v1/cluster/test-orders', {'Idempotency-Key': newKey(), 'Content-Type': 'application/json'}, isMine);
     const order = {name, id: body.id, tag: tagOf(body.id), millis: Math.round(performance.now() - since), durability: body.durability,
       takers: trace.answered.sort()};
     this.placed = [...this.placed, order].slice(-KEPT);
+    contentOf([token]).then(content => (this.#acknowledged = withWrites(content, this.#acknowledged)), () => {});
     return order;
+  }
+
+  /** What this browser knows, its acknowledged writes included: {timestamp, pending}. */
+  async known() {
+    const content = await contentOf([...read('tokens', []), read(MINE, {}).token].filter(Boolean));
+    return {...content, timestamp: withWrites(content, this.#acknowledged)};
   }
 
   /** Reads one of the reader's own orders, and returns which replica managers were `asked`, and which `answered`. */
@@ -78,7 +87,7 @@ export class TestOrders {
           if (isMine) {
             write(MINE, {guest: answer.headers.get('Grapevine-Guest') ?? me.guest, token: answer.headers.get('Causal-Token') ?? me.token});
           }
-          return {body, trace: JSON.parse(answer.headers.get(TRACE))};
+          return {body, trace: JSON.parse(answer.headers.get(TRACE)), token: answer.headers.get('Causal-Token')};
         }
         if (isMine && body.code?.startsWith('TOKEN_')) {
           write(MINE, {}); // The cluster has begun anew.
@@ -97,7 +106,20 @@ export class TestOrders {
 
 export class Refused extends Error {}
 
-/** The reader's own causal token, as a list. */
-export const testerTokens = () => [read(MINE, {}).token].filter(Boolean);
+/** What is in these tokens. One that is refused, because the cluster has begun anew, has nothing. */
+async function contentOf(tokens) {
+  const answer = await fetch('/v1/cluster/token', {headers: tokens.length ? {'Causal-Token': tokens.join(',')} : {},
+    credentials: 'omit', cache: 'no-store', signal: timeLimit(ANSWER_MILLIS)});
+  return answer.ok ? answer.json() : {timestamp: {}, pending: []};
+}
+
+/** Merges a token's timestamp and the records of its writes into another timestamp. */
+function withWrites({timestamp, pending}, other) {
+  const merged = {...other};
+  for (const [origin, number] of [...Object.entries(timestamp), ...pending.flat().map(record => [record.origin, record.number])]) {
+    merged[origin] = Math.max(merged[origin] ?? 0, number);
+  }
+  return merged;
+}
 
 const tagOf = id => id.slice(2, 10);

@@ -9,12 +9,10 @@ import {Feed} from './cluster-feed.js';
 import {Follow} from './cluster-follow.js';
 import {dotsOf, flowsBetween, Graph} from './cluster-graph.js';
 import {Frames, mood, sentence} from './cluster-frames.js';
-import {TestOrders, testerTokens} from './cluster-orders.js';
+import {TestOrders} from './cluster-orders.js';
 import {LiveSteps, travels} from './cluster-steps.js';
 import {Story} from './cluster-story.js';
 import {legend, Player} from './diagram-player.js';
-import {timeLimit} from './old-browsers.js';
-import {read} from './store.js';
 
 const TOKEN_MILLIS = 2000;
 const LOST_MILLIS = 3000;
@@ -129,11 +127,7 @@ async function readToken() {
     return;
   }
   try {
-    const tokens = [...read('tokens', []), ...testerTokens()];
-    const headers = {Accept: 'application/json', ...(tokens.length && {'Causal-Token': tokens.join(',')})};
-    const answer = await fetch('/v1/cluster/token',
-      {headers, credentials: 'omit', cache: 'no-store', signal: timeLimit(TOKEN_MILLIS)});
-    token = answer.ok ? await answer.json() : null;
+    token = await orders.known();
   } catch {
     // The page already reports a lost connection.
   }

@@ -95,8 +95,24 @@ class ClusterPageTest {
       Customer.order(browser, cluster.frontEnd(1));
       browser.visit(cluster.frontEnd(1) + "/cluster");
       browser.find("#matrix tr.token");
-      await().atMost(SOON).until(() -> seenByToken(browser) > 0);
+      await().atMost(SOON).until(() -> seenBy(browser, "my token") > 0);
       assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void the_rows_of_the_front_end_and_the_browser_include_their_acknowledged_writes() {
+    try (Browser browser = open(Browser.DESK, "")) {
+      browser.awaitText("#health", ALL_WELL, SOON);
+      long before = seenBy(browser, "fe1");
+      for (int order = 1; order <= 4; order++) {
+        browser.click("#place-order");
+        browser.awaitText("#order-result", "order " + order + " is on");
+      }
+      // Each order has at least one record, and nobody has read any of them.
+      await().atMost(SOON).until(() -> seenBy(browser, "fe1") >= before + 4);
+      await().atMost(SOON).until(() -> seenBy(browser, "my token") >= 4);
+      browser.picture("cluster-own-writes");
     }
   }
 
@@ -108,11 +124,12 @@ class ClusterPageTest {
     }
   }
 
-  private static long seenByToken(Browser browser) {
+  private static long seenBy(Browser browser, String row) {
     return (Long)
         browser.run(
-            "return [...document.querySelectorAll('#matrix tr.token td[data-component]')]"
-                + ".reduce((sum, it) => sum + Number(it.firstChild.data), 0);");
+            "return [...document.querySelectorAll(`#matrix [data-row='${arguments[0]}'] td[data-component]`)]"
+                + ".reduce((sum, it) => sum + Number(it.firstChild.data), 0);",
+            row);
   }
 
   @Test

@@ -5,6 +5,7 @@ import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.frontend.metrics.FrontEndMetrics;
 import grapevine.protocol.CallId;
+import grapevine.protocol.Dot;
 import grapevine.protocol.FrontEnd;
 import grapevine.protocol.FrontEndEffect;
 import grapevine.protocol.FrontEndEffect.CallTrace;
@@ -12,6 +13,7 @@ import grapevine.protocol.FrontEndEffect.Completion;
 import grapevine.protocol.FrontEndInput;
 import grapevine.protocol.FrontEndSettings;
 import grapevine.protocol.Payload;
+import grapevine.protocol.PendingWrite;
 import grapevine.protocol.ReplicaView;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
@@ -74,6 +76,12 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   private long lastCall;
   private long ticks;
   private long sentTicks;
+
+  /**
+   * The records of the updates that were acknowledged here. Only shown: no call waits for them
+   * (R3).
+   */
+  private VectorTimestamp acknowledged = VectorTimestamp.ZERO;
 
   /**
    * @param url this front end's URL for clients; the cluster passes it on
@@ -315,7 +323,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   }
 
   private LinkMessage.FrontEndReport report() {
-    return new LinkMessage.FrontEndReport(name, url, core.timestamp());
+    return new LinkMessage.FrontEndReport(name, url, core.timestamp().merge(acknowledged));
   }
 
   private ProcessRelease release() {
@@ -325,6 +333,15 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   private void end(OpenCall call, Completion completion) {
     if (call.kind == metrics.updates()) {
       openUpdates--;
+    }
+    if (completion instanceof FrontEndEffect.Acknowledged done) {
+
+      for (PendingWrite write : done.token().pending()) {
+        for (Dot dot : write.dots()) {
+          acknowledged =
+              acknowledged.covers(dot) ? acknowledged : acknowledged.merge(VectorTimestamp.of(dot));
+        }
+      }
     }
     metrics.completed(call.kind, completion, System.nanoTime() - call.sinceNanos);
     completions.add(call.completion, completion);

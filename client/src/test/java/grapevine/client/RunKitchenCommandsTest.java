@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,10 @@ class RunKitchenCommandsTest {
       "{\"orderId\":\"o-77\",\"request\":" + REQUEST + ",\"missing\":[]}";
   private static final String GONE =
       BASKET.replace("[]}", "[{\"itemId\":\"x\",\"name\":\"Naan\",\"choice\":\"Garlic\"}]}");
+  private static final String EARLIER =
+      """
+      {"service":"DELIVERY","note":"Nut allergy",
+       "deliverTo":{"name":"Ada","line1":"2 Elvet","line2":"Flat 3","phone":"0191"}}""";
   private static final String QUOTE =
       "{\"lines\":[],\"subtotalPence\":1,\"totalPence\":901,\"orderable\":true,\"issues\":[]}";
 
@@ -97,7 +102,7 @@ class RunKitchenCommandsTest {
       value = {
         "hours r-1;/hours;{'hours':{'mon':[['12:00','14:30'],['17:00','01:00']],'tue':[]}};"
             + "mon  12:00-14:30, 17:00-01:00",
-        "pause r-1;/pause;{'until':'2026-12-27T12:00:00.000Z'};Paused until 2026-12-27",
+        "pause r-1;/pause;{'until':'2026-12-27T12:00:00.000Z'};Paused until Sun 27 Dec 12:00",
         "terms r-1;/terms;{'minimumOrderPence':1500,'bands':[{'minimumAmountPence':0,"
             + "'feePence':299}],'radiusMetres':4000};Delivery from",
         "dish list r-1;/menu/items;{'items':[{'id':'d-1','name':'Halwa','onMenu':false,"
@@ -170,34 +175,71 @@ class RunKitchenCommandsTest {
   @Test
   void a_reorder_is_priced_first() throws Exception {
     client.first.enqueue(json(200, GONE).build());
+    client.first.enqueue(json(200, EARLIER).build());
     client.first.enqueue(json(200, QUOTE).build());
     assertThat(client.runFirst("reorder", "o-77")).isZero();
     assertThat(client.first.takeRequest().getTarget()).isEqualTo("/v1/orders/o-77/basket");
+    assertThat(client.first.takeRequest().getTarget()).isEqualTo("/v1/orders/o-77");
     var quote = client.first.takeRequest();
     assertThat(quote.getTarget()).isEqualTo("/v1/quotes");
     assertThat(quote.getBody().utf8()).isEqualTo(REQUEST);
-    assertThat(client.errText).contains("No longer on the menu: Naan with Garlic");
+    assertThat(client.errText)
+        .contains(
+            "No longer on the menu: Naan with Garlic",
+            "For: Ada, 2 Elvet, Flat 3, 0191",
+            "Note: Nut allergy");
     assertThat(client.out).contains("This can be ordered.", "--place");
   }
 
   @Test
   void a_reorder_with_missing_dishes_is_placed_only_with_without_missing() throws Exception {
     client.first.enqueue(json(200, GONE).build());
-    String[] place = {"reorder", "o-77", "--place", "--name", "Ann", "--line1", "1 North Road"};
-    assertThat(client.runFirst(place)).isEqualTo(2);
+    client.first.enqueue(json(200, EARLIER).build());
+    assertThat(client.runFirst("reorder", "o-77", "--place")).isEqualTo(2);
     assertThat(client.errText).contains("--without-missing");
+  }
+
+  @Test
+  void a_reorder_keeps_the_address_and_the_notes() throws Exception {
+    JsonNode body = reordered();
+    assertThat(body.at("/lines/0/choices/0").asText()).isEqualTo("hot");
+    assertThat(body.at("/lines/0/note").asText()).isEqualTo("No ghee");
+    assertThat(body.path("note").asText()).isEqualTo("Nut allergy");
+    assertThat(body.path("deliverTo"))
+        .isEqualTo(Json.read(EARLIER, JsonNode.class).path("deliverTo"));
+  }
+
+  @Test
+  void options_change_the_address_and_the_note_of_a_reorder() throws Exception {
+    JsonNode body = reordered("--line1", "1 North Road", "--note", "");
+    assertThat(body.path("note").textValue()).isNull();
+    assertThat(body.at("/deliverTo/name").asText()).isEqualTo("Ada");
+    assertThat(body.at("/deliverTo/line1").asText()).isEqualTo("1 North Road");
+    assertThat(body.at("/deliverTo/line2").textValue()).isNull();
+  }
+
+  @Test
+  void a_reorder_asks_for_an_address_if_the_earlier_order_shows_none() {
     client.first.enqueue(json(200, BASKET).build());
+    client.first.enqueue(json(200, ApiBodies.ORDER).build());
+    assertThat(client.runFirst("reorder", "o-77", "--place")).isEqualTo(2);
+    assertThat(client.errText).contains("--line1");
+  }
+
+  /** The body with which the order is placed again. */
+  private JsonNode reordered(String... options) throws Exception {
+    client.first.enqueue(
+        json(200, BASKET.replace("\"quantity\"", "\"note\":\"No ghee\",\"quantity\"")).build());
+    client.first.enqueue(json(200, EARLIER).build());
     client.first.enqueue(json(200, ApiBodies.ORDERS).build());
     client.first.enqueue(json(201, ApiBodies.ORDER).build());
-    assertThat(client.runFirst(place)).isZero();
+    Stream<String> command =
+        Stream.concat(Stream.of("reorder", "o-77", "--place"), Stream.of(options));
+    assertThat(client.runFirst(command.toArray(String[]::new))).isZero();
     for (int n = 0; n < 3; n++) {
       client.first.takeRequest();
     }
-    JsonNode body = Json.read(client.first.takeRequest().getBody().utf8(), JsonNode.class);
-    assertThat(body.at("/lines/0/choices/0").asText()).isEqualTo("hot");
-    assertThat(body.at("/deliverTo/line1").asText()).isEqualTo("1 North Road");
-    client.first.enqueue(json(200, BASKET).build());
-    assertThat(client.runFirst("reorder", "o-77", "--place")).isEqualTo(2);
+    return Json.read(client.first.takeRequest().getBody().utf8(), JsonNode.class);
   }
 
   @ParameterizedTest

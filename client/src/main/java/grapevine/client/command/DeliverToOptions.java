@@ -1,6 +1,10 @@
 package grapevine.client.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.DeliverTo;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options for name, address and note, for every command that places an order. */
@@ -36,6 +40,34 @@ final class DeliverToOptions {
       return new DeliverTo(name, line1, line2, phone);
     }
     return name == null ? null : DeliverTo.collectedBy(name, phone);
+  }
+
+  /**
+   * Takes what was not given from an earlier order, as the API shows it. {@code --note ""} means no
+   * note.
+   */
+  void fillFrom(JsonNode order) {
+    JsonNode to = order.path("deliverTo");
+    name = orElse(name, to.path("name"));
+    phone = orElse(phone, to.path("phone"));
+    note = orElse(note, order.path("note"));
+    // The flat of the old address does not belong to a new one.
+    if (line1 == null && order.path("service").asText().equals("DELIVERY")) {
+      line1 = to.path("line1").textValue();
+      line2 = orElse(line2, to.path("line2"));
+    }
+  }
+
+  private static String orElse(String given, JsonNode earlier) {
+    String text = given == null ? earlier.textValue() : given;
+    return text == null || text.isBlank() ? null : text;
+  }
+
+  /** Name, address and phone in one line; empty if there are none. */
+  String inWords() {
+    return Stream.of(name, line1, line2, phone)
+        .filter(Objects::nonNull)
+        .collect(Collectors.joining(", "));
   }
 
   String note() {

@@ -24,8 +24,11 @@ import picocli.CommandLine.Option;
     footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine reorder ORDER",
-      "  grapevine reorder ORDER --place --name \"Ada King\" --line1 \"1 North Road\"",
+      "  grapevine reorder ORDER --place",
+      "  grapevine reorder ORDER --place --line1 \"1 North Road\" --note \"\"",
       "",
+      "Name, address, phone and notes are those of the earlier order, unless you give",
+      "others. --note \"\" leaves the note out.",
       "If a dish is no longer on the menu, --without-missing orders the rest."
     })
 public final class ReorderCommand extends ApiCommand {
@@ -49,6 +52,8 @@ public final class ReorderCommand extends ApiCommand {
     JsonNode basket = api.favourites().basket(order.id()).json();
     JsonNode request = basket.path("request");
     printMissing(basket.path("missing"));
+    to.fillFrom(api.order(order.id()).json());
+    printDetails();
     if (!place) {
       return api.favourites().quote(request);
     }
@@ -75,6 +80,15 @@ public final class ReorderCommand extends ApiCommand {
         to.deliverTo(),
         to.note(),
         to.expectedTotalPence());
+  }
+
+  private void printDetails() {
+    if (!to.inWords().isEmpty()) {
+      screen().notice("For: " + to.inWords());
+    }
+    if (to.note() != null) {
+      screen().notice("Note: " + to.note());
+    }
   }
 
   private void printMissing(JsonNode missing) {

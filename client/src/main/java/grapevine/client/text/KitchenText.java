@@ -74,7 +74,9 @@ public final class KitchenText {
   public static List<String> pause(Screen screen, JsonNode answer) {
     String until = Printable.of(answer, "until");
     return List.of(
-        until.isEmpty() ? screen.good("Not paused.") : screen.bad("Paused until " + until + "."));
+        until.isEmpty()
+            ? screen.good("Not paused.")
+            : screen.bad("Paused until " + LondonTime.dated(until) + "."));
   }
 
   public static List<String> terms(Screen screen, JsonNode answer) {

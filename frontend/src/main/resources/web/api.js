@@ -15,6 +15,8 @@ const WAIT_MILLIS_MAX = 4_000;
 // Front ends accept eight, and a stream also sends the id of its last event.
 const TOKENS_MAX = 7;
 const SAFE = new Set(['GET', 'HEAD']);
+/** In place of a guest who has logged out, so that a cookie that is still there does not bring them back. */
+const LEFT = '';
 /** Stored data that belongs to one person. Logging out removes it. */
 const PERSONAL = ['details', 'note', 'placing', 'basket', 'checkout', 'missing', 'postcode'];
 
@@ -60,6 +62,7 @@ export function onSession(listener) {
 }
 
 function sessionChanged(why = '') {
+  renewCookie();
   sessionListeners.forEach(listener => listener(account(), why));
 }
 
@@ -126,7 +129,7 @@ async function attempt(call, signal) {
       method: call.method,
       headers: sent,
       body: call.body === undefined || isFile ? call.body : JSON.stringify(call.body),
-      credentials: 'omit',
+      credentials: call.withCookie ? 'same-origin' : 'omit',
       cache: 'no-store',
       signal: timeLimit(call.millis, signal),
     });
@@ -136,11 +139,11 @@ async function attempt(call, signal) {
       throw new Problem('STOPPED', 'Stopped.');
     }
     failed(from);
-    throw new Problem('NO_ANSWER', 'There is no answer. Check your connection; we keep trying.');
+    throw new Problem('NO_ANSWER', 'There is no answer. Check your connection.');
   }
   learn(answer, sent);
   if (isUnable(document)) {
-    failed(from);
+    failed(from, true);
   } else {
     answered(from);
   }
@@ -225,9 +228,34 @@ let identity = null;
 
 async function ensureGuest() {
   if (!read('guest') && !read('session')) {
-    identity ??= persist({method: 'GET', path: '/v1/sessions', millis: READ_MILLIS}, {patience: READ_PATIENCE_MILLIS})
-      .finally(() => (identity = null));
+    identity ??= findGuest().finally(() => (identity = null));
     await identity;
+  }
+}
+
+/** Safari empties the storage after seven days without a visit, but it keeps the server's cookie, which names the guest too. */
+async function findGuest() {
+  const whoAmI = withCookie => persist({method: 'GET', path: '/v1/sessions', millis: READ_MILLIS, withCookie}, {patience: READ_PATIENCE_MILLIS});
+  if (read('guest') !== LEFT) {
+    await whoAmI(true);
+    inCookie = read('guest') && base() === location.origin ? who() : '';
+  }
+  // A front end of an earlier release does not tell what is in the cookie.
+  if (!read('guest')) {
+    await whoAmI(false);
+  }
+}
+
+let inCookie = '';
+let renewing = Promise.resolve();
+const who = () => `${read('guest')} ${account()?.id}`;
+
+/** Renews the cookie, once for each visit and each change of person. The server removes it if the guest is the account's. */
+function renewCookie() {
+  if (read('guest') && inCookie !== who() && base() === location.origin) {
+    inCookie = who();
+    // One after the other, so that the last person's answer comes last. After a failure, the next visit tries again.
+    renewing = renewing.then(() => fetch('/v1/sessions', {headers: headers(), cache: 'no-store', signal: timeLimit(READ_MILLIS)})).catch(() => {});
   }
 }
 
@@ -241,6 +269,7 @@ export async function call(method, path, body, options = {}) {
   const patience = options.patience ?? (isRead ? READ_PATIENCE_MILLIS : WRITE_PATIENCE_MILLIS);
   const full = {...options, patience};
   await ensureGuest();
+  renewCookie();
   return persist({method, path, body, key: options.key, check: options.check, wantsFile: options.wantsFile, millis: isRead ? READ_MILLIS : WRITE_MILLIS}, full);
 }
 
@@ -309,7 +338,7 @@ export async function logOut() {
     forget('session');
     PERSONAL.forEach(forget);
     if (mine === undefined || mine === read('guestId')) {
-      forget('guest');
+      write('guest', LEFT);
     }
     forget('guestId');
     sessionChanged();

@@ -87,9 +87,27 @@ final class Authenticator {
     boolean isHandedOut =
         customer.origin() == Origin.NEW
             || (customer.origin() == Origin.DERIVED && reply.isSuccess());
-    if (!isHandedOut) {
+    return isHandedOut ? handOut(reply, customer) : reply;
+  }
+
+  /**
+   * Lets a browser keep its guest both in its storage and in the cookie, and get either from the
+   * other. Other sites cannot read the reply ({@code CrossOrigin}). A guest who is the account that
+   * is logged in gets no cookie, because it would outlive the logout.
+   */
+  Reply renew(Reply reply, ApiRequest request) {
+    Optional<Customer> guest = shown(request);
+    if (guest.isEmpty()) {
       return reply;
     }
+    if (session(request).filter(own -> own.customerId().equals(guest.get().id())).isEmpty()) {
+      return handOut(reply, guest.get());
+    }
+    // A client that has nothing but the cookie keeps it.
+    return request.header(GUEST).isPresent() ? reply.with(Cookies.clear(GUEST)) : reply;
+  }
+
+  private Reply handOut(Reply reply, Customer customer) {
     String credential = signer.sign(customer.namespace());
     return reply.with(GUEST, credential).with(Cookies.set(GUEST, credential, COOKIE_LIFE));
   }

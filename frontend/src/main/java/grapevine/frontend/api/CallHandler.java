@@ -51,6 +51,11 @@ final class CallHandler {
     return answer(request, authenticator.identify(request), work);
   }
 
+  /** Adds the sender's guest id to a reply, as a header and as a cookie. */
+  Reply renewGuest(Reply reply, ApiRequest request) {
+    return authenticator.renew(reply, request);
+  }
+
   /** Which sessions are known to have ended. */
   SessionChecks sessions() {
     return sessions;

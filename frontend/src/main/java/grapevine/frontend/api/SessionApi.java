@@ -137,7 +137,7 @@ final class SessionApi {
               .thenApply(
                   restaurants -> {
                     me.put("restaurants", restaurants);
-                    return Reply.json(200, me);
+                    return calls.renewGuest(Reply.json(200, me), request);
                   });
         });
   }

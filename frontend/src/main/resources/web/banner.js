@@ -25,8 +25,10 @@ export function startBanner(element) {
   onConnection(({state, frontEnd}) => {
     if (state === 'none') {
       say('bad', 'There is no connection. Everything you entered is kept. Trying again …');
+    } else if (state === 'unable') {
+      say('bad', 'The service is not available at the moment. Everything you entered is kept.');
     } else if (state === 'elsewhere') {
-      say('warn', 'The connection was lost. This page now uses another server.');
+      say('warn', 'This page now uses another server, because its own did not work.');
     } else if (!wasFine) {
       say('good', 'Connected again.');
       timer = setTimeout(() => say('', ''), SHOW_MILLIS);

@@ -6,7 +6,7 @@ import {onPressed, press, pressed, send} from './courier-queue.js';
 import {profileOf} from './customer-facts.js';
 import {call} from './dish-facts.js';
 import {button, fill, h, notice} from './dom.js';
-import {clock, distance, money, plural, statusText, typed} from './format.js';
+import {distance, money, plural, statusText, typed, when} from './format.js';
 import {cards, commander, linesOf, liveLine, withReason} from './kitchen-cards.js';
 import {whoIsIn} from './login.js';
 import {mapLink} from './map.js';
@@ -19,7 +19,7 @@ export async function jobsView({leaving, again}) {
   const live = liveLine();
   const said = h('div', {id: 'said', 'aria-live': 'assertive'});
   const refused = h('div');
-  const own = list('Yours', 'mine', 'You have none. Claim one below.', 'You have more. They appear when you finish these.');
+  const own = list('Yours', 'mine', 'You have none. Claim one that is available.', 'You have more. They appear when you finish these.');
   const free = list('Available', 'free', area ? nothingIn(area) : 'None at the moment. New ones appear here.',
     area ? 'These are the nearest. There are more further away.' : 'These are the newest. There are more: choose an area to see those near you.',
     areaChoice(area, again, leaving));
@@ -91,6 +91,11 @@ const CLOSE_METRES = 100;
 
 const pickUp = metres => `Pick up ${metres < CLOSE_METRES ? 'close by' : `about ${distance(metres)} away`}`;
 
+const dishes = order => plural(order.lines.reduce((sum, line) => sum + line.quantity, 0), 'dish', 'dishes');
+
+/** The kitchen's estimate, which means nothing once the food is ready. */
+const readyAt = order => order.readyAt && ['ACCEPTED', 'PREPARING'].includes(order.status) && `, ready at ${when(order.readyAt)}`;
+
 /** A delivery to claim. Only one courier gets it. */
 function offer(order, said) {
   const element = h('li', {class: 'panel ticket', 'data-order': order.id});
@@ -112,8 +117,7 @@ function offer(order, said) {
     element,
     show: now => fill(state, Number.isFinite(now.distanceMetres) && [h('strong', {class: 'away'}, pickUp(now.distanceMetres)), ' · '],
       now.postcode && `To ${now.postcode} · `,
-      `${plural(now.lines.length, 'dish', 'dishes')}, ${money(now.totalPence)}, ${statusText(now.status).toLowerCase()}`,
-      now.readyAt && `, ready at ${clock(now.readyAt)}`),
+      `${dishes(now)}, ${money(now.totalPence)}, ${statusText(now.status).toLowerCase()}`, readyAt(now)),
   };
 }
 
@@ -127,7 +131,7 @@ function ownCard(first) {
   const wrong = h('div', {'aria-live': 'assertive'});
   const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, pickUpFrom(first), deliverTo(first),
     first.note && h('p', {class: 'typed'}, h('strong', {}, first.note)), actions,
-    h('div', {class: 'row'}, h('details', {}, h('summary', {}, plural(first.lines.length, 'dish', 'dishes')), linesOf(first)),
+    h('div', {class: 'row'}, h('details', {}, h('summary', {}, dishes(first)), linesOf(first)),
       h('a', {href: address('order', first.id)}, 'Messages', h('span', {class: 'unseen'}, ` about the order ${first.number}`))));
   const doing = (command, body) => press(first.id, command, body);
   let now = first;
@@ -136,7 +140,7 @@ function ownCard(first) {
   const show = () => {
     const waits = pressed(first.id);
     const status = waits.length ? LATER[lastOf(waits)] : now.status;
-    fill(state, statusText(now.status), now.readyAt && `, ready at ${clock(now.readyAt)}`);
+    fill(state, statusText(now.status), readyAt(now));
     fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be, as soon as there is a connection.`);
     if (shown !== status) {
       shown = status;

@@ -1,13 +1,17 @@
 // The basket, for one restaurant at a time. It survives a reload.
 
 import {answerOf, h} from './dom.js';
+import {dishName} from './format.js';
 import {forget, onChange, read, write} from './store.js';
 
 const QUANTITY_MAX = 99;
 const LINES_MAX = 50;
 const listeners = new Set();
 
-/** {restaurantId, restaurantName, services, etaMinutes, demo, lines: [{itemId, name, choices, choiceNames, unitPence, quantity}]}, or null. */
+/**
+ * {restaurantId, restaurantName, services, etaMinutes, demo, isAgain, lines}, or null. A line is {itemId, name, heading, choices, choiceNames,
+ * unitPence, quantity, note}.
+ */
 export const basketNow = () => read('basket');
 
 export const basketCount = () => (basketNow()?.lines ?? []).reduce((sum, line) => sum + line.quantity, 0);
@@ -44,6 +48,13 @@ export async function mayFill(restaurant) {
   return !basket || basket.restaurantId === restaurant.id
     || confirmed('Start a new basket?',
       `Your basket has dishes from ${basket.restaurantName}. They will be removed if you order from ${restaurant.name}.`, 'New basket', 'Keep it');
+}
+
+/** The heading of a dish, if another dish of the menu has the same name. */
+export function headingOf(menu, dish) {
+  const isTwin = other => other.id !== dish.id && other.name.toLowerCase() === dish.name.toLowerCase();
+  return menu.categories.some(category => category.items.some(isTwin))
+    ? menu.categories.find(category => category.items.includes(dish)).name : undefined;
 }
 
 /** Adds a dish. The same dish with the same choices is one line. Returns false if the basket is full. */
@@ -104,7 +115,7 @@ export function amount(line, index, changed) {
   };
   const button = (sign, step, label) => {
     const id = `line-${index}-${step > 0 ? 'more' : 'less'}`;
-    return h('button', {type: 'button', class: 'quiet', id, 'aria-label': `${label} ${line.name}`,
+    return h('button', {type: 'button', class: 'quiet', id, 'aria-label': `${label} ${dishName(line)}`,
       onclick: () => to(line.quantity + step, id)}, sign);
   };
   return h('span', {class: 'amount'}, button('−', -1, 'One less'),

@@ -9,7 +9,7 @@ import {suggested} from './customer-start.js';
 import {giveUp, isOpenOrder, placeOnce, placing} from './customer-placing.js';
 import {timeForm} from './customer-time.js';
 import {button, field, fill, h, notice} from './dom.js';
-import {clock, money, when} from './format.js';
+import {clock, dishName, money, when} from './format.js';
 import {address, go, progress} from './router.js';
 import {onChange, read, write} from './store.js';
 
@@ -42,7 +42,8 @@ class Checkout {
       this.time.refresh();
     });
     this.time = timeForm(this.restaurantId, this.choice.wantedAt ?? null,
-      () => this.choice.service === 'DELIVERY' ? this.details.postcode() : '', wantedAt => this.choose({wantedAt}), leaving);
+      {postcode: () => this.postcode(), lacksPostcode: () => this.choice.service === 'DELIVERY' && !this.postcode(), mayBeNow: () => this.mayBeNow()},
+      wantedAt => this.choose({wantedAt}), leaving);
     this.eta = h('span', {id: 'eta', class: 'small'});
     onBasket(() => this.changed(), leaving);
     // Another tab may choose too, and both show what would be ordered.
@@ -65,6 +66,7 @@ class Checkout {
     return [
       h('h1', {}, `Checkout: ${basketNow().restaurantName}`),
       basketNow().demo && notice('warn', h('p', {}, 'Demo menu: the allergens are invented.')),
+      basketNow().isAgain && notice('info', h('p', {id: 'again'}, 'Filled in from your earlier order. Check your details and the notes.')),
       this.missing.length > 0 && notice('warn', h('p', {}, `No longer available, so not in the basket: ${this.missing.join(', ')}.`)),
       h('form', {class: 'checkout', onsubmit: event => {
         event.preventDefault();
@@ -82,7 +84,7 @@ class Checkout {
   /** How long it takes. It stays in view, with the way back and the price. */
   showTime() {
     const arrival = this.quote?.arrival;
-    const minutes = basketNow()?.etaMinutes;
+    const minutes = !this.choice.wantedAt && this.quote?.orderable && basketNow()?.etaMinutes;
     this.eta.textContent = arrival ? `${when(arrival.from)}–${clock(arrival.to)}` : minutes ? `${minutes.join('–')} min` : '';
   }
 
@@ -121,11 +123,25 @@ class Checkout {
     this.refresh();
   }
 
+  postcode() {
+    return this.choice.service === 'DELIVERY' ? this.details.postcode() : '';
+  }
+
+  /** Without an answer, the price says what is wrong. */
+  async mayBeNow() {
+    try {
+      const {issues} = await ask('/v1/quotes', {...this.request(), wantedAt: undefined, voucher: undefined}, {signal: this.leaving});
+      return !issues.some(({code}) => code === 'CLOSED' || code === 'QUARTER_FULL');
+    } catch {
+      return true;
+    }
+  }
+
   request() {
     const basket = basketNow();
     return {
       restaurantId: basket.restaurantId, service: this.choice.service, lines: linesOf(basket),
-      ...(this.choice.service === 'DELIVERY' && {postcode: this.details.postcode()}),
+      ...(this.postcode() && {postcode: this.postcode()}),
       ...(this.choice.wantedAt && {wantedAt: this.choice.wantedAt}),
       ...(this.choice.voucher && {voucher: this.choice.voucher}),
       ...(this.choice.tipPence && {tipPence: this.choice.tipPence}),
@@ -155,15 +171,18 @@ class Checkout {
   show(quote) {
     const before = this.quote;
     this.quote = quote;
+    const isPriced = hasPrice(quote);
     this.showTime();
     learnFacts(this.restaurantId, quote);
     fill(this.price, h('h2', {}, 'Price'),
-      before && before.totalPence !== quote.totalPence && h('p', {class: 'small'}, `Was ${money(before.totalPence)}.`),
+      isPriced && before && hasPrice(before) && before.totalPence !== quote.totalPence && h('p', {class: 'small'}, `Was ${money(before.totalPence)}.`),
       priceChanges(quote).map(text => notice('warn', h('p', {}, text))),
-      quote.issues.map(issue => notice('bad', h('p', {}, issue.detail))),
-      sums(quote));
+      // Nobody has made a mistake by not having typed yet.
+      quote.issues.map(({code, detail}) => code === 'POSTCODE_REQUIRED'
+        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, detail))),
+      isPriced && sums(quote));
     this.placeButton.disabled = !quote.orderable;
-    this.placeButton.textContent = `Place order for ${money(quote.totalPence)}`;
+    this.placeButton.textContent = isPriced ? `Place order for ${money(quote.totalPence)}` : 'Place order';
   }
 
   async place() {
@@ -200,9 +219,13 @@ class Checkout {
     } else {
       this.refresh();
     }
+    this.time.refresh();
     fill(this.said, refusal(problem));
   }
 }
+
+/** The fee for a delivery depends on where it goes. */
+const hasPrice = quote => !quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');
 
 function notYetKnown(problem) {
   return notice('warn',
@@ -223,7 +246,7 @@ function priceChanges(quote) {
   return quote.lines.flatMap((line, index) => {
     const mine = lines[index];
     return mine?.itemId === line.itemId && mine.unitPence !== line.unitPricePence
-      ? [`${line.name} is ${money(line.unitPricePence)} now (was ${money(mine.unitPence)}).`] : [];
+      ? [`${dishName(line)} is ${money(line.unitPricePence)} now (was ${money(mine.unitPence)}).`] : [];
   });
 }
 

@@ -6,6 +6,20 @@ import {read, write} from './store.js';
 
 const TYPING_MILLIS = 400;
 
+/** Fills the next form from an earlier order. What that order does not say stays as it is: a collection has no address. */
+export function offerDetails({service, postcode, deliverTo: to, note}) {
+  const isDelivery = service === 'DELIVERY';
+  if (to) {
+    write('details', {...read('details', {}), name: to.name, ...(to.phone && {phone: to.phone}), ...(isDelivery && {line1: to.line1, line2: to.line2})});
+  }
+  if (isDelivery && postcode) {
+    write('postcode', postcode);
+  }
+  if (note) {
+    write('note', note);
+  }
+}
+
 /** Has element, postcode(), correct(postcode), service(kind), and read(): {deliverTo, note}, or null if something is missing. */
 export function deliveryForm(service, moved) {
   const kept = read('details', {});
@@ -81,8 +95,8 @@ function followPostcode(input, show, moved) {
   const changed = () => {
     if (input.value.trim()) {
       suggest();
-      moved();
     }
+    moved();
   };
   input.addEventListener('input', () => {
     clearTimeout(timer);

@@ -2,15 +2,16 @@
 
 import {get} from './api.js';
 import {fill, h, notice} from './dom.js';
-import {add, amount, basketNow, basketPence, mayFill, onBasket, setNote} from './customer-basket.js';
+import {add, amount, basketNow, basketPence, headingOf, mayFill, onBasket, setNote} from './customer-basket.js';
 import {dishDialog} from './customer-dish.js';
 import {askFacts, lineFacts, profileOf} from './customer-facts.js';
 import {favouriteIds, heart} from './customer-favourites.js';
 import {delivers, tags} from './customer-restaurants.js';
 import {rememberPostcode} from './customer-start.js';
+import {slotsOf} from './customer-time.js';
 import {allergensOf, askBy, call, facts} from './dish-facts.js';
-import {clock, money, plural, rating, typed, when, word} from './format.js';
-import {momentOf, openingOf} from './opening.js';
+import {clock, dishName, money, plural, rating, typed, when, word} from './format.js';
+import {dateOf, momentOf, openingOf} from './opening.js';
 import {address} from './router.js';
 import {read} from './store.js';
 
@@ -24,6 +25,7 @@ export async function menuView({argument: id, query, leaving}) {
   const found = get(path);
   const [restaurant, menu, reviews, favourites, profile] = await Promise.all([
     found, get(`${path}/menu`), get(`${path}/reviews?limit=${REVIEWS}`), favouriteIds(), found.then(profileOf)]);
+  const whenOpen = !restaurant.openNow && await closed(restaurant, postcode, leaving);
   const said = h('p', {role: 'status', class: 'unseen', id: 'added'});
   const basket = h('aside', {class: 'panel basket', 'aria-label': 'Basket'});
   const short = h('p', {class: 'to-basket'});
@@ -45,13 +47,21 @@ export async function menuView({argument: id, query, leaving}) {
       ` · ${restaurant.etaMinutes.join('–')} min`),
     tags(restaurant), about(profile),
     menu.demo && notice('warn', h('p', {}, 'Demo menu: dishes, prices and allergens are invented. Do not rely on them if you have an allergy.')),
-    !restaurant.openNow && notice('warn', h('p', {}, `${openingOf(restaurant)}. ${restaurant.opensAt ? 'You can order for later.' : 'You cannot order here at the moment.'}`)),
+    whenOpen,
     said,
     h('div', {class: 'menu'},
       h('div', {}, categories({...restaurant, demo: menu.demo}, menu, profile.phone, said), reviewList(reviews)),
       basket),
     short,
   ];
+}
+
+/** Offers an order for later only if there is a time for it. */
+async function closed(restaurant, postcode, leaving) {
+  const to = restaurant.services?.includes('COLLECTION') ? '' : postcode;
+  const slots = restaurant.opensAt && await slotsOf(restaurant.id, dateOf(restaurant.opensAt), to, leaving);
+  return notice('warn', h('p', {id: 'closed'}, `${openingOf(restaurant)}.`,
+    slots?.length > 0 && ' You can order for later.', !restaurant.opensAt && ' You cannot order here at the moment.'));
 }
 
 function heartHere(restaurant, favourites) {
@@ -78,11 +88,11 @@ function categories(restaurant, menu, phone, said) {
       }}, category.name))),
     menu.categories.map((category, index) => h('section', {'aria-labelledby': `category-${index}`},
       h('h2', {id: `category-${index}`, tabindex: -1}, category.name),
-      h('ul', {class: 'plain'}, category.items.map(dish => dishRow(restaurant, dish, phone, said))))),
+      h('ul', {class: 'plain'}, category.items.map(dish => dishRow(restaurant, menu, dish, phone, said))))),
   ];
 }
 
-function dishRow(restaurant, dish, phone, said) {
+function dishRow(restaurant, menu, dish, phone, said) {
   const gone = !dish.inStock || dish.portionsLeft === 0;
   const choose = async () => {
     if (!(await mayFill(restaurant))) {
@@ -90,7 +100,7 @@ function dishRow(restaurant, dish, phone, said) {
     }
     const line = dish.options.length ? await dishDialog(dish, phone) : plain(dish);
     if (line) {
-      said.textContent = add(restaurant, line) ? `${line.quantity} × ${dish.name} is in the basket.`
+      said.textContent = add(restaurant, {...line, heading: headingOf(menu, dish)}) ? `${line.quantity} × ${dish.name} is in the basket.`
         : 'The basket is full. Place this order first.';
     }
   };
@@ -129,14 +139,14 @@ function basketLines(restaurant, show) {
 /** The lines of the basket with their buttons, for the menu and the checkout. */
 export function lineList(basket, changed, withNotes = false) {
   return h('ul', {class: 'plain'}, basket.lines.map((line, index) => h('li', {class: 'line'},
-    h('span', {}, line.name, line.choiceNames.length > 0 && h('span', {class: 'soft small'}, ` ${line.choiceNames.join(', ')}`),
+    h('span', {}, dishName(line), line.choiceNames.length > 0 && h('span', {class: 'soft small'}, ` ${line.choiceNames.join(', ')}`),
       h('span', {class: 'line-facts'}, lineFacts(basket.restaurantId, line))),
     h('span', {}, money(line.unitPence * line.quantity)),
     h('span', {class: 'tune'}, amount(line, index, changed), withNotes && noteOf(line, index)))));
 }
 
 const noteOf = (line, index) => h('input', {class: 'for-dish', value: line.note ?? '', maxlength: 200, placeholder: 'Note, as in: no onions',
-  'aria-label': `Note for ${line.name}`, onchange: event => setNote(index, event.target.value.trim())});
+  'aria-label': `Note for ${dishName(line)}`, onchange: event => setNote(index, event.target.value.trim())});
 
 function reviewList(reviews) {
   return h('section', {'aria-labelledby': 'reviews'},

@@ -9,13 +9,15 @@ import {reorder} from './customer-orders.js';
 import {reviewForm, talk} from './customer-talk.js';
 import {button, fill, h, notice, parts} from './dom.js';
 import {askBy, facts} from './dish-facts.js';
-import {clock, isOver, money, statusText, typed, when} from './format.js';
+import {clock, dishName, isOver, money, statusText, when} from './format.js';
 import {lastOf} from './old-browsers.js';
 import {failure} from './router.js';
 import {follow} from './stream-lists.js';
 
 const STEPS = ['PLACED', 'ACCEPTED', 'PREPARING', 'READY', 'OUT_FOR_DELIVERY', 'COMPLETED'];
 const SHORT = {PLACED: 'Placed', ACCEPTED: 'Accepted', PREPARING: 'Preparing', READY: 'Ready', OUT_FOR_DELIVERY: 'On its way', COMPLETED: 'Completed'};
+// Also after a refusal, when the connection is fine.
+const LIVE = {live: 'Live: this page updates by itself.', waiting: 'No updates at the moment: trying again …'};
 
 export async function orderView({argument: id, leaving, again}) {
   const path = `/v1/orders/${encodeURIComponent(id)}`;
@@ -37,7 +39,7 @@ export async function orderView({argument: id, leaving, again}) {
     if (status.textContent !== text) {
       status.textContent = text;
     }
-    fill(state, progressOf(now), trouble(now), pending(now));
+    fill(state, progressOf(now), trouble(now), !isOver(now.status) && pending(now));
     fill(events, now.events.map(happened));
     const ordered = JSON.stringify(now.lines);
     if (lines !== ordered) {
@@ -67,7 +69,7 @@ export async function orderView({argument: id, leaving, again}) {
           live.textContent = '';
         }
       },
-      state: now => (live.textContent = now === 'live' ? 'Live: this page updates by itself.' : 'Connection lost: trying again …'),
+      state: now => (live.textContent = LIVE[now]),
       refused: problem => {
         live.textContent = '';
         fill(state, failure(problem, again));
@@ -100,21 +102,26 @@ function progressOf(order) {
 }
 
 function expected({status, arrival, readyAt, service}) {
+  const isCooked = status === 'READY' || status === 'OUT_FOR_DELIVERY';
+  if (isCooked && service === 'COLLECTION') {
+    return h('p', {}, 'You can collect it now.');
+  }
   if (arrival) {
     const what = status === 'PLACED' ? 'Expected ' : service === 'DELIVERY' ? 'Arrives ' : 'Ready ';
     return h('p', {id: 'arrival'}, what, h('time', {datetime: arrival.from}, when(arrival.from)), `–${clock(arrival.to)}.`);
   }
-  return readyAt && h('p', {}, 'Ready at about ', h('time', {datetime: readyAt}, when(readyAt)), '.');
+  return readyAt && !isCooked && h('p', {}, 'Ready at about ', h('time', {datetime: readyAt}, when(readyAt)), '.');
 }
 
 function trouble(order) {
   const last = lastOf(order.events);
   if (isOver(order.status) && order.status !== 'COMPLETED') {
     const reason = lastOf(order.events.filter(event => event.status === order.status))?.reason;
-    return notice('bad', h('p', {class: 'typed'}, statusText(order.status), reason ? `: ${reason}` : '.'));
+    return reason ? notice('bad', h('p', {class: 'typed'}, `Reason: ${reason}`)) : null;
   }
   if (last.status === 'SHORTENED') {
-    return notice('warn', h('p', {class: 'typed'}, 'The restaurant has taken dishes off your order', last.reason ? `: ${last.reason}` : '.', ' You can still cancel it.'));
+    return notice('warn', h('p', {class: 'typed'}, 'The restaurant has taken dishes off your order', last.reason ? `: ${last.reason}` : '.'),
+      mayCancel(order) && h('p', {}, 'You can still cancel it.'));
   }
   return last.status === 'DELAYED' ? notice('warn', h('p', {class: 'typed'}, 'It will take longer', last.reason ? `: ${last.reason}` : '.')) : null;
 }
@@ -129,7 +136,7 @@ function pending(order) {
 }
 
 const happened = event => h('li', {class: 'typed'}, h('time', {datetime: event.at}, when(event.at)),
-  ` ${statusText(event.status)} (by ${event.by})`, event.reason && `: ${event.reason}`);
+  ` ${statusText(event.status)}`, event.by !== 'system' && ` (by the ${event.by})`, event.reason && `: ${event.reason}`);
 
 function commands(path, order, actions, leaving) {
   const said = h('div', {'aria-live': 'assertive'});
@@ -162,7 +169,7 @@ function receipt(order, phone) {
   return [
     h('h2', {}, 'What was ordered'),
     h('ul', {class: 'plain'}, order.lines.map(line => h('li', {class: 'line'},
-      h('span', {}, `${line.quantity} × ${typed(line.name)}`, line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.join(', ')}`),
+      h('span', {}, `${line.quantity} × ${dishName(line)}`, line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.join(', ')}`),
         line.ordered > line.quantity && h('strong', {class: 'small'}, ` (you ordered ${line.ordered})`), line.note && h('span', {class: 'small'}, ' ', h('bdi', {}, line.note)),
         h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, askBy(phone)))),
       h('span', {}, money(line.linePence))))),

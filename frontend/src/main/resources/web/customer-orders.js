@@ -2,9 +2,10 @@
 
 import {account, get, withQuery} from './api.js';
 import {isOpenOrder} from './customer-placing.js';
-import {keep, mayFill} from './customer-basket.js';
+import {headingOf, keep, mayFill} from './customer-basket.js';
+import {offerDetails} from './customer-details.js';
 import {button, fill, h, notice} from './dom.js';
-import {isOver, money, statusText, typed, when} from './format.js';
+import {dishName, isOver, money, statusText, when} from './format.js';
 import {address, go} from './router.js';
 import {write} from './store.js';
 
@@ -34,28 +35,30 @@ function card(order, leaving) {
       h('h2', {}, h('a', {href: address('order', order.id)}, order.restaurantName)),
       h('span', {class: `tag ${isOver(order.status) ? '' : 'good'}`}, statusText(order.status))),
     h('p', {class: 'soft small'}, `${order.number} · ${when(order.placedAt)} · ${money(order.totalPence)} · `,
-      order.lines.map(line => `${line.quantity} × ${typed(line.name)}`).join(', ')),
+      order.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
     said,
     h('p', {class: 'actions'}, button('Order again', () => reorder(order.id, said, leaving),
       {class: 'quiet', 'aria-label': `Order again from ${order.restaurantName}`})));
 }
 
-/** Fills the basket with those dishes of an order that are still available, and opens the checkout. */
+/** Fills the basket with those dishes of an order that are still available, and opens the checkout with its address and notes. */
 export async function reorder(orderId, said, leaving) {
   try {
-    const today = await get(`/v1/orders/${encodeURIComponent(orderId)}/basket`);
+    const old = `/v1/orders/${encodeURIComponent(orderId)}`;
+    const [order, today] = await Promise.all([get(old), get(`${old}/basket`)]);
     const path = `/v1/restaurants/${encodeURIComponent(today.request.restaurantId)}`;
     const [restaurant, menu] = await Promise.all([get(path), get(`${path}/menu`)]);
     if (leaving.aborted || !(await mayFill(restaurant)) || leaving.aborted) {
       return;
     }
     const dishes = new Map(menu.categories.flatMap(category => category.items).map(dish => [dish.id, dish]));
-    const lines = (today.request.lines ?? []).filter(line => dishes.has(line.itemId)).map(line => lineOf(line, dishes.get(line.itemId)));
+    const lines = (today.request.lines ?? []).filter(line => dishes.has(line.itemId)).map(line => lineOf(line, dishes.get(line.itemId), menu));
     if (lines.length === 0) {
       throw new Error(`${restaurant.name} no longer has any of these dishes.`);
     }
     keep({restaurantId: restaurant.id, restaurantName: restaurant.name, services: restaurant.services, etaMinutes: restaurant.etaMinutes,
-      demo: menu.demo, lines});
+      demo: menu.demo, lines, isAgain: true});
+    offerDetails(order);
     write('missing', today.missing.map(gone => gone.choice ? `${gone.name} (${gone.choice})` : gone.name));
     write('checkout', {service: today.request.service, voucher: '', tipPence: 0});
     go(address('checkout'));
@@ -64,8 +67,8 @@ export async function reorder(orderId, said, leaving) {
   }
 }
 
-function lineOf({itemId, quantity, choices, note}, dish) {
+function lineOf({itemId, quantity, choices, note}, dish, menu) {
   const chosen = dish.options.flatMap(option => option.choices).filter(choice => (choices ?? []).includes(choice.id));
-  return {itemId, name: dish.name, quantity, choices: choices ?? [], note, choiceNames: chosen.map(choice => choice.name),
+  return {itemId, name: dish.name, heading: headingOf(menu, dish), quantity, choices: choices ?? [], note, choiceNames: chosen.map(choice => choice.name),
     unitPence: chosen.reduce((sum, choice) => sum + choice.pricePence, dish.pricePence)};
 }

@@ -29,6 +29,9 @@ const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 /** People's words inside a sentence: Arabic or Hebrew must not move the numbers around it. */
 export const typed = text => RIGHT_TO_LEFT.test(text) ? `\u2068${text}\u2069` : text;
 
+/** The dish of a line, with its heading if another dish has the same name. */
+export const dishName = ({name, heading}) => heading ? `${typed(name)} (${typed(heading)})` : typed(name);
+
 /** The minutes and seconds that are left, like 8:05; 0:00 if the time is over. */
 export function clockLeft(millis) {
   const seconds = Math.max(0, Math.floor(millis / 1000));

@@ -21,7 +21,7 @@ export function connectionNow() {
   return connection;
 }
 
-/** Calls the listener with the state: fine, elsewhere (using another front end) or none (no answer; retrying). */
+/** Calls the listener with the state: fine, elsewhere (using another front end), none (no answer) or unable (only refusals). */
 export function onConnection(listener) {
   listeners.add(listener);
   listener(connection);
@@ -41,15 +41,15 @@ export function answered(from) {
   }
 }
 
-/** Called when a front end did not answer. The next call goes to the next one in the list. */
-export function failed(from) {
+/** Called when a front end did not answer, or said that it cannot serve. The next call goes to the next one in the list. */
+export function failed(from, hasRefused = false) {
   if (from !== current) {
     return;
   }
   const all = known();
   current = all[(all.indexOf(from) + 1) % all.length];
   if (all.length === 1 || current === location.origin) {
-    say('none');
+    say(hasRefused ? 'unable' : 'none');
   }
 }
 

@@ -31,8 +31,5 @@ export function dayOf(instant, now = new Date()) {
 /** "Opens 17:00", or "Closed now" if it is not known when. */
 export const openingOf = ({opensAt}, now = new Date()) => opensAt ? `Opens ${momentOf(opensAt, now)}` : 'Closed now';
 
-/** Restaurants count a night to the evening before: their day ends at 04:00. */
-const NIGHT_MILLIS = 4 * 3_600_000;
-
-/** Today as restaurants count it, like 2026-12-25. */
-export const today = (now = Date.now()) => DAY.format(new Date(now - NIGHT_MILLIS));
+/** Today as restaurants count it, like 2026-12-25. A night belongs to the evening before, until London's clocks show 04:00. */
+export const today = (now = Date.now()) => dateOf(CLOCK.format(now) < '04:00' ? Date.parse(`${dateOf(now)}T12:00Z`) - DAY_MILLIS : now);

@@ -45,7 +45,7 @@ export async function readStream(watches, tell, signal) {
         continue;
       }
     } else if (problem) {
-      failed(from);
+      failed(from, problem instanceof Problem);
     }
     // Random, so that the pages of a front end that has died do not all come to the next one at once.
     const millis = (problem?.waitMillis ?? 0) + Math.min(WAIT_MILLIS * 2 ** tries++, WAIT_MILLIS_MAX) * (0.25 + Math.random());

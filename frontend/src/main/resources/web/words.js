@@ -20,7 +20,7 @@ const WORDS = {
   OVERLOADED: 'The service is very busy. Nothing was changed. Try again in a moment.',
   NO_REPLICA_AVAILABLE: 'The service is not available. Nothing was changed. Try again soon.',
   NOT_COVERED: 'Your latest changes are still on their way. Nothing was changed. Try again in a moment.',
-  NO_MAJORITY: 'This is not possible at the moment. Nothing was changed. Try again later. You can still order without a voucher.',
+  NO_MAJORITY: 'This is not possible at the moment. Nothing was changed. Try again later.',
   UPGRADE_UNDER_WAY: 'This is not possible while the service is being updated. Try again later.',
   OUTCOME_UNKNOWN: 'We do not know yet whether this was done. Try again; it cannot be done twice.',
   INSUFFICIENT_STORAGE: 'New orders and changes are not possible at the moment. Nothing was changed. Try again later.',

@@ -1,0 +1,131 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+
+/**
+ * A customer who comes back: to order the same again, on another device, or after Safari has
+ * emptied its storage.
+ */
+class CustomerReturnsTest {
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+
+  @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
+  private final String home = cluster.frontEnd(1);
+
+  @Test
+  void order_again_brings_back_the_notes_to_keep_or_change() {
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    browser.type(".for-dish", "No sesame");
+    browser.type("#deliver-note", "Nut allergy");
+    browser.click("#place");
+    Customer.placed(browser);
+
+    browser.click("#reorder");
+    browser.find("#again");
+    assertThat(value("#deliver-note")).isEqualTo("Nut allergy");
+    assertThat(value(".for-dish")).isEqualTo("No sesame");
+    browser.find("#deliver-note").sendKeys(", severe");
+    browser.click("#place:enabled");
+    Customer.placed(browser);
+    browser.awaitText("aside", "Note: Nut allergy, severe");
+    browser.awaitText("aside", "No sesame");
+  }
+
+  @Test
+  void order_again_on_a_second_device_offers_the_old_address() {
+    Workers.account(home, "Ann", "CUSTOMER");
+    Workers.order(home, Workers.session(home, "Ann"), "Nut allergy");
+    enter("Ann", "Log in");
+    browser.click("#orders button");
+    browser.awaitText("#place", "Place order for");
+    assertThat(
+            Stream.of("name", "phone", "postcode", "line1", "note")
+                .map(each -> value("#deliver-" + each)))
+        .containsExactly(
+            "Ada King", "0191 496 0000", Customer.POSTCODE, "1 North Road", "Nut allergy");
+    browser.picture("order-again");
+    Workers.look(browser, "the checkout of an order again");
+  }
+
+  @Test
+  void a_collection_that_is_ordered_again_offers_no_address() {
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    browser.click("input[value=COLLECTION]");
+    browser.type("#deliver-name", "Ada King");
+    browser.click("#place:enabled");
+    Customer.placed(browser);
+    browser.click("#reorder");
+    browser.click("input[value=DELIVERY]");
+    assertThat(value("#deliver-name")).isEqualTo("Ada King");
+    assertThat(value("#deliver-line1")).isEmpty();
+  }
+
+  @Test
+  void a_guest_survives_the_loss_of_the_storage() {
+    String order = Customer.order(browser, home);
+    loseStorage();
+    browser.find("#orders a[href*='" + order + "']");
+    assertThat(browser.run("return document.cookie")).isEqualTo("");
+  }
+
+  @Test
+  void a_guest_from_before_the_cookie_gets_one_at_the_next_visit() {
+    String order = Customer.order(browser, home);
+    browser.driver().manage().deleteAllCookies();
+    browser.driver().navigate().refresh();
+    await().until(this::hasCookie);
+    loseStorage();
+    browser.find("#orders a[href*='" + order + "']");
+  }
+
+  @Test
+  void the_cookie_does_not_bring_back_a_guest_who_has_signed_up_and_logged_out() {
+    Customer.order(browser, home);
+    enter("Bea", "Sign up");
+    browser.find("#orders a");
+    await().until(() -> !hasCookie());
+    browser.visit(home + "/#/account");
+    browser.click(".who button");
+    browser.find("form.login");
+    loseStorage();
+    browser.awaitShown("None yet");
+  }
+
+  private boolean hasCookie() {
+    return browser.driver().manage().getCookieNamed("Grapevine-Guest") != null;
+  }
+
+  /** From a page without scripts, so that nothing is written again. */
+  private void loseStorage() {
+    browser.visit(home + "/healthz");
+    browser.run("localStorage.clear()");
+    browser.visit(home + "/#/orders");
+  }
+
+  private void enter(String name, String button) {
+    browser.visit(home + "/#/account");
+    browser.type("input[name=name]", name);
+    browser.type("input[name=password]", Workers.PASSWORD);
+    browser.driver().findElement(By.xpath("//button[.='" + button + "']")).click();
+  }
+
+  private String value(String css) {
+    return browser.find(css).getDomProperty("value");
+  }
+}

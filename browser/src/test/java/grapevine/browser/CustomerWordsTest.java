@@ -1,0 +1,163 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The pages of customers and couriers say only what is true, and offer only what would be taken.
+ */
+class CustomerWordsTest {
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+
+  private static String home;
+  private static String[] owner;
+  @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
+
+  @BeforeAll
+  static void createAccounts() {
+    home = cluster.frontEnd(1);
+    Workers.owner(home, "Olga");
+    Workers.account(home, "Cora", "COURIER");
+    owner = Workers.session(home, "Olga");
+  }
+
+  @Test
+  void no_error_is_shown_before_the_customer_has_typed() {
+    browser.visit(home + "/#/menu/" + Customer.RESTAURANT);
+    Customer.addDishes(browser);
+    browser.click(".to-basket .button");
+    browser.find("#needs-postcode");
+    assertThat(browser.count(".notice.bad, [aria-invalid], #total")).isZero();
+    browser.click("#day option:nth-child(2)");
+    browser.awaitText("#time", "Postcode first");
+    browser.type("#deliver-postcode", "DH");
+    browser.awaitText(".quote .notice.bad", "like DH1 3LE");
+    browser.type("#deliver-postcode", Customer.POSTCODE);
+    browser.find("#place:enabled");
+    assertThat(browser.find(".quote").getText()).doesNotContain("like DH1 3LE");
+  }
+
+  @Test
+  void a_cancelled_order_is_called_neither_safe_nor_confirmed() {
+    Customer.order(browser, home);
+    browser.find("#settled");
+    browser.click("#cancel");
+    browser.click("dialog .main");
+    browser.awaitText("#status", "Cancelled");
+    assertThat(browser.find("main").getText())
+        .doesNotContain("safe", "confirmed", "received")
+        .containsOnlyOnce("Cancelled");
+    browser.picture("cancelled");
+  }
+
+  @Test
+  void a_courier_sees_the_number_of_dishes_and_no_estimate_for_food_that_is_ready() {
+    String order = Workers.order(home, owner);
+    int dishes = Workers.seen(home, order, owner).at("/lines/0/quantity").asInt();
+    Instant readyAt = Instant.now().plus(Duration.ofMinutes(20));
+    Customer.post(
+        home + "/v1/orders/" + order + "/accept", "{\"readyAt\":\"" + readyAt + "\"}", owner);
+    Workers.logIn(browser, home + "/courier", "Cora");
+    browser.awaitText(Workers.card(order), dishes + " dishes");
+    browser.awaitText(Workers.card(order), "accepted, ready at");
+    Workers.move(home, order, "prepare", owner);
+    Workers.move(home, order, "ready", owner);
+    browser.awaitTrue(
+        "/, ready$/.test(document.querySelector(\""
+            + Workers.card(order)
+            + " .small\").textContent)");
+    browser.click(Workers.press(order, "claim"));
+    browser.awaitText("#mine " + Workers.card(order), "Ready");
+    assertThat(browser.find("#mine").getText()).doesNotContain("ready at");
+  }
+
+  @Test
+  void a_refusal_is_not_called_a_lost_connection() {
+    browser.beforePages(
+        StreamTap.SCRIPT
+            + "tap.refuse = () => tap.problem(503, {code: 'NO_REPLICA_AVAILABLE', retryable: true});");
+    Customer.order(browser, home);
+    browser.awaitText("#live", "No updates at the moment");
+    browser.awaitText("#banner", "The service is not available");
+    browser.run("tap.refuse = () => { throw new TypeError('no network'); }");
+    browser.awaitText("#banner", "There is no connection", Duration.ofSeconds(30));
+  }
+
+  @Test
+  void a_closed_restaurant_is_offered_for_later_but_not_for_now() {
+    Instant until = Instant.now().plus(Duration.ofHours(2)).truncatedTo(ChronoUnit.SECONDS);
+    pause("\"" + until + "\"");
+    try {
+      Customer.fillBasket(browser, home);
+      browser.awaitText("#closed", "You can order for later.");
+      Customer.toCheckout(browser);
+      browser.find("#time:required:invalid");
+      assertThat(browser.find("#time").getText()).doesNotContain("Soonest");
+      assertThat(browser.find(".pay").getText()).doesNotContain("min");
+      browser.picture("closed-now");
+      browser.click("#day option:nth-child(3)");
+      browser.find("#place:enabled");
+    } finally {
+      pause("null");
+    }
+  }
+
+  @Test
+  void no_order_for_later_is_offered_without_a_time_for_it() {
+    Instant until = Instant.now().plus(Duration.ofHours(2)).truncatedTo(ChronoUnit.SECONDS);
+    pause("\"" + until + "\"");
+    put("/slots", "{\"perQuarter\":0}");
+    try {
+      browser.visit(home + "/#/menu/" + Customer.RESTAURANT);
+      assertThat(browser.find("#closed").getText()).startsWith("Opens").doesNotContain("later");
+    } finally {
+      put("/slots", "{\"perQuarter\":null}");
+      pause("null");
+    }
+  }
+
+  @Test
+  void a_time_that_has_passed_since_it_was_chosen_is_not_shown_as_soonest() {
+    Customer.fillBasket(browser, home);
+    browser.run(
+        "localStorage.setItem('grapevine.checkout', JSON.stringify({service: 'DELIVERY', voucher: '', tipPence: 0,"
+            + " wantedAt: '2020-01-01T19:00:00Z'}))");
+    Customer.toCheckout(browser);
+    browser.awaitText("#time option:checked", "no longer free");
+    browser.click("#time option[value='']");
+    browser.find("#place:enabled");
+  }
+
+  @Test
+  void a_restaurants_day_ends_at_four_also_when_the_clocks_change() {
+    browser.visit(home + "/");
+    Object days =
+        browser.run(
+            "const {today} = await import('/assets/opening.js');"
+                + " return ['2026-10-25T03:59Z', '2026-10-25T04:00Z', '2026-03-29T02:59Z', '2026-03-29T03:00Z']"
+                + ".map(at => today(Date.parse(at))).join(' ')");
+    assertThat(days).isEqualTo("2026-10-24 2026-10-25 2026-03-28 2026-03-29");
+  }
+
+  private static void pause(String until) {
+    put("/pause", "{\"until\":" + until + "}");
+  }
+
+  private static void put(String path, String json) {
+    Customer.send("PUT", home + "/v1/restaurants/" + Customer.RESTAURANT + path, json, owner);
+    cluster.awaitConvergence();
+  }
+}

@@ -202,6 +202,9 @@ final class Claims {
     Set<String> denied = new HashSet<>();
     for (int column : columns.all(Use.DIET)) {
       String cell = row.cell(column);
+      if (cell.isBlank()) {
+        continue;
+      }
       String marked = dietMarks.get(column);
       Diets.Stated stated = Diets.read(cell, isTags(column) ? Map.of() : letters);
       if (marked == null) {

@@ -127,7 +127,10 @@ final class Columns {
 
   /** Does nothing for -1, for a column that is taken, or where the owner has chosen. */
   void take(int column, Use use) {
-    if (column >= 0 && !isTaken(column) && !isChosen(use)) {
+    if (column >= 0
+        && !isTaken(column)
+        && !isChosen(use)
+        && all(use).size() < Limits.COLUMNS_A_USE) {
       uses.put(column, use);
       byUse.computeIfAbsent(use, any -> new ArrayList<>()).add(column);
     }
@@ -136,8 +139,8 @@ final class Columns {
   /** Like {@link #take}, where the column's name leaves a doubt. */
   void guess(int column, Use use) {
     if (column >= 0 && !isTaken(column) && !isChosen(use)) {
-      guessed.add(column);
       take(column, use);
+      guessed.add(column);
     }
   }
 
@@ -182,6 +185,6 @@ final class Columns {
         Texts.shown(name(column).written()),
         Texts.shown(example),
         uses.get(column),
-        guessed.contains(column));
+        isTaken(column) && guessed.contains(column));
   }
 }

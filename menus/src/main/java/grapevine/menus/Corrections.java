@@ -13,15 +13,15 @@ import java.util.Map;
  */
 public record Corrections(String sheet, Map<Use, List<String>> columns) {
   public static final Corrections NONE = new Corrections(null, Map.of());
-  private static final int COLUMNS_MAX = 50;
 
   /**
    * @param columns each like "name=Entry" or "diet=none"
    * @throws IllegalArgumentException if one is written otherwise; the message is for the owner
    */
   public static Corrections of(String sheet, List<String> columns) {
-    if (columns.size() > COLUMNS_MAX) {
-      throw new IllegalArgumentException("At most " + COLUMNS_MAX + " columns can be chosen.");
+    if (columns.size() > Limits.COLUMNS_A_USE) {
+      throw new IllegalArgumentException(
+          "At most " + Limits.COLUMNS_A_USE + " columns can be chosen.");
     }
     Map<Use, List<String>> chosen = new EnumMap<>(Use.class);
     for (String choice : columns) {

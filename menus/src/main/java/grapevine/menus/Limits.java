@@ -18,6 +18,12 @@ final class Limits {
 
   static final int COLUMNS = 1_000;
 
+  /** Rows times columns. A file in which all rows are as long as the longest stays below it. */
+  static final int TABLE_CELLS = FILE_BYTES;
+
+  /** Columns for one use, such as a mark for each allergen. Others are named as unused. */
+  static final int COLUMNS_A_USE = 50;
+
   /** Cells of a spreadsheet, counted up to the last one of each row. */
   static final int CELLS = 300_000;
 

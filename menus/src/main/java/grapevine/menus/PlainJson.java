@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.menus.Reading.Kind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -48,6 +51,10 @@ final class PlainJson {
   private final Map<String, Boolean> arePrices = new HashMap<>();
   private final Map<String, ColumnName> names = new HashMap<>();
   private final List<Row> rows = new ArrayList<>();
+
+  /** What is known to hold dishes. Each level of the search asks again. */
+  private final Set<JsonNode> holders = Collections.newSetFromMap(new IdentityHashMap<>());
+
   private final Findings findings;
 
   /**
@@ -67,7 +74,8 @@ final class PlainJson {
   static List<Row> rows(JsonNode tree, Findings findings) {
     PlainJson reader = new PlainJson(findings);
     reader.hasPrices = reader.holdsDishes(tree);
-    reader.search(tree, new Around(null, null, false), false);
+    reader.search(
+        tree, new Around(null, reader.hasPrices ? null : Currencies.inFields(tree), false), false);
     if (!reader.rows.isEmpty()) {
       reader.rows.add(0, new Row(null, List.copyOf(reader.columns.values())));
     }
@@ -102,7 +110,7 @@ final class PlainJson {
     for (Map.Entry<String, JsonNode> field : node.properties()) {
       String stated = Currencies.inField(field.getKey(), field.getValue());
       stated =
-          stated != null || holdsDishes(field.getValue())
+          stated != null || !hasPrices || holdsDishes(field.getValue())
               ? stated
               : Currencies.inFields(field.getValue());
       currency = stated == null ? currency : stated;
@@ -131,8 +139,12 @@ final class PlainJson {
   }
 
   private boolean holdsDishes(JsonNode node) {
+    if (!node.isContainerNode() || holders.contains(node)) {
+      return node.isContainerNode();
+    }
     for (JsonNode part : node) {
       if ((node.isArray() && isDish(part)) || holdsDishes(part)) {
+        holders.add(node);
         return true;
       }
     }

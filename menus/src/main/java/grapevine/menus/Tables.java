@@ -107,6 +107,7 @@ final class Tables {
    * @param form null for a list made by hand
    */
   private MenuImport read(int names, Form form) {
+    Limits.atMost(Limits.TABLE_CELLS, (long) rows.size() * Row.width(rows));
     Row namesRow = names < 0 ? null : rows.get(names);
     Columns columns = new Columns(namesRow);
     boolean areChosenThere = columns.choose(corrections, Row.width(rows));

@@ -141,6 +141,13 @@ class HostileFilesTest {
   }
 
   @Test
+  void many_short_rows_below_many_columns_are_refused() {
+    String file = "Dish,Price" + ",Diet".repeat(990) + "\n" + "Pie,ask\n".repeat(19_000);
+
+    assertThat(read(file).refused()).isEqualTo(Refusal.TOO_LARGE);
+  }
+
+  @Test
   void more_than_a_thousand_dishes_are_refused() {
     assertThat(read(list(1_000)).dishes()).hasSize(1_000);
     assertThat(read(list(1_001)).refused()).isEqualTo(Refusal.TOO_MANY_DISHES);

@@ -44,7 +44,7 @@ export function acceptBar(tickets) {
     count() {
       const all = tickets().length;
       const rest = harmless().length;
-      const text = ticked().length ? `Accept ${ticked().length} chosen` : rest < all ? `Accept ${rest} without allergies` : `Accept all ${all}`;
+      const text = ticked().length ? `Accept ${ticked().length} chosen` : rest < all ? `Accept ${rest} without allergy notes` : `Accept all ${all}`;
       accept.hidden = rest < 2 && !ticked().length;
       if (accept.textContent !== text) {
         accept.textContent = text;

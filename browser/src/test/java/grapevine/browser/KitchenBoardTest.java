@@ -71,7 +71,7 @@ class KitchenBoardTest {
       Workers.order(
           home, customer, i % 6 == 2 ? "Nut free please" : i % 4 == 1 ? "Ring twice" : "");
     }
-    browser.awaitText("#accept-all", "Accept " + HARMLESS + " without allergies");
+    browser.awaitText("#accept-all", "Accept " + HARMLESS + " without allergy notes");
     browser.picture("kitchen");
     Object lowest =
         browser.run(
@@ -95,7 +95,7 @@ class KitchenBoardTest {
     String allergic = Workers.order(home, customer, "Nut free please");
     Workers.order(home, customer);
     Workers.order(home, customer);
-    browser.awaitText("#accept-all", "Accept 2 without allergies");
+    browser.awaitText("#accept-all", "Accept 2 without allergy notes");
     browser.click("#accept-all");
     awaitCount("[data-column=Accepted] li", 2);
     assertThat(browser.isShown("[data-column=New] " + Workers.card(allergic))).isTrue();

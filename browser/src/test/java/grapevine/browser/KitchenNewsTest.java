@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Keys;
 
 /** What a kitchen's page says of its orders, on the screen and on paper, is true and complete. */
 class KitchenNewsTest {
@@ -164,6 +166,57 @@ class KitchenNewsTest {
     browser.awaitText("#main", "You have 2 dishes.");
     assertThat(browser.find("[data-portions='" + main + "']").getDomProperty("value"))
         .isEqualTo("7");
+  }
+
+  @Test
+  void each_change_names_the_orders_that_it_affects_and_leads_to_them() {
+    Instant wanted = tomorrow();
+    String order = order(wanted);
+    String open = ".affected " + Workers.press(order, "open");
+    view("hours");
+    browser.click("#pause-day");
+    browser.awaitText("[aria-labelledby=pause-title]", "This affects 1 open order.");
+    browser.click("#resume");
+    browser.awaitGone(open);
+    List<String> days = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
+    days.forEach(day -> browser.type("#hours-" + day, "closed"));
+    browser.click("#save-hours");
+    browser.find("#hours-said " + open);
+    days.forEach(day -> browser.type("#hours-" + day, "00:00-00:00"));
+    browser.click("#save-hours");
+    browser.awaitText("#hours-said", "from now on");
+    browser.awaitGone(open);
+    // An order at midnight is cooked on the day before.
+    for (Instant day : List.of(wanted.minus(1, ChronoUnit.DAYS), wanted)) {
+      browser.click("#dates-add");
+      browser.run(
+          "document.activeElement.value = arguments[0]",
+          day.atZone(ZoneId.of("Europe/London")).toLocalDate().toString());
+    }
+    browser.click("#save-special");
+    browser.find("#special-said " + open);
+    owners(
+        "PUT",
+        "/hours",
+        "{\"hours\":" + owners("GET", "/hours", "").path("hours") + ",\"dates\":{}}");
+    view("profile");
+    browser.click("#delivery");
+    browser.click("#save-profile");
+    browser.find("#profile-said " + open);
+    browser.click("#delivery");
+    browser.click("#save-profile");
+    browser.awaitGone(open);
+    browser.click("#off");
+    browser.find(open);
+    Workers.look(browser, "affected orders");
+    browser.click(open);
+    browser.click(Workers.pressOpened(order, "reject-" + order));
+    browser.type("#reject-" + order + "-why", "We are closed" + Keys.ENTER);
+    browser.awaitText("[data-opened] .stands", "Declined");
+    browser.click(Workers.pressOpened(order, "close"));
+    browser.awaitText(".affected", "Declined");
+    browser.picture("kitchen-affected");
+    assertThat(browser.complaints()).isEmpty();
   }
 
   private void view(String name) {

@@ -8,6 +8,7 @@ import grapevine.api.internal.RequestFailed;
 import grapevine.client.api.GrapevineApi;
 import grapevine.client.dialogue.Chosen;
 import grapevine.client.dialogue.Prompt;
+import grapevine.client.text.AffectedText;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.Printable;
@@ -195,6 +196,8 @@ public final class KitchenDesk extends Desk {
     return moves()
         .write(
             key -> api().kitchen().set(restaurant, "pause", body, key),
-            answer -> KitchenText.pause(screen(), answer.json()));
+            answer ->
+                AffectedText.below(
+                    KitchenText.pause(screen(), answer.json()), screen(), answer.json()));
   }
 }

@@ -72,8 +72,7 @@ public final class OrderText {
 
   /** The name of a line's dish. It has a heading if the menu has another dish of that name. */
   public static String dish(JsonNode line) {
-    String heading = Printable.of(line, "heading");
-    return Printable.of(line, "name") + (heading.isEmpty() ? "" : " (" + heading + ")");
+    return QuoteText.name(line);
   }
 
   /** The order after placing it, or after repeating the request with the same key. */

@@ -1,8 +1,7 @@
 // Makes sure that a new order is noticed: it rings until somebody looks, and again shortly before the order expires.
 
 import {fill, h} from './dom.js';
-import {clock, plural} from './format.js';
-import {dishOf} from './kitchen-cards.js';
+import {clock, dishName, plural} from './format.js';
 import {ring, startReadiness} from './kitchen-ready.js';
 import {onOrders} from './kitchen-watch.js';
 import {address, place} from './router.js';
@@ -91,7 +90,7 @@ function message() {
   }
   const first = fresh[0];
   return h('p', {class: 'calling'},
-    fresh.length === 1 ? `New order ${first.number}: ${first.lines.map(line => `${line.quantity} × ${dishOf(line)}`).join(', ')}`
+    fresh.length === 1 ? `New order ${first.number}: ${first.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')}`
       : fresh.length ? `New orders: ${fresh.length}` : `${plural(waiting.length, 'order')} without an answer`,
     !isInbox && [' ', h('a', {href: address('inbox', known.id)}, 'Show')]);
 }

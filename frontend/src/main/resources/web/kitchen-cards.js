@@ -3,7 +3,7 @@
 import {newKey, post} from './api.js';
 import {facts} from './dish-facts.js';
 import {button, field, fill, h, notice} from './dom.js';
-import {clock, typed} from './format.js';
+import {clock, dishName, typed} from './format.js';
 
 /**
  * @param make (order) => {element, show(order)}
@@ -120,10 +120,9 @@ export function withReason(id, label, question, work) {
   return {open, form};
 }
 
-/** The name of a line's dish. It has a heading if the menu has another dish of that name. */
-export const dishOf = line => `${typed(line.name)}${line.heading ? ` (${typed(line.heading)})` : ''}`;
+export {dishName as dishOf};
 
-export const withChoices = line => `${dishOf(line)}${line.choices.length ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
+export const withChoices = line => `${dishName(line)}${line.choices.length ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
 
 /** The newest event with the order's status. */
 export const lastStep = order => order.events.filter(event => event.status === order.status).pop();
@@ -144,7 +143,7 @@ export function courierOf(order) {
 /** When the food is promised, as long as that is still to come. */
 export const dueAt = order => ['ACCEPTED', 'PREPARING'].includes(order.status) ? order.readyAt : null;
 
-export const linesOf = order => h('ul', {}, order.lines.map(line => h('li', {}, `${line.quantity} × ${dishOf(line)}`,
+export const linesOf = order => h('ul', {}, order.lines.map(line => h('li', {}, `${line.quantity} × ${dishName(line)}`,
   line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.map(typed).join(', ')}`),
   line.ordered > line.quantity && h('span', {class: 'soft small'}, ` (was ${line.ordered})`), line.note && h('p', {class: 'typed'}, h('strong', {}, line.note)),
   h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, 'Allergens not stated')))));

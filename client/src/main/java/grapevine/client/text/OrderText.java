@@ -72,7 +72,8 @@ public final class OrderText {
 
   /** The name of a line's dish. It has a heading if the menu has another dish of that name. */
   public static String dish(JsonNode line) {
-    return QuoteText.name(line);
+    String heading = Printable.of(line, "heading");
+    return Printable.of(line, "name") + (heading.isEmpty() ? "" : " (" + heading + ")");
   }
 
   /** The order after placing it, or after repeating the request with the same key. */

@@ -1709,6 +1709,8 @@ paths:
     get:
       tags: [accounts]
       summary: Your identity
+      description: It returns the guest that you sent, as a header and as a renewed cookie. If that guest is sent as a header and belongs to the
+        account that is logged in, it removes the cookie instead.
       x-roles: [anybody]
       responses:
         '200':

@@ -120,8 +120,6 @@ export function withReason(id, label, question, work) {
   return {open, form};
 }
 
-export {dishName as dishOf};
-
 export const withChoices = line => `${dishName(line)}${line.choices.length ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
 
 /** The newest event with the order's status. */

@@ -2,9 +2,8 @@
 
 import {get, withQuery} from './api.js';
 import {button, field, fill, h, notice} from './dom.js';
-import {money, plural, statusText, when} from './format.js';
+import {dishName, money, plural, statusText, when} from './format.js';
 import {settings} from './kitchen-accept.js';
-import {dishOf} from './kitchen-cards.js';
 import {openOrder} from './kitchen-open.js';
 import {today} from './opening.js';
 import {progress} from './router.js';
@@ -43,7 +42,7 @@ function row(order) {
   return h('li', {class: 'line', 'data-order': order.id},
     button(order.number, () => openOrder(order, settings().minutes), {class: 'quiet', 'data-do': 'open', 'aria-haspopup': 'dialog'}),
     h('span', {}, h('bdi', {}, order.deliverTo?.name ?? 'No name'), ` · ${when(order.placedAt)} · ${money(order.totalPence)} · ${statusText(order.status)}`,
-      h('span', {class: 'soft small'}, ` ${order.lines.map(line => `${line.quantity} × ${dishOf(line)}`).join(', ')}`)));
+      h('span', {class: 'soft small'}, ` ${order.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')}`)));
 }
 
 function takings(path, leaving) {
@@ -105,6 +104,6 @@ function table(sum) {
         line('Delivery fees in it', '', sum.deliveryFeePence), line('Tips in it', '', sum.tipPence), line('Vouchers taken off', '', sum.discountPence))),
     h('p', {class: 'small'}, `${plural(sum.open, 'order')} not finished, ${sum.lost} lost: expired, rejected, cancelled or not delivered.`),
     sum.dishes.length > 0 && h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), h('th', {class: 'figure'}, 'Sold'), h('th', {class: 'figure'}, 'Sum'))),
-      h('tbody', {}, sum.dishes.map(dish => line(dishOf(dish), dish.quantity, dish.totalPence)))),
+      h('tbody', {}, sum.dishes.map(dish => line(dishName(dish), dish.quantity, dish.totalPence)))),
   ];
 }

@@ -18,7 +18,8 @@ package grapevine.common.release;
  *   <li>4: processes have certificates, and encrypt all connections between them.
  *   <li>5: processes can be invited instead of having the cluster key, and be shut out again.
  *   <li>6: deliveries say where they are picked up; front ends read all that is watched in batches;
- *       lines of orders have headings.
+ *       lines of orders have headings; orders give back what they took; vouchers are found wherever
+ *       their dashes are.
  * </ul>
  */
 public final class FeatureLevel {

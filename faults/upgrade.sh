@@ -13,28 +13,20 @@ Example:
 default_cycles=1 most_cycles=1000
 held_back=''
 readonly released=${RELEASED:-cb231e3} # a version in use; this version must read its files and messages
-declare -Ar levels=([5558f39]=1 [cb231e3]=5)
 
 # shellcheck source=faults/lib.sh
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/lib.sh"
+# shellcheck source=faults/releases.sh
+. "$root/faults/releases.sh"
 readonly old=$root/target/release-$released restaurant=dh1-3le-burger dish=classic-beef-burger
 
 need_more() {
-  need_command git git
   [ -n "${levels[$released]-}" ] || wrong "RELEASED must be one of ${!levels[*]}"
-  git -C "$root" cat-file -e "$released^{commit}" 2>/dev/null ||
-    lacks "needs the released version $released, which the history of this checkout lacks: git fetch --unshallow"
+  need_release "$released"
 }
 
-# Checks out and builds the released version in a directory of its own. A checkout that was interrupted is made again.
 prepare() {
-  if [ ! -d "$old" ]; then
-    rm -rf "$old.new"
-    mkdir -p "$root/target"
-    git clone -q --shared --no-checkout "$root" "$old.new" && git -C "$old.new" checkout -q "$released" && mv "$old.new" "$old" || return
-  fi
-  say "the released version is in $old"
-  (umask 022 && exec "$old/grapevine" build) || return
+  build_release "$released" || return
   release=$old
   # The same file that launch.sh of the released version writes.
   printf '%s\n' format=1 "port=$base" "frontends=$frontends" "replicas=$replicas" "fan_out=$fan_out" live=0 chaos=0 added= retired= >"$data/cluster.conf"
@@ -117,17 +109,12 @@ has_outcome() {
 # Once the cluster has agreed on a feature level that the released version does not know, it must refuse that version.
 refuse_old_release() {
   local name
-  await "the cluster agrees on the new feature level" is_level_agreed
+  await "the cluster agrees on the new feature level" has_level $((levels[$released] + 1))
   if GRAPEVINE_REPLICA_OPTIONS=--no-expiry "$root/launch.sh" --upgrade --release "$old" --data "$data" >>"$work/upgrade.log" 2>&1; then
     fail "the released version was let into a cluster with a feature level that it does not know"
   fi
   for name in $(names); do await_ready "$name"; done
   cycle_text+="; then the released version was refused"
-}
-
-is_level_agreed() {
-  answers "$(url_of fe1)/v1/cluster" | tr -d ' \n' | sed 's/"frontEnds":.*//; s/"replicaManagers":.*//' |
-    grep -q "\"level\":[$((levels[$released] + 1))-9]"
 }
 
 main "$@"

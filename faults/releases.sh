@@ -1,0 +1,26 @@
+# shellcheck shell=bash
+# Sourced after lib.sh: builds released commits from the history of this checkout, each in target/release-COMMIT.
+
+declare -Ar levels=([5558f39]=1 [cb231e3]=5) # the released commits, with the feature level of each
+
+need_release() { # commit
+  need_command git git
+  git -C "$root" cat-file -e "$1^{commit}" 2>/dev/null ||
+    lacks "needs the released version $1, which the history of this checkout lacks: git fetch --unshallow"
+}
+
+# A checkout that was interrupted is made again.
+build_release() { # commit
+  local place=$root/target/release-$1
+  if [ ! -d "$place" ]; then
+    rm -rf "$place.new"
+    mkdir -p "$root/target"
+    git clone -q --shared --no-checkout "$root" "$place.new" && git -C "$place.new" checkout -q "$1" && mv "$place.new" "$place" || return
+  fi
+  say "the released version is in $place"
+  (umask 022 && exec "$place/grapevine" build)
+}
+
+has_level() { # feature level that the cluster has agreed on, at least
+  answers "$(url_of fe1)/v1/cluster" | tr -d ' \n' | sed 's/"frontEnds":.*//; s/"replicaManagers":.*//' | grep -q "\"level\":[$1-9]"
+}

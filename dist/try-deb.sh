@@ -33,6 +33,7 @@ installs() {
   inside grapevine --version
   is "600 grapevine" "$(inside stat -c '%a %U' /etc/grapevine/cluster.key)"
   is "" "$(processes)"
+  ls "$root/etc/needrestart/conf.d/grapevine.conf"
   inside systemd-analyze verify grapevine-replica@rm1.service grapevine-frontend@fe1.service grapevine-archives.service
 }
 
@@ -90,6 +91,8 @@ restarts_by_exit_code() {
   until_true "wrong options were not noticed" inside systemctl is-failed grapevine-replica@wrong
   is 2 "$(inside systemctl show -P ExecMainStatus grapevine-replica@wrong)"
   is 0 "$(inside systemctl show -P NRestarts grapevine-replica@wrong)"
+  is 0 "$(inside systemctl show -P StartLimitIntervalUSec grapevine-replica@rm1)"
+  is 0 "$(inside systemctl show -P StartLimitIntervalUSec grapevine-frontend@fe1)"
 }
 
 removes() {

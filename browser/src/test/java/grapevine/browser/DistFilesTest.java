@@ -104,7 +104,7 @@ class DistFilesTest {
     assertThat(run("perl needrestart nginx.service " + units)).isEqualTo("nginx.service\n");
   }
 
-  /** {@code dist/try-deb.sh} shows the same with a running systemd. */
+  /** {@code dist/try-deb.sh} asks a running systemd for the limit. */
   @ParameterizedTest
   @ValueSource(strings = {"replica", "frontend"})
   void systemd_never_gives_up_a_process_that_fails(String part) throws IOException {

@@ -11,6 +11,10 @@ import grapevine.replica.member.MembersPage;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class ReleasesTest {
   @TempDir private Path directory;
+  private final ScheduledExecutorService reporter = Executors.newSingleThreadScheduledExecutor();
+
+  @AfterEach
+  void stopReporting() {
+    reporter.shutdownNow();
+  }
 
   @Test
   void r26_the_level_rises_when_the_last_member_and_the_last_front_end_know_it() {
@@ -27,16 +37,23 @@ class ReleasesTest {
       cluster.awaitMajority("rm1");
       TestFrontEnd watcher = cluster.link("rm1");
       TestFrontEnd older = new TestFrontEnd(cluster.address("rm2"), TestCluster.KEY, 1);
-      older.report(new LinkMessage.FrontEndReport("fe9", "http://fe9", VectorTimestamp.ZERO));
+      // Like a real front end it reports again and again, because a silent one is forgotten.
+      var unused =
+          reporter.scheduleWithFixedDelay(
+              () ->
+                  older.report(
+                      new LinkMessage.FrontEndReport("fe9", "http://fe9", VectorTimestamp.ZERO)),
+              0,
+              200,
+              TimeUnit.MILLISECONDS);
+      TestFrontEnd listener = cluster.link("rm2");
+      await().atMost(TestFrontEnd.PATIENCE).until(() -> !listener.releases().frontEnds().isEmpty());
 
       cluster.replace("rm3", FeatureLevel.KNOWN);
-      await()
-          .atMost(TestFrontEnd.PATIENCE)
-          .until(() -> !cluster.link("rm2").releases().frontEnds().isEmpty());
-      assertThat(cluster.link("rm2").releases().frontEnds())
-          .containsExactly(ProcessRelease.first("fe9"));
+      assertThat(listener.releases().frontEnds()).containsExactly(ProcessRelease.first("fe9"));
       assertThat(watcher.releases().agreed()).isEqualTo(FeatureLevel.FIRST);
 
+      reporter.shutdownNow();
       older.close();
       awaitLevel(watcher, FeatureLevel.KNOWN);
       awaitLevel(cluster.link("rm3"), FeatureLevel.KNOWN);

@@ -1,6 +1,7 @@
 package grapevine.client.endtoend;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.ordering.DishDetails;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class Losses {
   private void compare(JsonNode before, JsonNode now, String where) {
     if (before.isObject() && now.isObject()) {
       for (Map.Entry<String, JsonNode> field : before.properties()) {
-        if (!MOVING.contains(field.getKey())) {
+        if (!MOVING.contains(field.getKey()) && !wasMadeUp(before, field.getKey(), where)) {
           compare(field.getValue(), now.path(field.getKey()), where + "/" + field.getKey());
         }
       }
@@ -51,5 +52,15 @@ final class Losses {
     } else if (!before.equals(now)) {
       found.add(where + " is " + now + ", was " + before);
     }
+  }
+
+  /**
+   * Earlier releases showed a choice of a sample menu that stated nothing with all four diets and
+   * no allergens. That was wrong, so it is no loss. {@code StatedClaimsTest} holds what is right.
+   */
+  private static boolean wasMadeUp(JsonNode choice, String field, String where) {
+    return where.matches(".*/restaurants/dh1-3le-.*/choices/\\d+")
+        && choice.path("diet").size() == DishDetails.DIETS.size()
+        && (field.equals("diet") || (field.equals("allergens") && choice.path(field).isEmpty()));
   }
 }

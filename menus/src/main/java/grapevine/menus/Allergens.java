@@ -1,6 +1,5 @@
 package grapevine.menus;
 
-import grapevine.menus.Reading.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Map;
  * A guest may rely on them, so a list that is not understood in full counts as not stated.
  */
 final class Allergens {
+  private static final String SEPARATORS = ",;/|&+•().";
   private static final Map<String, String> KNOWN = new HashMap<>();
 
   static {
@@ -35,7 +35,7 @@ final class Allergens {
 
   /** Null when they are not stated; empty only when the file says that there are none. */
   static List<String> read(String text) {
-    List<String> entries = Words.entries(text, ",;/|&+•().");
+    List<String> entries = Words.entries(text, SEPARATORS);
     if (entries.equals(List.of("none"))) {
       return List.of();
     }
@@ -56,9 +56,18 @@ final class Allergens {
   static List<String> read(String text, Findings findings, String where, Integer row) {
     List<String> allergens = read(text);
     if (allergens == null && Texts.plain(text) != null) {
-      findings.unused(Kind.VALUE, where + ": " + Texts.plain(text), row);
+      findings.unreadAllergens(where, Texts.plain(text), whyUnread(text), row);
     }
     return allergens;
+  }
+
+  /** Of a list that {@link #read} does not understand. */
+  static String whyUnread(String text) {
+    return Words.entries(text, SEPARATORS).stream()
+        .filter(entry -> named(withoutIntroduction(entry)) == null)
+        .findFirst()
+        .map(entry -> "\"" + Texts.shown(entry) + "\" is not a name of one of the 14 allergens")
+        .orElse("it names no allergen");
   }
 
   /** The allergen that a word means, or null. */

@@ -164,13 +164,13 @@ final class Claims {
   /** For the first row of a dish. */
   void first(FoundDish dish, Row row) {
     dish.diet = diet(row);
-    dish.allergens = allergens(row);
+    dish.allergens = allergens(dish, row);
   }
 
   /** For the row of another size. The dish keeps only what is stated of all its sizes. */
   void next(FoundDish dish, Row row) {
     List<String> diet = diet(row);
-    List<String> allergens = allergens(row);
+    List<String> allergens = allergens(dish, row);
     if (!Set.copyOf(diet).equals(Set.copyOf(dish.diet))) {
       findings.unused(
           Kind.VALUE, dish.name + ": a diet that is not stated for all sizes", row.number());
@@ -230,7 +230,7 @@ final class Claims {
    * Only a list can say that there are none: empty columns of marks may not have been filled in
    * yet.
    */
-  private List<String> allergens(Row row) {
+  private List<String> allergens(FoundDish dish, Row row) {
     Set<String> allergens = new LinkedHashSet<>();
     boolean saysNone = false;
     for (int column : columns.all(Use.ALLERGENS)) {
@@ -246,7 +246,7 @@ final class Claims {
                   ? List.of(marked)
                   : null;
       if (stated == null) {
-        unread(row, column, cell);
+        unreadAllergens(dish, row, column, cell);
         return null;
       }
       allergens.addAll(stated);
@@ -271,6 +271,20 @@ final class Claims {
     return goesOn
         ? String.join(",", row.cells().subList(column, row.cells().size()))
         : row.cell(column);
+  }
+
+  private void unreadAllergens(FoundDish dish, Row row, int column, String cell) {
+    String text = Texts.plain(Texts.shown(cell));
+    if (text != null && !text.matches("[-–]")) {
+      String name = dish.name == null ? row.text(columns.of(Use.NAME)) : dish.name;
+      findings.unreadAllergens(
+          (name == null ? "" : name + ", ") + columns.label(column),
+          text,
+          allergenMarks.containsKey(column)
+              ? "it is no clear yes or no"
+              : Allergens.whyUnread(cell),
+          row.number());
+    }
   }
 
   private void unread(Row row, int column, String cell) {

@@ -39,6 +39,7 @@ final class Currencies {
 
   private static final Set<String> CODES = codes();
   private static final Pattern NO_LETTERS = Pattern.compile("\\P{L}+");
+  private static final Pattern POUND_SIGN = Pattern.compile("(?i)[£￡₤]|gbp|[0-9] ?(p|pence)\\b");
   private static final Pattern STATEMENT =
       Pattern.compile(
           "(?i)(?:\\bin |currency\\W{0,3}|prices?\\W{1,3}|\\()(?=((?:us |swiss )?\\S{1,12}))");
@@ -83,6 +84,11 @@ final class Currencies {
       }
     }
     return null;
+  }
+
+  /** Whether it has pounds or pence and no other currency, be it no clear price: "£2 / £3". */
+  static boolean showsPounds(String text) {
+    return POUND_SIGN.matcher(text).find() && named(text) == null;
   }
 
   /** Whether a cell has nothing but a currency, be it the pound. */

@@ -72,6 +72,15 @@ final class Findings {
     unused.add(new Unused(kind, name == null ? "no name" : Texts.shown(name), row));
   }
 
+  /** Only the file's own words are cut short, so that the reason and the advice stay whole. */
+  void unreadAllergens(String where, String cell, String why, Integer row) {
+    Limits.atMost(Limits.CELLS, unused.size());
+    String text =
+        "%s: \"%s\" leaves the allergens not stated, because %s. Correct the file, or edit the dish after the import. Other warnings belong in its description."
+            .formatted(Texts.shown(where), Texts.shown(cell), why);
+    unused.add(new Unused(Kind.VALUE, text, row));
+  }
+
   void unused(Row row) {
     unused(
         Kind.ROW, String.join(", ", row.filled().stream().map(row::text).toList()), row.number());

@@ -55,6 +55,9 @@ final class HandMadeTable {
     } else {
       table.claims.takeColumns();
       headings.take(cells);
+      if (new Headings(new Columns(names)).areOddNames(names)) {
+        cells.takeAll(columns);
+      }
       if (columns.lack(Use.PRICE)) {
         columns.guess(
             cells.price(column -> !columns.isTaken(column) && names.text(column) == null),

@@ -35,7 +35,8 @@ final class Headings {
   private static final List<String> MAYBE_SECTION =
       names("type itemtype dishtype producttype subsection subcategory");
   private static final List<String> MAYBE_DESCRIPTION = names("ingredients notes");
-  private static final List<String> MAYBE_PRICE = names("cost amount charge eatin");
+  private static final List<String> MAYBE_PRICE =
+      names("sellat sellsat sellsfor wecharge howmuch cost amount charge eatin");
 
   private final Columns columns;
 
@@ -70,6 +71,23 @@ final class Headings {
             Stream.of(SECTION, DESCRIPTION, SIZE, MAYBE_PRICE)
                 .filter(names -> first(names) >= 0)
                 .count();
+  }
+
+  /**
+   * Whether a row that {@link #knownNames} rejects holds column names all the same. One known word
+   * is too few, unless it is for the price: the row may be a dish that is sold by the "Portion" at
+   * "market price".
+   */
+  boolean areOddNames(Row row) {
+    long known =
+        Stream.of(DISH, NAME, SECTION, DESCRIPTION, SIZE).filter(names -> first(names) >= 0).count()
+            + columns.names().stream().filter(Claims::isNameOfList).count();
+    return knownNames(row) == 0
+        && row.number() != null
+        && row.filled().size() > 1
+        && (known > 1 || first(MAYBE_PRICE) >= 0)
+        && !LayoutGuess.isOtherList(row)
+        && !hasAmount(row, List.of());
   }
 
   boolean hasName() {

@@ -58,14 +58,17 @@ final class LayoutGuess {
   }
 
   /**
-   * For a list without column names. Takes nothing if it has no prices, or is another kind of list.
+   * For the columns that no name explains. Takes nothing if it has no prices, or is another kind of
+   * list.
    */
   void takeAll(Columns columns) {
     if (rows.isEmpty()
         || (isOtherList(rows.get(0)) && columns.lack(Use.NAME) && columns.lack(Use.PRICE))) {
       return;
     }
-    columns.guess(price(column -> !columns.isTaken(column)), Use.PRICE);
+    if (columns.lack(Use.PRICE)) {
+      columns.guess(price(column -> !columns.isTaken(column)), Use.PRICE);
+    }
     if (columns.lack(Use.PRICE)) {
       return;
     }
@@ -75,11 +78,13 @@ final class LayoutGuess {
         continue;
       }
       int filled = count(column, cell -> true);
-      boolean isAfterName = !texts.isEmpty() || !columns.lack(Use.NAME);
-      if (isAfterName
+      // A name that we do not know may turn a list round, as "Free from" does.
+      boolean mayBeClaims =
+          (!texts.isEmpty() || !columns.lack(Use.NAME)) && columns.name(column).written() == null;
+      if (mayBeClaims
           && count(column, cell -> !Diets.read(cell, Diets.LETTERS).diets().isEmpty()) == filled) {
         columns.guess(column, Use.DIET);
-      } else if (isAfterName && count(column, cell -> Allergens.read(cell) != null) == filled) {
+      } else if (mayBeClaims && count(column, cell -> Allergens.read(cell) != null) == filled) {
         columns.guess(column, Use.ALLERGENS);
       } else if (holdsNames(column)) {
         texts.add(column);
@@ -94,7 +99,7 @@ final class LayoutGuess {
             column -> holdsSentences(column) || 2 * count(column, cell -> true) <= rows.size()));
     for (Use use : List.of(Use.NAME, Use.DESCRIPTION)) {
       texts.stream()
-          .filter(column -> !columns.isTaken(column))
+          .filter(column -> !columns.isTaken(column) && columns.lack(use))
           .findFirst()
           .ifPresent(column -> columns.guess(column, use));
     }

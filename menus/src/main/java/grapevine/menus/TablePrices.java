@@ -19,6 +19,7 @@ final class TablePrices {
 
   private final Map<Integer, OfColumn> ofColumns = new HashMap<>();
   private String noted;
+  private boolean isPoundNoted;
 
   TablePrices(Columns columns, List<Row> above, List<Row> rows, Prices answer) {
     this.columns = columns;
@@ -50,6 +51,7 @@ final class TablePrices {
 
   private void note(String text) {
     noted = noted == null ? Currencies.inNote(text) : noted;
+    isPoundNoted |= Currencies.showsPounds(text);
   }
 
   Amount read(Row row, int column) {
@@ -87,10 +89,10 @@ final class TablePrices {
   private String beside(int column) {
     String other = null;
     for (Row row : rows) {
-      Amount amount = Amount.read(row.cell(column));
-      if (amount.kind() == Amount.Kind.POUNDS) {
+      if (isPoundNoted || Currencies.showsPounds(row.cell(column))) {
         return null;
       }
+      Amount amount = Amount.read(row.cell(column));
       other = other == null ? amount.currency() : other;
       if (other == null && amount.kind() == Amount.Kind.MISSING) {
         other = Currencies.named(row.cell(column)); // a column's name that we do not know

@@ -71,12 +71,14 @@ final class Tables {
   private int rowOfNames(List<Columns> candidates) {
     int best = -1;
     int most = 0;
+    int odd = -1;
     boolean isBelowPrice = false;
     for (int i = 0; i < candidates.size(); i++) {
       Columns columns = candidates.get(i);
       Headings headings = new Headings(columns);
       int known = isBelowPrice && !headings.hasName() ? 0 : headings.knownNames(rows.get(i));
       if (!isBelowPrice) {
+        odd = odd < 0 && headings.areOddNames(rows.get(i)) ? i : odd;
         known +=
             (int)
                 corrections.columns().values().stream()
@@ -99,7 +101,7 @@ final class Tables {
         break;
       }
     }
-    return best;
+    return best < 0 ? odd : best;
   }
 
   /**

@@ -174,4 +174,35 @@ class ColumnsTest {
             new Left(3, "Cod", Left.Reason.PRICE_UNCLEAR),
             new Left(4, "Total", Left.Reason.NOT_A_DISH));
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Course;Known as;Sell at;Blurb",
+        "Course;Known as;Damage;Blurb",
+        "Part;Known as;How much;Story"
+      })
+  void odd_column_names_under_a_title_are_no_dish(String names) {
+    MenuImport menu =
+        read(
+            "Our spring list;;;\n" + names + "\nLunch;Kipper;7.00;Smoked\nLunch;Chop;9.00;Grilled");
+
+    assertThat(dishes(menu)).containsExactly("Lunch: Kipper 700", "Lunch: Chop 900");
+    assertThat(menu.dishes().get(0).description()).isEqualTo("Smoked");
+    assertThat(menu.left()).isEmpty();
+    assertThat(unused(menu)).containsExactly("ROW 1 Our spring list");
+  }
+
+  @Test
+  void a_first_dish_without_a_price_is_not_taken_for_column_names() {
+    assertThat(
+            read("Our spring list\nCrab;Portion;ask us\nChop;Grilled;9.00\nCod;Fried;8.00").left())
+        .containsExactly(new Left(2, "Crab", Left.Reason.PRICE_MISSING));
+  }
+
+  @Test
+  void no_allergens_are_guessed_under_an_odd_name() {
+    assertThat(read("Known as;How much;Made without\nKipper;7.00;milk").dishes().get(0).allergens())
+        .isNull();
+  }
 }

@@ -94,4 +94,19 @@ class CurrenciesTest {
     assertThat(dishes(read("Euro Café: try all our top prices\nDish,Cup,Mug\nDollar tea,2.50,3")))
         .containsExactly("Dollar tea 250");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Dish;Price\nMint;80p",
+        "Dish;Price\nSoup;£3 / £5",
+        "Dish;Price\nMint;50p or 80p",
+        "Prices in £\nDish;Price"
+      })
+  void a_file_that_shows_pounds_or_pence_loses_only_its_row_in_euros(String start) {
+    MenuImport menu = read(start + "\nPie;4.20\nLager;€5.00");
+
+    assertThat(dishes(menu)).contains("Pie 420");
+    assertThat(menu.left()).contains(new Left(4, "Lager", Left.Reason.PRICE_UNCLEAR, "€"));
+  }
 }

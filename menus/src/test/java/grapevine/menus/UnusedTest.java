@@ -37,7 +37,24 @@ class UnusedTest {
             "ROW 3 LUNCH",
             "ROW 6 and served with toast",
             "VALUE 5 Diet: gf",
-            "VALUE 5 Allergens: fish, kiwi");
+            "VALUE 5 Kipper, Allergens: \"fish, kiwi\" leaves the allergens not stated, because \"kiwi\" is not a name of one of the 14 allergens. Correct the file, or edit the dish after the import. Other warnings belong in its description.");
+  }
+
+  @Test
+  void allergens_that_are_not_understood_are_named_with_their_dish_and_the_reason() {
+    MenuImport list = read("Dish;Price;Contains\nScone;3.00;milk, may contain sesame");
+    MenuImport marks = read("Dish;Price;Milk;Eggs;Fish\nScone;3.00;yes;maybe;");
+
+    assertThat(list.dishes().get(0).allergens()).isNull();
+    assertThat(unused(list))
+        .singleElement()
+        .asString()
+        .contains("VALUE 2 Scone", "because \"may contain sesame\" is not", "edit the dish");
+    assertThat(marks.dishes().get(0).allergens()).isNull();
+    assertThat(unused(marks))
+        .singleElement()
+        .asString()
+        .contains("Scone, Eggs: \"maybe\"", "no clear yes or no");
   }
 
   @Test

@@ -3401,6 +3401,7 @@ components:
         totalPence: {type: integer, minimum: 0}
         tipPence: {type: integer, minimum: 0}
         deliveryFeePence: {type: integer, minimum: 0}
+        serviceFeePence: {type: integer, minimum: 0, description: 'Absent if 2,000 or more different dishes were sold'}
         discountPence: {type: integer, minimum: 0}
         open: {type: integer, minimum: 0, description: 'Orders that are not finished yet'}
         lost: {type: integer, minimum: 0, description: 'Orders that expired, or were rejected, cancelled or not delivered'}

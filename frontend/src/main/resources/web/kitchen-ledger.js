@@ -97,11 +97,16 @@ async function inParts(path, {from, to}, leaving, show) {
 const SERVICES = {DELIVERY: 'Deliveries', COLLECTION: 'Collections'};
 
 function table(sum) {
+  const hasFees = 'serviceFeePence' in sum;
+  // The list of dishes has only those that were sold most.
+  const dishesPence = sum.totalPence + sum.discountPence - sum.deliveryFeePence - (sum.serviceFeePence ?? 0) - sum.tipPence;
   const line = (label, count, pence) => h('tr', {}, h('th', {scope: 'row'}, label), h('td', {class: 'figure'}, count), h('td', {class: 'figure'}, money(pence)));
   return [
     h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, ''), h('th', {class: 'figure'}, 'Number'), h('th', {class: 'figure'}, 'Sum'))),
-      h('tbody', {}, line('Completed orders', sum.orders, sum.totalPence), sum.services.map(each => line(SERVICES[each.service], each.orders, each.totalPence)),
-        line('Delivery fees in it', '', sum.deliveryFeePence), line('Tips in it', '', sum.tipPence), line('Vouchers taken off', '', sum.discountPence))),
+      h('tbody', {}, line('Completed orders', sum.orders, sum.totalPence), sum.services.map(each => line(SERVICES[each.service], each.orders, each.totalPence))),
+      h('tbody', {id: 'parts'}, line(hasFees ? 'Dishes in it' : 'Dishes and service fees in it', '', dishesPence),
+        line('Delivery fees in it', '', sum.deliveryFeePence), hasFees && line('Service fees in it', '', sum.serviceFeePence),
+        line('Tips in it', '', sum.tipPence), line('Vouchers taken off', '', sum.discountPence))),
     h('p', {class: 'small'}, `${plural(sum.open, 'order')} not finished, ${sum.lost} lost: expired, rejected, cancelled or not delivered.`),
     sum.dishes.length > 0 && h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), h('th', {class: 'figure'}, 'Sold'), h('th', {class: 'figure'}, 'Sum'))),
       h('tbody', {}, sum.dishes.map(dish => line(dishName(dish), dish.quantity, dish.totalPence)))),

@@ -20,6 +20,7 @@ public final class TakingsText {
       String name = Printable.of(service, "service").toLowerCase(Locale.ROOT);
       lines.add(row(screen, service, "by " + name));
     }
+    lines.addAll(parts(screen, takings));
     lines.add(
         "%d not finished, %d lost"
             .formatted(takings.path("open").asInt(), takings.path("lost").asInt()));
@@ -27,6 +28,26 @@ public final class TakingsText {
       lines.add("");
       lines.addAll(dishes(screen, takings.path("dishes")));
     }
+    return lines;
+  }
+
+  /** They give the total. The table of dishes cannot: it has only those that were sold most. */
+  private static List<String> parts(Screen screen, JsonNode takings) {
+    long delivery = takings.path("deliveryFeePence").asLong();
+    long service = takings.path("serviceFeePence").asLong();
+    long tips = takings.path("tipPence").asLong();
+    long vouchers = takings.path("discountPence").asLong();
+    long dishes = takings.path("totalPence").asLong() + vouchers - delivery - service - tips;
+    boolean hasFees = takings.has("serviceFeePence");
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        screen.bill(hasFees ? "Dishes in it" : "Dishes and service fees", screen.money(dishes)));
+    lines.add(screen.bill("Delivery fees in it", screen.money(delivery)));
+    if (hasFees) {
+      lines.add(screen.bill("Service fees in it", screen.money(service)));
+    }
+    lines.add(screen.bill("Tips in it", screen.money(tips)));
+    lines.add(screen.bill("Vouchers taken off", screen.money(vouchers)));
     return lines;
   }
 

@@ -1,5 +1,6 @@
 package grapevine.frontend.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.QueryParameters;
@@ -152,7 +153,33 @@ final class LedgerApi {
   }
 
   private record ShownTakings(
-      String restaurantId, String from, String to, @JsonUnwrapped Takings takings) {}
+      String restaurantId,
+      String from,
+      String to,
+      @JsonUnwrapped Takings takings,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long serviceFeePence) {
+    static ShownTakings of(String restaurantId, Days days, Takings all) {
+      return new ShownTakings(
+          restaurantId,
+          days.from.date().toString(),
+          days.to.date().toString(),
+          all.withTop(DISHES_SHOWN),
+          serviceFees(all));
+    }
+
+    /** What the other parts leave of the total. Null if dishes may be missing from the list. */
+    private static Long serviceFees(Takings all) {
+      if (all.dishes().size() >= Takings.DISHES_MAX) {
+        return null;
+      }
+      long dishes = all.dishes().stream().mapToLong(Takings.Dish::totalPence).sum();
+      return all.totalPence()
+          + all.discountPence()
+          - dishes
+          - all.deliveryFeePence()
+          - all.tipPence();
+    }
+  }
 
   private CompletableFuture<Reply> takings(ApiRequest request) {
     QueryParameters parameters = request.parameters();
@@ -167,14 +194,7 @@ final class LedgerApi {
           return call.whenOn(GetTakings.LEVEL)
               .thenCompose(ready -> add(call, restaurantId, days, sum))
               .thenApply(
-                  done ->
-                      Reply.json(
-                          200,
-                          new ShownTakings(
-                              restaurantId,
-                              days.from.date().toString(),
-                              days.to.date().toString(),
-                              sum.takings().withTop(DISHES_SHOWN))));
+                  done -> Reply.json(200, ShownTakings.of(restaurantId, days, sum.takings())));
         });
   }
 

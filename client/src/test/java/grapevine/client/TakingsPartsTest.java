@@ -1,0 +1,50 @@
+package grapevine.client;
+
+import static grapevine.client.ClientFixture.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The parts of the takings give their total. */
+class TakingsPartsTest {
+  @TempDir Path folder;
+  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
+
+  private void show(String serviceFees) {
+    String takings =
+        """
+        {"from":"2026-12-01","to":"2026-12-01","orders":2,"totalPence":9139,"tipPence":150,%s\
+        "deliveryFeePence":200,"discountPence":500,"services":[],"dishes":[]}""";
+    client.first.enqueue(json(200, takings.formatted(serviceFees)).build());
+    assertThat(client.runFirst("takings", "r-1")).isZero();
+  }
+
+  @Test
+  void every_part_is_shown() {
+    show("\"serviceFeePence\":199,");
+    assertThat(client.out)
+        .containsSubsequence(
+            "91.39",
+            "Dishes in it",
+            "90.90",
+            "Delivery fees",
+            "2.00",
+            "Service fees",
+            "1.99",
+            "Tips",
+            "1.50",
+            "Vouchers",
+            "5.00");
+  }
+
+  @Test
+  void service_fees_that_are_not_known_stay_with_the_dishes() {
+    show("");
+    assertThat(client.out)
+        .containsSubsequence("Dishes and service fees", "92.89")
+        .doesNotContain("Service fees");
+  }
+}

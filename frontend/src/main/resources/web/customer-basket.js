@@ -1,12 +1,14 @@
 // The basket, for one restaurant at a time. It survives a reload.
 
-import {answerOf, h} from './dom.js';
+import {confirmed, h} from './dom.js';
 import {dishName} from './format.js';
 import {forget, onChange, read, write} from './store.js';
 
 const QUANTITY_MAX = 99;
 const LINES_MAX = 50;
 const listeners = new Set();
+/** The menu that was shown last. It is not stored with the basket, because its portions are soon out of date. */
+let lastMenu = null;
 
 /**
  * {restaurantId, restaurantName, services, etaMinutes, demo, isAgain, lines}, or null. A line is {itemId, name, heading, choices, choiceNames,
@@ -55,6 +57,18 @@ export function headingOf(menu, dish) {
   const isTwin = other => other.id !== dish.id && other.name.toLowerCase() === dish.name.toLowerCase();
   return menu.categories.some(category => category.items.some(isTwin))
     ? menu.categories.find(category => category.items.includes(dish)).name : undefined;
+}
+
+export function limitBy(menu) {
+  lastMenu = menu;
+}
+
+/** Whether so many more of a dish are left, as far as is known. All its lines count, whatever their choices. */
+export function areLeft(restaurantId, itemId, more) {
+  const dishes = lastMenu?.restaurantId === restaurantId ? lastMenu.categories.flatMap(category => category.items) : [];
+  const basket = basketNow();
+  const lines = basket?.restaurantId === restaurantId ? basket.lines.filter(line => line.itemId === itemId) : [];
+  return lines.reduce((sum, line) => sum + line.quantity, more) <= (dishes.find(dish => dish.id === itemId)?.portionsLeft ?? Infinity);
 }
 
 /** Adds a dish. The same dish with the same choices is one line. Returns false if the basket is full. */
@@ -111,23 +125,13 @@ export function amount(line, index, changed) {
   const to = (quantity, id) => {
     setQuantity(index, quantity);
     changed();
-    (document.getElementById(id) ?? document.querySelector('.basket h2'))?.focus();
+    (document.querySelector(`#${id}:enabled`) ?? document.querySelector('.basket h2'))?.focus();
   };
   const button = (sign, step, label) => {
     const id = `line-${index}-${step > 0 ? 'more' : 'less'}`;
     return h('button', {type: 'button', class: 'quiet', id, 'aria-label': `${label} ${dishName(line)}`,
-      onclick: () => to(line.quantity + step, id)}, sign);
+      disabled: step > 0 && !areLeft(basketNow().restaurantId, line.itemId, step), onclick: () => to(line.quantity + step, id)}, sign);
   };
   return h('span', {class: 'amount'}, button('−', -1, 'One less'),
     h('span', {}, h('span', {class: 'unseen'}, 'Quantity '), line.quantity), button('+', 1, 'One more'));
-}
-
-/** Asks a question in a dialog. Returns whether the answer was yes. */
-export async function confirmed(title, text, yes, no) {
-  const dialog = h('dialog', {'aria-labelledby': 'question'},
-    h('h2', {id: 'question'}, title), h('p', {}, text),
-    h('p', {class: 'actions'},
-      h('button', {type: 'button', class: 'main', onclick: () => dialog.close('yes')}, yes),
-      h('button', {type: 'button', class: 'quiet', onclick: () => dialog.close('no')}, no)));
-  return await answerOf(dialog) === 'yes';
 }

@@ -9,7 +9,7 @@ import {suggested} from './customer-start.js';
 import {giveUp, isOpenOrder, placeOnce, placing} from './customer-placing.js';
 import {timeForm} from './customer-time.js';
 import {button, field, fill, h, notice} from './dom.js';
-import {clock, dishName, money, when} from './format.js';
+import {clock, dishName, money, typed, when} from './format.js';
 import {address, go, progress} from './router.js';
 import {onChange, read, write} from './store.js';
 
@@ -178,8 +178,8 @@ class Checkout {
       isPriced && before && hasPrice(before) && before.totalPence !== quote.totalPence && h('p', {class: 'small'}, `Was ${money(before.totalPence)}.`),
       priceChanges(quote).map(text => notice('warn', h('p', {}, text))),
       // Nobody has made a mistake by not having typed yet.
-      quote.issues.map(({code, detail}) => code === 'POSTCODE_REQUIRED'
-        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, detail))),
+      quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
+        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, named(issue)))),
       isPriced && sums(quote));
     this.placeButton.disabled = !quote.orderable;
     this.placeButton.textContent = isPriced ? `Place order for ${money(quote.totalPence)}` : 'Place order';
@@ -227,6 +227,15 @@ class Checkout {
 /** The fee for a delivery depends on where it goes. */
 const hasPrice = quote => !quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');
 
+/** An issue with the dish or the field that it points at. Its own words often name neither. */
+function named({code, pointer, detail}) {
+  const [, part, index] = pointer.split('/');
+  const line = part === 'lines' && basketNow()?.lines[index];
+  const subject = line ? dishName(line) : {voucher: `Voucher ${typed(read('checkout', {}).voucher ?? '')}`, postcode: 'Postcode'}[part];
+  // That detail has the name already, but not the heading that tells two dishes of one name apart.
+  return subject ? `${subject}: ${code === 'ITEM_OUT_OF_STOCK' ? 'it is sold out' : detail}` : detail;
+}
+
 function notYetKnown(problem) {
   return notice('warn',
     h('p', {}, h('strong', {}, 'We do not know yet whether your order was placed.'), ' We keep trying. It cannot be placed twice.'),
@@ -236,7 +245,7 @@ function notYetKnown(problem) {
 function refusal(problem) {
   return notice('bad',
     h('p', {}, problem.message),
-    (problem.document?.issues ?? []).map(issue => h('p', {}, issue.detail)),
+    (problem.document?.issues ?? []).map(issue => h('p', {}, named(issue))),
     problem.wasOpen && h('p', {}, 'An earlier try got no answer. ', h('a', {href: address('orders')}, 'Check your orders'), ' before you order again.'));
 }
 

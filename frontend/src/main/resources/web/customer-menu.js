@@ -2,7 +2,7 @@
 
 import {get} from './api.js';
 import {fill, h, notice} from './dom.js';
-import {add, amount, basketNow, basketPence, headingOf, mayFill, onBasket, setNote} from './customer-basket.js';
+import {add, amount, areLeft, basketNow, basketPence, headingOf, limitBy, mayFill, onBasket, setNote} from './customer-basket.js';
 import {dishDialog} from './customer-dish.js';
 import {askFacts, lineFacts, profileOf} from './customer-facts.js';
 import {favouriteIds, heart} from './customer-favourites.js';
@@ -38,6 +38,7 @@ export async function menuView({argument: id, query, leaving}) {
       askFacts(now, leaving);
     }
   };
+  limitBy(menu);
   onBasket(show, leaving);
   show();
   return [
@@ -94,12 +95,15 @@ function categories(restaurant, menu, phone, said) {
 
 function dishRow(restaurant, menu, dish, phone, said) {
   const gone = !dish.inStock || dish.portionsLeft === 0;
+  const refused = h('div');
   const choose = async () => {
     if (!(await mayFill(restaurant))) {
       return;
     }
     const line = dish.options.length ? await dishDialog(dish, phone) : plain(dish);
-    if (line) {
+    const isTooMany = line && !areLeft(restaurant.id, dish.id, line.quantity);
+    fill(refused, isTooMany && notice('bad', h('p', {}, `Not added: your basket can have only ${plural(dish.portionsLeft, 'portion')} of this.`)));
+    if (line && !isTooMany) {
       said.textContent = add(restaurant, {...line, heading: headingOf(menu, dish)}) ? `${line.quantity} × ${dish.name} is in the basket.`
         : 'The basket is full. Place this order first.';
     }
@@ -111,7 +115,7 @@ function dishRow(restaurant, menu, dish, phone, said) {
       h('p', {}, facts(dish.diet, allergensOf(dish), askBy(phone))),
       dish.portionsLeft > 0 && h('p', {class: 'soft small'}, `${plural(dish.portionsLeft, 'portion')} left`),
       gone && dish.backAt && h('p', {class: 'soft small'}, `Back ${momentOf(dish.backAt)}`),
-      h('p', {class: 'price'}, money(dish.pricePence))),
+      h('p', {class: 'price'}, money(dish.pricePence)), refused),
     h('button', {type: 'button', disabled: gone, 'aria-label': `${gone ? 'Sold out' : 'Add'}: ${dish.name}`, onclick: choose},
       gone ? 'Sold out' : dish.options.length ? 'Choose' : 'Add'));
 }

@@ -1,13 +1,12 @@
 // One order, followed live, with its commands and messages.
 
 import {get, newKey, post} from './api.js';
-import {confirmed} from './customer-basket.js';
 import {sums} from './customer-checkout.js';
 import {phoneFor} from './customer-facts.js';
 import {justPlaced} from './customer-placing.js';
 import {reorder} from './customer-orders.js';
 import {reviewForm, talk} from './customer-talk.js';
-import {button, fill, h, notice, parts} from './dom.js';
+import {button, confirmed, fill, h, notice, parts} from './dom.js';
 import {askBy, facts} from './dish-facts.js';
 import {clock, dishName, isOver, money, statusText, when} from './format.js';
 import {lastOf} from './old-browsers.js';

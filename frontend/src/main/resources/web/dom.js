@@ -104,6 +104,16 @@ export function answerOf(dialog) {
   });
 }
 
+/** Asks a question in a dialog. Returns whether the answer was yes. */
+export async function confirmed(title, text, yes, no) {
+  const dialog = h('dialog', {'aria-labelledby': 'question'},
+    h('h2', {id: 'question'}, title), h('p', {}, text),
+    h('p', {class: 'actions'},
+      h('button', {type: 'button', class: 'main', onclick: () => dialog.close('yes')}, yes),
+      h('button', {type: 'button', class: 'quiet', onclick: () => dialog.close('no')}, no)));
+  return await answerOf(dialog) === 'yes';
+}
+
 /** A message that screen readers read aloud; kind is info, good, warn or bad. */
 export function notice(kind, ...children) {
   return h('div', {class: `notice ${kind}`, role: kind === 'bad' ? 'alert' : 'status'}, ...children);

@@ -2,8 +2,11 @@
 
 import {newKey, post} from './api.js';
 import {facts} from './dish-facts.js';
-import {button, field, fill, h, notice} from './dom.js';
-import {clock, dishName, typed} from './format.js';
+import {button, confirmed, field, fill, h, notice} from './dom.js';
+import {clock, dishName, typed, when} from './format.js';
+
+/** Longer than cooking and delivering usually take. */
+const EARLY_MILLIS = 90 * 60_000;
 
 /**
  * @param make (order) => {element, show(order)}
@@ -95,6 +98,15 @@ export function commander(id, said, done = undefined) {
     }
   };
 }
+
+/** Asks first if the order is wanted much later, because cooking cannot be taken back. */
+export const startCooking = (order, command) => button('Start cooking', async () => {
+  const isEarly = order.wantedAt && Date.parse(order.wantedAt) - Date.now() > EARLY_MILLIS;
+  if (!isEarly || await confirmed(`Cook ${order.number} already?`,
+    `It is for ${when(order.wantedAt)}. Once you start, the customer can no longer cancel.`, 'Cook it now', 'Not yet')) {
+    await command('prepare');
+  }
+}, {class: 'main', 'data-do': 'prepare'});
 
 /** A button for a final step. It first opens a form that asks for the reason. */
 export function withReason(id, label, question, work) {

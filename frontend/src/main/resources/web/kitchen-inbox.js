@@ -46,9 +46,9 @@ export async function inboxView({argument: id, leaving}) {
     live.say(now?.state);
     // Going to the same address asks for the orders again.
     fill(refused, now?.problem && failure(now.problem, () => go(location.hash)));
-    board.show(now?.orders ?? []);
+    board.show([...(now?.later ?? []).filter(isBegun), ...now?.orders ?? []]);
     cut.hidden = !now?.hasMore;
-    later.show(now?.later ?? [], now?.hasMoreLater);
+    later.show((now?.later ?? []).filter(order => !isBegun(order)), now?.hasMoreLater);
     columns.forEach(each => each.count());
     bar.count();
     if (now?.orders) {
@@ -74,6 +74,9 @@ export async function inboxView({argument: id, leaving}) {
     later.element,
   ];
 }
+
+/** An order for later that is cooked early belongs with the others in the kitchen. */
+const isBegun = order => !['PLACED', 'ACCEPTED'].includes(order.status);
 
 /** A board stays open all day, so this asks again whether the restaurant is. */
 function closedNotice(path, first, leaving) {

@@ -3,7 +3,7 @@
 import {account} from './api.js';
 import {answerOf, button, fill, h, notice, parts, select} from './dom.js';
 import {isOver, money, plural, statusText, when} from './format.js';
-import {commander, courierOf, dueAt, linesOf, withReason} from './kitchen-cards.js';
+import {commander, courierOf, dueAt, linesOf, startCooking, withReason} from './kitchen-cards.js';
 import {markHeard} from './kitchen-heard.js';
 import {printOrder} from './kitchen-print.js';
 import {shortening} from './kitchen-shorten.js';
@@ -94,7 +94,7 @@ function commands(order, command, latest, minutes) {
   const later = button('10 minutes more', () => command('delay', () => ({readyAt: laterThan(latest().readyAt)})), {class: 'quiet', 'data-do': 'delay'});
   const short = shortening(order, command);
   switch (order.status) {
-    case 'ACCEPTED': return [answered(null, [press('Start cooking', 'prepare'), later, short.open], cancel), short.form];
+    case 'ACCEPTED': return [answered(null, [startCooking(order, command), later, short.open], cancel), short.form];
     case 'PREPARING': return [answered(null, [press('Ready', 'ready'), later, short.open], cancel), short.form];
     case 'READY': return answered(null, order.service === 'COLLECTION' && press('Collected', 'collect'), cancel);
     default: return null;

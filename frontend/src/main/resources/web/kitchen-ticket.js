@@ -4,11 +4,10 @@ import {account} from './api.js';
 import {button, fill, h} from './dom.js';
 import {clockLeft, plural, typed, when} from './format.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
-import {commander, courierOf, dueAt, withChoices} from './kitchen-cards.js';
+import {commander, courierOf, dueAt, startCooking, withChoices} from './kitchen-cards.js';
 
 const MINUTE_MILLIS = 60_000;
 const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
-const NEXT = {ACCEPTED: ['Start cooking', 'prepare'], PREPARING: ['Ready', 'ready']};
 
 /**
  * @param board open(order), promised(order): what is promised when it is accepted, chosen(): called when a box is ticked
@@ -65,6 +64,7 @@ export function ticket(first, board) {
       if (what.textContent !== text) {
         what.textContent = text;
       }
+      what.classList.toggle('noted', order.lines.some(line => line.note));
       courier.textContent = courierOf(order);
       courier.classList.toggle('claimed', Boolean(order.courier));
       mark();
@@ -91,5 +91,8 @@ function next(order, command, promised) {
   if (order.status === 'READY') {
     return order.service === 'COLLECTION' ? press('Collected', 'collect') : null;
   }
-  return NEXT[order.status] ? press(...NEXT[order.status]) : null;
+  if (order.status === 'ACCEPTED') {
+    return startCooking(order, command);
+  }
+  return order.status === 'PREPARING' ? press('Ready', 'ready') : null;
 }

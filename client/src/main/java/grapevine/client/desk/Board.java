@@ -12,10 +12,12 @@ import grapevine.ordering.OrderNumber;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The orders of several lists, each with a short number that it keeps even if it moves to another
@@ -23,6 +25,9 @@ import java.util.Optional;
  * orders. Thread-safe: streams update it while the user types.
  */
 final class Board {
+  /** The list of a courier's own deliveries. */
+  static final String YOURS = "yours";
+
   private static final int MARGIN = 4;
   private static final int REMEMBERED_MAX = 1_000;
   private static final String MORE =
@@ -53,6 +58,10 @@ final class Board {
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
   private final Map<String, JsonNode> lists = new LinkedHashMap<>();
+
+  /** The ids of the offers that the user has claimed, until they show in the user's own list. */
+  private final Set<String> claimed = new HashSet<>();
+
   private final boolean isKitchen;
   private int highest;
 
@@ -115,13 +124,25 @@ final class Board {
         each.setValue(entry.at(Place.LEFT));
       } else {
         each.setValue(entry.at(Place.GONE));
-        news.add(
-            entry.number()
-                + " is no longer here: "
-                + Printable.of(entry.order(), "restaurantName"));
+        if (!claimed.contains(each.getKey())) {
+          String name = Printable.of(entry.order(), "restaurantName");
+          news.add(
+              entry.number()
+                  + " is no longer here: "
+                  + (name.isEmpty() ? OrderText.number(entry.order()) : name));
+        }
       }
     }
     return news;
+  }
+
+  /** Call it before the claim is sent: the offer may leave its list before the answer comes. */
+  synchronized void claiming(String id) {
+    claimed.add(id);
+  }
+
+  synchronized void notClaimed(String id) {
+    claimed.remove(id);
   }
 
   /** The orders that have left a kitchen's list, as they were seen last. */
@@ -174,6 +195,10 @@ final class Board {
     Entry known = entries.get(id);
     int number = known == null ? ++highest : known.number();
     entries.put(id, new Entry(number, order, list, Place.HERE));
+    if (list.equals(YOURS) && before.isPresent() && !items(before.get()).containsKey(id)) {
+      claimed.remove(id);
+      return Optional.of(number + " is yours: " + told(screen, order));
+    }
     if (known == null) {
       if (before.isEmpty()) {
         return Optional.empty();
@@ -208,7 +233,9 @@ final class Board {
       parts.add(Printable.of(order, "restaurantName") + ", " + AreaText.distance(order) + " away");
     }
     parts.addAll(OrderText.people(order));
-    return String.join(". ", parts);
+    return parts.stream()
+        .reduce((a, b) -> a + (a.matches("(?s).*[.!?]") ? " " : ". ") + b)
+        .orElseThrow();
   }
 
   /** Removes the oldest of the orders that are not on a page. */
@@ -222,6 +249,7 @@ final class Board {
               .map(Map.Entry::getKey)
               .toList();
       entries.keySet().removeAll(ids);
+      claimed.retainAll(entries.keySet());
     }
   }
 

@@ -22,7 +22,7 @@ public final class CourierDesk extends Desk {
   public CourierDesk(GrapevineApi api, Prompt prompt, Screen screen, Optional<Area> area) {
     super(api, prompt, screen, new Board());
     this.area = area;
-    add(moves().plain("claim", "claim a delivery"));
+    add(moves().claim());
     add(moves().plain("release", "give a claimed delivery back"));
     add(moves().plain("pick-up", "mark it as on its way"));
     add(moves().plain("deliver", "mark it as delivered"));
@@ -46,12 +46,12 @@ public final class CourierDesk extends Desk {
         area.map(near -> api().deliveries(near, OFFERS_MAX, null))
             .orElseGet(() -> api().deliveries(false, null, OFFERS_MAX, null));
     into("offered").accept(offers.json());
-    into("yours")
+    into(Board.YOURS)
         .accept(whole(cursor -> api().deliveries(true, null, GrapevineApi.PAGE_MAX, cursor)));
   }
 
   @Override
   LiveStream follow() {
-    return api().followDeliveries(area, into("offered"), into("yours"), this::ended);
+    return api().followDeliveries(area, into("offered"), into(Board.YOURS), this::ended);
   }
 }

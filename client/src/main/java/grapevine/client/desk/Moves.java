@@ -56,6 +56,28 @@ final class Moves {
         number -> move(name, id(number), new Body().json()));
   }
 
+  Command claim() {
+    return new Command(
+        "claim",
+        "N",
+        "claim a delivery",
+        Command.Argument.ORDER,
+        number -> {
+          String id = id(number);
+          return write(key -> claim(id, key), this::moved);
+        });
+  }
+
+  private Answer claim(String id, String key) {
+    board.claiming(id);
+    try {
+      return api.move(id, "claim", new Body().json(), key);
+    } catch (RequestFailed failure) {
+      board.notClaimed(id);
+      throw failure;
+    }
+  }
+
   Command withReason(String name, String description) {
     return new Command(
         name,
@@ -112,12 +134,12 @@ final class Moves {
   }
 
   private List<String> move(String name, String id, ObjectNode body) {
-    return write(
-        key -> api.move(id, name, body, key),
-        answer -> {
-          board.put(answer.json());
-          return List.of(screen.good(OrderText.progress(answer.json())));
-        });
+    return write(key -> api.move(id, name, body, key), this::moved);
+  }
+
+  private List<String> moved(Answer answer) {
+    board.put(answer.json());
+    return List.of(screen.good(OrderText.progress(answer.json())));
   }
 
   List<String> write(Function<String, Answer> send, Function<Answer, List<String>> show) {

@@ -103,14 +103,17 @@ public final class OrderText {
     return order.path("durability").asInt() > 1;
   }
 
-  /** The dishes that are left of an order, as in "2 x Pie (no onions), 1 x Rice". */
+  /** The dishes that are left of an order, as in "2 x Pie (Large, no onions), 1 x Rice". */
   public static String dishes(JsonNode order) {
     List<String> dishes = new ArrayList<>();
     for (JsonNode line : order.path("lines")) {
       if (line.path("quantity").asInt() > 0) {
-        String note = Printable.of(line, "note");
+        List<String> wishes = new ArrayList<>();
+        line.path("choices").forEach(choice -> wishes.add(Printable.clean(choice.asText())));
+        wishes.add(Printable.of(line, "note"));
+        wishes.removeIf(String::isEmpty);
         String dish = line.path("quantity").asInt() + " x " + dish(line);
-        dishes.add(note.isEmpty() ? dish : dish + " (" + note + ")");
+        dishes.add(wishes.isEmpty() ? dish : dish + " (" + String.join(", ", wishes) + ")");
       }
     }
     return String.join(", ", dishes);

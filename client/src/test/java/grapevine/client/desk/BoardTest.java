@@ -9,6 +9,8 @@ import grapevine.client.text.Screen;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -30,8 +32,55 @@ class BoardTest {
     assertThat(board.update(SCREEN, "yours", page(false, 1)))
         .singleElement()
         .asString()
-        .startsWith("1 is here again: ");
+        .startsWith("1 is yours: ");
     assertThat(board.numbers()).containsExactly("1", "2");
+  }
+
+  @Test
+  void an_own_claim_reads_as_the_couriers_whichever_list_changes_first() {
+    for (List<String> lists : List.of(List.of("offered", "yours"), List.of("yours", "offered"))) {
+      Board desk = new Board();
+      desk.update(SCREEN, "offered", page(false, 1));
+      desk.update(SCREEN, "yours", page(false));
+      desk.claiming("o-1");
+      List<String> news = new ArrayList<>();
+      for (String list : lists) {
+        news.addAll(desk.update(SCREEN, list, list.equals("yours") ? page(false, 1) : page(false)));
+      }
+      assertThat(news).singleElement().asString().startsWith("1 is yours: ");
+      assertThat(desk.numbers()).containsExactly("1");
+      assertThat(desk.update(SCREEN, "yours", page(false)))
+          .containsExactly("1 is no longer here: Saffron House");
+    }
+  }
+
+  @Test
+  void an_offer_whose_claim_was_refused_goes_and_comes_like_any_other() {
+    board.update(SCREEN, "offered", page(false, 1));
+    board.claiming("o-1");
+    board.notClaimed("o-1");
+    assertThat(board.update(SCREEN, "offered", page(false)))
+        .containsExactly("1 is no longer here: Saffron House");
+    assertThat(board.update(SCREEN, "offered", page(false, 1)))
+        .singleElement()
+        .asString()
+        .startsWith("1 is here again: ");
+  }
+
+  @Test
+  void a_new_order_is_told_with_its_choices_and_single_full_stops() {
+    JsonNode page = page(false, 1);
+    ObjectNode order = (ObjectNode) page.path("items").get(0);
+    order.put("mentionsAllergy", true).put("note", "No sesame");
+    ObjectNode line = order.withArray("lines").addObject();
+    line.put("name", "Bigos").put("quantity", 1).put("note", "no mustard");
+    line.withArray("choices").add("Large").add("Rye bread");
+    board.update(SCREEN, "orders", page(false));
+    assertThat(board.update(SCREEN, "orders", page))
+        .singleElement()
+        .asString()
+        .endsWith(
+            "1 x Bigos (Large, Rye bread, no mustard). ALLERGY! Read the note. Note: No sesame");
   }
 
   @Test

@@ -25,6 +25,14 @@ public record Watch(String name, Call earlier, Consumer<JsonNode> watcher) {
     return new Watch("orders:" + restaurantId, Call.get(earlier), watcher);
   }
 
+  /**
+   * Its orders for later, the next one first. Not every earlier release knows them. Those send the
+   * open orders instead, as a cluster of a lower feature level does.
+   */
+  public static Watch later(String restaurantId, Consumer<JsonNode> watcher) {
+    return new Watch("later:" + restaurantId, orders(restaurantId, watcher).earlier(), watcher);
+  }
+
   /** The deliveries that nobody has claimed, the newest first. */
   public static Watch offers(Consumer<JsonNode> watcher) {
     return new Watch("offers", Call.get("/v1/deliveries/events?mine=false&limit=100"), watcher);

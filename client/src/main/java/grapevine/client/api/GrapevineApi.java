@@ -133,6 +133,13 @@ public final class GrapevineApi {
     return frontEnds.watch(List.of(Watch.orders(restaurantId, watcher)), onEnd);
   }
 
+  /** The same, and its orders for later, in one stream. */
+  public LiveStream followInbox(
+      String restaurantId, Consumer<JsonNode> open, Consumer<JsonNode> later, Runnable onEnd) {
+    return frontEnds.watch(
+        List.of(Watch.orders(restaurantId, open), Watch.later(restaurantId, later)), onEnd);
+  }
+
   private static HttpUrl.Builder inboxOf(String restaurantId) {
     return new HttpUrl.Builder()
         .scheme("http")

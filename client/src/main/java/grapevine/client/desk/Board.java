@@ -153,6 +153,11 @@ final class Board {
         .toList();
   }
 
+  /** Takes one of those that is still open, so that it comes back without a message. */
+  synchronized void expect(JsonNode order) {
+    entries.computeIfPresent(Printable.of(order, "id"), (id, entry) -> entry.at(Place.BEYOND));
+  }
+
   /** Takes one of those as it is now. Returns a message, unless the user has ended it here. */
   synchronized Optional<String> explain(Screen screen, JsonNode order) {
     Entry known = entries.get(Printable.of(order, "id"));
@@ -290,6 +295,10 @@ final class Board {
             Comparator.comparingLong(
                 entry -> entry.order().path("distanceMetres").asLong(Long.MAX_VALUE)))
         .toList();
+  }
+
+  synchronized boolean knows(String id) {
+    return entries.containsKey(id);
   }
 
   synchronized List<String> numbers() {

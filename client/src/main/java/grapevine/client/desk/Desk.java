@@ -59,6 +59,9 @@ public abstract class Desk {
   /** Opens the stream that keeps the board up to date. */
   abstract LiveStream follow();
 
+  /** Stops what {@link #follow} has started beside the stream. */
+  void stop() {}
+
   /** The names of dishes, to complete arguments. */
   List<String> dishes() {
     return List.of();
@@ -133,6 +136,7 @@ public abstract class Desk {
       return end(ExitCode.INTERRUPTED);
     } finally {
       stream.close();
+      stop();
     }
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.LiveStream;
 import grapevine.api.internal.RequestFailed;
 import grapevine.client.api.GrapevineApi;
+import grapevine.client.api.TalkApi;
 import grapevine.client.dialogue.Chosen;
 import grapevine.client.dialogue.Prompt;
 import grapevine.client.text.AffectedText;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** The live view of a kitchen: its orders, and commands for orders, dishes and pauses. */
 public final class KitchenDesk extends Desk {
@@ -29,6 +29,8 @@ public final class KitchenDesk extends Desk {
   private final List<JsonNode> dishes = new ArrayList<>();
 
   private final Optional<Printing> printing;
+  private final KitchenOrders orders;
+  private final OrderMessages messages;
 
   /**
    * @param printing prints the tickets; empty for none
@@ -42,6 +44,10 @@ public final class KitchenDesk extends Desk {
     super(api, prompt, screen, Board.ofKitchen());
     this.restaurant = restaurant;
     this.printing = printing;
+    this.orders = new KitchenOrders(this::see);
+    TalkApi.Page newest = new TalkApi.Page(Integer.valueOf(GrapevineApi.PAGE_MAX), null);
+    this.messages =
+        new OrderMessages(board(), id -> api.talk().orderMessages(id, newest).json(), this::print);
     printing.ifPresent(tickets -> add(moves().print(tickets)));
     add(moves().withTime("accept", "accept an order, with the time until it is ready", false));
     add(moves().withReason("reject", "reject an order"));
@@ -90,19 +96,31 @@ public final class KitchenDesk extends Desk {
 
   @Override
   void open() {
-    orders()
-        .accept(whole(cursor -> api().inbox(restaurant, "open", GrapevineApi.PAGE_MAX, cursor)));
+    orders.both(list("open"), later());
     api().kitchen().dishes(restaurant).json().path("items").forEach(dishes::add);
     printing.ifPresent(tickets -> tickets.learnMenu(dishes));
   }
 
-  private Consumer<JsonNode> orders() {
-    Consumer<JsonNode> board = into("orders");
-    return page -> {
-      board.accept(page);
-      printing.ifPresent(tickets -> tickets.see(page));
-      askWhyGone();
-    };
+  private JsonNode list(String status) {
+    return whole(cursor -> api().inbox(restaurant, status, GrapevineApi.PAGE_MAX, cursor));
+  }
+
+  private JsonNode later() {
+    try {
+      return list("later");
+    } catch (RequestFailed failure) {
+      if (failure.problem().status() != 400) {
+        throw failure;
+      }
+      // A front end of the first release knows no orders for later.
+      return JsonNodeFactory.instance.objectNode();
+    }
+  }
+
+  private void see(JsonNode page) {
+    into("orders").accept(page);
+    printing.ifPresent(tickets -> tickets.see(page));
+    askWhyGone();
   }
 
   /**
@@ -114,6 +132,10 @@ public final class KitchenDesk extends Desk {
       JsonNode order = left;
       try {
         order = api().order(Printable.of(left, "id")).json();
+        if (order.hasNonNull("wantedAt") && !OrderText.isFinal(order)) {
+          board().expect(left); // it is due now, and on its way from one list to the other
+          continue;
+        }
       } catch (RequestFailed failure) {
         if (!Moves.isDefinite(failure.problem().status())) {
           String number = OrderText.number(left);
@@ -132,7 +154,14 @@ public final class KitchenDesk extends Desk {
 
   @Override
   LiveStream follow() {
-    return api().followInbox(restaurant, orders(), this::ended);
+    LiveStream stream = api().followInbox(restaurant, orders::open, orders::later, this::ended);
+    messages.start();
+    return stream;
+  }
+
+  @Override
+  void stop() {
+    messages.close();
   }
 
   @Override

@@ -12,6 +12,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +28,7 @@ class DesksTest {
   private static final String NEWCASTLE = "NE1 7RU";
   private static final String PLYMOUTH = "PL4 8AA";
   private static final String LEEDS = "LS1 4DY";
+  private static final String YORK = "YO1 7HH";
   private static final int TICKET_MILLIS_MAX = 60_000;
 
   @TempDir static Path folder;
@@ -138,6 +141,57 @@ class DesksTest {
       kitchen.awaitText("Cora left with it at ");
       move(courier, order, "deliver");
       kitchen.awaitText(number(order) + ". Delivered.");
+    }
+  }
+
+  @Test
+  void an_order_for_later_gets_its_ticket_when_it_is_started_however_early() throws Exception {
+    OrderRequest now = basketIn(YORK);
+    String tomorrow =
+        Instant.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS).toString();
+    OrderRequest basket =
+        new OrderRequest(
+            now.restaurantId(),
+            now.service(),
+            now.postcode(),
+            now.lines(),
+            null,
+            0,
+            now.deliverTo(),
+            null,
+            null,
+            tomorrow);
+    try (ServerSocket printer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        PipedClient kitchen =
+            run(
+                "Olga",
+                "kitchen",
+                now.restaurantId(),
+                "--print",
+                "127.0.0.1:" + printer.getLocalPort())) {
+      kitchen.awaitText("kitchen > ");
+      JsonNode later = offer(basket);
+      JsonNode first = offer(now);
+      assertThat(ticket(printer)).as("accepting it prints nothing").contains(number(first));
+      move(owner, later, "prepare");
+      assertThat(ticket(printer)).contains(number(later));
+      kitchen.awaitText(number(later) + ", PREPARING");
+      assertThat(kitchen.answerTo("list")).containsPattern(number(later) + " +PREPARING");
+    }
+  }
+
+  @Test
+  void a_kitchen_reads_what_a_customer_writes_about_an_order() throws Exception {
+    OrderRequest basket = basketIn(YORK);
+    try (PipedClient kitchen = run("Olga", "kitchen", basket.restaurantId())) {
+      kitchen.awaitText("kitchen > ");
+      JsonNode order = offer(basket);
+      customer
+          .through(fe1)
+          .talk()
+          .sendToOrder(order.path("id").asText(), "also allergic to walnuts!", key());
+      assertThat(kitchen.awaitText("walnuts!"))
+          .contains(number(order) + ". ALLERGY! The customer writes: also allergic to");
     }
   }
 

@@ -74,6 +74,9 @@ final class Pantry implements Party {
   private final Set<String> takenAgain = new TreeSet<>();
   private final boolean isOneDiskEnough;
   private boolean isOpen;
+  // An order may have taken again what had left the kitchen, so the counts may be beyond their
+  // limits.
+  private boolean isOwed;
   private boolean isInspected;
   private int underWay;
   private int stopped;
@@ -130,9 +133,14 @@ final class Pantry implements Party {
       return;
     }
     String replica = owner.dice().pick(world.replicaNames());
+    if (!isOwed) {
+      world.read(replica, Pantry::counted).ifPresent(Pantry::requireWithinLimits);
+    }
     for (Answer.FoundAdjustment found : world.read(replica, this::due).orElse(List.of())) {
       if (found.isReady()) {
         AdjustReservation adjustment = found.adjustment();
+        isOwed |=
+            adjustment.turn() > 1 && adjustment.to() != Reserved.NOTHING && !adjustment.mayCancel();
         (adjustment.to() == Reserved.ALL ? takenAgain : givenBack).add(adjustment.orderId());
         Optional.ofNullable(lateCooks.remove(adjustment.orderId()))
             .ifPresent(cook -> owner.after(2 * PAUSE_MICROS, cook));
@@ -295,7 +303,7 @@ final class Pantry implements Party {
         count(found, taken, sold);
       }
     }
-    require(sold.pies <= PIES && sold.uses <= USES && sold.places <= PLACES, sold + " are sold");
+    requireWithinLimits(sold);
     for (String replica : world.replicaNames()) {
       Count counted = world.read(replica, Pantry::counted).orElseThrow();
       require(
@@ -328,17 +336,23 @@ final class Pantry implements Party {
         PIES
             - state
                 .fact(ForcedFacts.stockKey(RESTAURANT), StockFact.class)
-                .orElseThrow()
-                .portions()
-                .get(PIE);
+                .map(stock -> stock.portions().get(PIE))
+                .orElse(PIES);
     count.uses =
-        state.fact(ForcedFacts.voucherKey(VOUCHER), VoucherFact.class).orElseThrow().used();
+        state
+            .fact(ForcedFacts.voucherKey(VOUCHER), VoucherFact.class)
+            .map(VoucherFact::used)
+            .orElse(0);
     count.places =
         state
             .fact(ForcedFacts.quartersKey(RESTAURANT, Quarter.dayOf(QUARTER)), QuartersFact.class)
             .orElse(QuartersFact.NONE)
             .taken(QUARTER);
     return count;
+  }
+
+  private static void requireWithinLimits(Count sold) {
+    require(sold.pies <= PIES && sold.uses <= USES && sold.places <= PLACES, sold + " are sold");
   }
 
   private static void require(boolean isRight, String otherwise) {

@@ -63,7 +63,8 @@ class ScrubTest {
           .failFast(() -> assertThat(cluster.replica("rm2").failure()).isNotDone())
           .untilAsserted(
               () -> {
-                assertThat(repaired(cluster, "operation")).isEqualTo(1);
+                // If a repair needs over two seconds to reach the disk, it is made again.
+                assertThat(repaired(cluster, "operation")).isPositive();
                 assertThat(repaired(cluster, "log")).isPositive();
               });
       assertThat(rm2.read(FIRST, Token.EMPTY).outcome()).isEqualTo(Outcome.DONE);

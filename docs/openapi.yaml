@@ -45,8 +45,8 @@ info:
     **HTTP.** Every answer has `X-Content-Type-Options: nosniff`, and all except the pages and their files have `Cache-Control: no-store`.
     Event streams have `X-Accel-Buffering: no`, so that nginx passes each event on at once.
     Unknown paths get 404 `NOT_FOUND`, and unknown methods 405 `METHOD_NOT_ALLOWED` with `Allow`. HEAD works like GET, except for event
-    streams. Bodies are JSON in UTF-8, with at most 64 KiB. Unknown fields and unknown query parameters are refused. Control characters are dropped.
-    All amounts are in pence.
+    streams. Bodies are JSON in UTF-8, with at most 64 KiB; a menu file may have 2 MiB. Unknown fields and unknown query parameters are refused.
+    Control characters are dropped. All amounts are in pence.
 
     **HTTPS.** A front end with a certificate also speaks HTTP/2, and its answers have `Strict-Transport-Security`. Sent there unencrypted
     from another machine, GET and HEAD get a 307 to the same address with https, and all else 426 `HTTPS_REQUIRED`.
@@ -2313,7 +2313,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [FAVOURITES_FULL]}}}]}}}
     TooLarge:
-      description: The body has more than 64 KiB.
+      description: The body has more than 64 KiB, or a menu file more than 2 MiB.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},

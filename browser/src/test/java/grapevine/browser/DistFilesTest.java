@@ -28,7 +28,7 @@ class DistFilesTest {
         "dist/debian/postinst",
         "dist/container/compose.yaml",
         "dist/container/kubernetes.yaml",
-        "docs/operations.md"
+        "docs/operations/running.md"
       })
   void every_way_to_make_a_key_encrypts_and_is_one_word_that_older_releases_read_alike(String file)
       throws Exception {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster behind a real nginx, with the configuration in {@code docs/operations.md}. */
+/** A cluster behind a real nginx, with the configuration in {@code docs/operations/https.md}. */
 class NginxTest {
   /**
    * All connections of a test come from this machine, whose address has no limits. So nginx is told
@@ -69,7 +69,7 @@ class NginxTest {
             .readTimeout(ANSWER_MAX)
             .callTimeout(ANSWER_MAX)
             .build();
-    String docs = Files.readString(Path.of("../docs/operations.md"));
+    String docs = Files.readString(Path.of("../docs/operations/https.md"));
     String documented = docs.split("```nginx\n", -1)[1].split("```", -1)[0];
     nginx = Nginx.start(folder, ports -> here(documented, ports));
     Workers.owner(cluster.frontEnd(1), "vine");

@@ -304,7 +304,7 @@ final class FrontEndConnection {
 
   private static String reason(IOException e) {
     if (e.getCause() instanceof CertificateException) {
-      return "its certificate is not trusted here; see docs/operations.md, HTTPS";
+      return "its certificate is not trusted here; see docs/operations/https.md";
     }
     return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
   }

@@ -104,7 +104,7 @@ public enum ProblemCode {
       "No order was placed. Order again for one of 'slots', with a new key."),
   CURSOR_EXPIRED(
       410, "The list has changed", "Read the list from the start again, without 'cursor'."),
-  BODY_TOO_LARGE(413, "The body is too large", "Send at most 64 KiB."),
+  BODY_TOO_LARGE(413, "The body is too large", "Send at most 64 KiB, or 2 MiB for a menu file."),
   URI_TOO_LONG(414, "The URI is too long", "Shorten the query."),
   UNSUPPORTED_MEDIA_TYPE(
       415, "The body is not declared as JSON", "Send Content-Type: application/json, in UTF-8."),

@@ -57,10 +57,10 @@ final class MemberRefusals {
         "more than half of the members must agree, and cannot be reached or have not met yet; orders, reading and cancelling go on. ";
     String remedy =
         in.size() <= 2
-            ? "With two members both are needed. If the other is gone for good, make a new cluster of this one's data: ./grapevine backup, then ./grapevine restore (docs/operations.md)"
+            ? "With two members both are needed. If the other is gone for good, make a new cluster of this one's data: ./grapevine backup, then ./grapevine restore (docs/operations/backup.md)"
             : "Start those that are down ("
                 + String.join(", ", silent(in, report.member()))
-                + "), then ask again; if most are gone for good: ./grapevine backup, then ./grapevine restore (docs/operations.md)";
+                + "), then ask again; if most are gone for good: ./grapevine backup, then ./grapevine restore (docs/operations/backup.md)";
     answer.refuse(503, "NO_MAJORITY", what + remedy);
   }
 

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import grapevine.api.internal.Answer;
 import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.AccountCalls;
 import grapevine.ordering.OrderRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +34,7 @@ class AccountsTest {
     Customer guest = new Customer(folder.resolve("guest.json"));
     OrderRequest basket = guest.basket(fe1);
     String orderId = guest.order(fe1, basket, "key-1", 2);
-    Answer created = guest.through(fe1).accounts().create("Ann", PASSWORD, null, "key-2", null);
+    Answer created = guest.through(fe1).create("Ann", PASSWORD, null, "key-2", null);
     assertThat(created.status()).isEqualTo(201);
 
     Customer phone = new Customer(folder.resolve("phone.json"));
@@ -44,22 +43,21 @@ class AccountsTest {
         .pollInterval(Duration.ofSeconds(1))
         .pollDelay(Duration.ZERO)
         .ignoreException(RequestFailed.class)
-        .until(() -> phone.through(fe2).accounts().logIn("ann", PASSWORD) != null);
+        .until(() -> phone.through(fe2).logIn("ann", PASSWORD) != null);
     assertThat(phone.statusOf(fe2, orderId)).isEqualTo("PLACED");
-    assertThat(phone.through(fe1).orders(null, null).json().at("/items/0/id").asText())
-        .isEqualTo(orderId);
+    assertThat(phone.through(fe1).orders().json().at("/items/0/id").asText()).isEqualTo(orderId);
   }
 
   @Test
   void logging_out_at_one_front_end_ends_the_session_at_the_other() throws Exception {
     Path file = folder.resolve("bob.json");
     Customer bob = new Customer(file);
-    AccountCalls calls = bob.through(fe1).accounts();
+    Calls calls = bob.through(fe1);
     calls.create("Bob", PASSWORD, "COURIER", "key-3", null);
     calls.logIn("Bob", PASSWORD);
     Path copy = Files.copy(file, folder.resolve("stolen.json"));
     Customer thief = new Customer(copy);
-    assertThat(thief.through(fe2).accounts().whoAmI().json().at("/account/role").asText())
+    assertThat(thief.through(fe2).whoAmI().json().at("/account/role").asText())
         .isEqualTo("COURIER");
 
     calls.logOut();
@@ -69,8 +67,7 @@ class AccountsTest {
         .until(
             () -> {
               RequestFailed failure =
-                  catchThrowableOfType(
-                      RequestFailed.class, () -> thief.through(fe2).accounts().whoAmI());
+                  catchThrowableOfType(RequestFailed.class, () -> thief.through(fe2).whoAmI());
               return failure != null && failure.problem().code().equals("SESSION_INVALID");
             });
   }
@@ -79,18 +76,17 @@ class AccountsTest {
   void one_name_is_one_account_whichever_front_end_is_asked() {
     Customer first = new Customer(folder.resolve("first.json"));
     Customer second = new Customer(folder.resolve("second.json"));
-    first.through(fe1).accounts().create("Eve", PASSWORD, null, "key-4", null);
+    first.through(fe1).create("Eve", PASSWORD, null, "key-4", null);
     RequestFailed taken =
         catchThrowableOfType(
             RequestFailed.class,
-            () -> second.through(fe2).accounts().create("EVE", PASSWORD, null, "key-5", null));
+            () -> second.through(fe2).create("EVE", PASSWORD, null, "key-5", null));
     assertThat(taken.problem().code()).isEqualTo("NAME_TAKEN");
 
-    first.through(fe1).accounts().logIn("Eve", PASSWORD);
-    first.through(fe1).accounts().delete("Eve", "key-6", null);
+    first.through(fe1).logIn("Eve", PASSWORD);
+    first.through(fe1).delete("Eve", "key-6", null);
     RequestFailed gone =
-        catchThrowableOfType(
-            RequestFailed.class, () -> first.through(fe1).accounts().logIn("Eve", PASSWORD));
+        catchThrowableOfType(RequestFailed.class, () -> first.through(fe1).logIn("Eve", PASSWORD));
     assertThat(gone.problem().code()).isEqualTo("CREDENTIALS_WRONG");
   }
 }

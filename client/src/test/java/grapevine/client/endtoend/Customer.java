@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.Answer;
 import grapevine.api.internal.FrontEnds;
 import grapevine.api.internal.SessionFile;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.api.RestaurantSearch;
 import grapevine.ordering.BasketLine;
 import grapevine.ordering.DeliverTo;
 import grapevine.ordering.OrderRequest;
@@ -36,18 +34,18 @@ final class Customer {
   private static final Duration POLL = Duration.ofMillis(20);
 
   private final SessionFile session;
-  private final TreeMap<String, GrapevineApi> byFrontEnd = new TreeMap<>();
+  private final TreeMap<String, Calls> byFrontEnd = new TreeMap<>();
   private final List<String> notices = new ArrayList<>();
 
   Customer(Path sessionFile) {
     session = new SessionFile(sessionFile, notices::add);
   }
 
-  GrapevineApi through(String frontEnd) {
+  Calls through(String frontEnd) {
     return byFrontEnd.computeIfAbsent(
         frontEnd,
         url ->
-            new GrapevineApi(
+            new Calls(
                 new FrontEnds(
                     List.of(HttpUrl.get(url)),
                     session,
@@ -67,9 +65,8 @@ final class Customer {
   }
 
   OrderRequest basket(String frontEnd, String postcode) {
-    GrapevineApi api = through(frontEnd);
-    RestaurantSearch search =
-        new RestaurantSearch(postcode, OPEN_24_HOURS, null, true, null, 1, null);
+    Calls api = through(frontEnd);
+    String[] search = {"postcode", postcode, "cuisine", OPEN_24_HOURS, "openNow", "true"};
     JsonNode restaurant = api.restaurants(search).json().at("/items/0");
     return basket(frontEnd, restaurant, postcode);
   }

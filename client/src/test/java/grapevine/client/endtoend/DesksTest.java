@@ -3,8 +3,6 @@ package grapevine.client.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import grapevine.client.api.AccountCalls;
 import grapevine.ordering.OrderRequest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -188,7 +186,6 @@ class DesksTest {
       JsonNode order = offer(basket);
       customer
           .through(fe1)
-          .talk()
           .sendToOrder(order.path("id").asText(), "also allergic to walnuts!", key());
       assertThat(kitchen.awaitText("walnuts!"))
           .contains(number(order) + ". ALLERGY! The customer writes: also allergic to");
@@ -223,7 +220,6 @@ class DesksTest {
     OrderRequest basket = customer.basket(fe1, postcode);
     owner
         .through(fe1)
-        .accounts()
         .own(basket.restaurantId(), "Olga", key(), RunningCluster.KEY.linkCredential());
     return basket;
   }
@@ -237,8 +233,7 @@ class DesksTest {
 
   private void move(Customer who, JsonNode order, String... words) {
     for (String word : words) {
-      who.through(fe1)
-          .move(order.path("id").asText(), word, JsonNodeFactory.instance.objectNode(), key());
+      who.through(fe1).move(order.path("id").asText(), word, key());
     }
   }
 
@@ -257,7 +252,7 @@ class DesksTest {
 
   private static Customer account(String name, String role) {
     Customer person = new Customer(folder.resolve(name + ".json"));
-    AccountCalls calls = person.through(cluster.frontEnd(1)).accounts();
+    Calls calls = person.through(cluster.frontEnd(1));
     calls.create(name, PASSWORD, role, "create", RunningCluster.KEY.linkCredential());
     calls.logIn(name, PASSWORD);
     return person;

@@ -3,14 +3,12 @@ package grapevine.client.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import grapevine.api.internal.LiveStream;
-import grapevine.client.api.AccountCalls;
+import grapevine.api.internal.Watch;
 import grapevine.ordering.OrderRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -42,21 +40,18 @@ class InboxesTest {
     Customer rival = account("Rita", "COURIER");
     owner
         .through(fe1)
-        .accounts()
         .own(basket.restaurantId(), "Olga", "own", RunningCluster.KEY.linkCredential());
     Inbox orders = new Inbox();
     Inbox offers = new Inbox();
     Inbox claimed = new Inbox();
     try (LiveStream one =
-            owner.through(fe2).followInbox(basket.restaurantId(), orders.seen::add, () -> {});
+            owner.through(fe2).watch(Watch.orders(basket.restaurantId(), orders.seen::add));
         LiveStream two =
-            rival
-                .through(fe2)
-                .followDeliveries(Optional.empty(), offers.seen::add, own -> {}, () -> {});
+            rival.through(fe2).watch(Watch.offers(offers.seen::add), Watch.claimed(own -> {}));
         LiveStream three =
             courier
                 .through(fe2)
-                .followDeliveries(Optional.empty(), offered -> {}, claimed.seen::add, () -> {})) {
+                .watch(Watch.offers(offered -> {}), Watch.claimed(claimed.seen::add))) {
       orders.awaitEmpty();
       offers.awaitEmpty();
       claimed.awaitEmpty();
@@ -64,10 +59,10 @@ class InboxesTest {
       String order = customer.order(fe1, basket, "order", 2);
       orders.awaitFirst("id", order);
 
-      owner.through(fe1).move(order, "accept", JsonNodeFactory.instance.objectNode(), "accept");
+      owner.through(fe1).move(order, "accept", "accept");
       offers.awaitFirst("id", order);
 
-      courier.through(fe1).claim(order, "claim");
+      courier.through(fe1).move(order, "claim", "claim");
       claimed.awaitFirst("id", order);
       offers.awaitEmpty();
       assertThat(one.isOver() || two.isOver() || three.isOver()).isFalse();
@@ -79,13 +74,12 @@ class InboxesTest {
     Customer ann = account("Ann", null);
     Customer bob = account("Bob", null);
     Inbox inbox = new Inbox();
-    try (LiveStream stream = ann.through(fe2).talk().followMessages(true, inbox.seen::add)) {
+    try (LiveStream stream = ann.through(fe2).watch(Watch.messages(true, inbox.seen::add))) {
       inbox.awaitEmpty();
-      String id =
-          bob.through(fe1).talk().sendToAccount("ann", "Lunch?", "m").json().path("id").asText();
+      String id = bob.through(fe1).sendToAccount("ann", "Lunch?", "m").json().path("id").asText();
       inbox.awaitFirst("text", "Lunch?");
 
-      ann.through(fe1).talk().markRead(List.of(id), "read");
+      ann.through(fe1).markRead(List.of(id), "read");
       inbox.awaitEmpty();
       assertThat(stream.isOver()).isFalse();
     }
@@ -117,7 +111,7 @@ class InboxesTest {
 
   private Customer account(String name, String role) {
     Customer person = new Customer(folder.resolve(name + ".json"));
-    AccountCalls calls = person.through(fe1).accounts();
+    Calls calls = person.through(fe1);
     calls.create(name, PASSWORD, role, "create", RunningCluster.KEY.linkCredential());
     calls.logIn(name, PASSWORD);
     return person;

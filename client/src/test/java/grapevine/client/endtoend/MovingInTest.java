@@ -5,9 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.client.api.AccountCalls;
-import grapevine.client.api.KitchenCalls;
-import grapevine.client.api.RestaurantSearch;
 import grapevine.common.Json;
 import grapevine.ordering.BasketLine;
 import grapevine.ordering.OrderRequest;
@@ -41,7 +38,7 @@ class MovingInTest {
   @Test
   void an_owner_moves_in_with_a_file_and_sells_a_dish_with_a_size_an_extra_and_an_allergen()
       throws Exception {
-    KitchenCalls kitchen = owner().through(fe1).kitchen();
+    Calls kitchen = owner().through(fe1);
     String id =
         kitchen
             .open(json("{'name':'Nonna','postcode':'dh1 3le','cuisines':['pizza']}"), "open")
@@ -49,11 +46,10 @@ class MovingInTest {
             .path("restaurantId")
             .asText();
     Path file = Files.writeString(folder.resolve("menu.csv"), MENU);
-    assertThat(kitchen.importMenu(id, file, null, false, "import").json().path("added").asInt())
-        .isEqualTo(2);
-    kitchen.editDish(
+    assertThat(kitchen.importMenu(id, file, "import").json().path("added").asInt()).isEqualTo(2);
+    kitchen.set(
         id,
-        "margherita",
+        "menu/items/margherita",
         json(
             """
             {'options':[
@@ -90,15 +86,25 @@ class MovingInTest {
   }
 
   private boolean isListed(Customer customer, String id) {
-    RestaurantSearch search =
-        new RestaurantSearch("DH1 3LE", "pizza", "margherita", true, null, 100, null);
+    String[] search = {
+      "postcode",
+      "DH1 3LE",
+      "cuisine",
+      "pizza",
+      "q",
+      "margherita",
+      "openNow",
+      "true",
+      "limit",
+      "100"
+    };
     return customer.through(fe2).restaurants(search).json().path("items").findValues("id").stream()
         .anyMatch(each -> each.asText().equals(id));
   }
 
   private Customer owner() {
     Customer owner = new Customer(folder.resolve("owner.json"));
-    AccountCalls calls = owner.through(fe1).accounts();
+    Calls calls = owner.through(fe1);
     calls.create("Nonna", PASSWORD, "RESTAURANT", "create", RunningCluster.KEY.linkCredential());
     calls.logIn("Nonna", PASSWORD);
     return owner;

@@ -35,7 +35,7 @@ class ReplicaLossTest {
         customer.awaitConvergence(fe1);
         customer.awaitConvergence(fe2);
       }
-      assertThat(customer.through(fe2).orders(null, null).json().path("items")).hasSize(6);
+      assertThat(customer.through(fe2).orders().json().path("items")).hasSize(6);
       assertThat(customer.notices()).isEmpty();
     }
   }

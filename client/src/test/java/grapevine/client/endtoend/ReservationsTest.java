@@ -3,7 +3,6 @@ package grapevine.client.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import grapevine.client.api.GrapevineApi;
 import grapevine.ordering.BasketLine;
 import grapevine.ordering.OrderRequest;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ class ReservationsTest {
   void portions_come_back_when_the_member_that_was_away_has_the_cancellation() {
     String fe1 = cluster.frontEnd(1);
     Customer customer = new Customer(folder.resolve("session.json"));
-    GrapevineApi api = customer.through(fe1);
+    Calls api = customer.through(fe1);
     OrderRequest basket = customer.basket(fe1);
     BasketLine line = basket.lines().get(0);
     api.setStock(

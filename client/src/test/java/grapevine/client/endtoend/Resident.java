@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.Call;
 import grapevine.api.internal.FrontEnds;
 import grapevine.api.internal.SessionFile;
-import grapevine.client.api.GrapevineApi;
 import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +80,7 @@ final class Resident {
 
   private void logIn() {
     if (password != null) {
-      new GrapevineApi(frontEnds).accounts().logIn(name, password);
+      frontEnds.logIn(name, password);
     }
   }
 

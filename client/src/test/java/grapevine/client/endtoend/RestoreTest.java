@@ -41,8 +41,8 @@ class RestoreTest {
       cluster.awaitConvergence();
       String fe1 = cluster.frontEnd(1);
       basket = guest.basket(fe1);
-      ann.through(fe1).accounts().create("Ann", PASSWORD, null, "key-ann", null);
-      ann.through(fe1).accounts().logIn("Ann", PASSWORD);
+      ann.through(fe1).create("Ann", PASSWORD, null, "key-ann", null);
+      ann.through(fe1).logIn("Ann", PASSWORD);
       kept = guest.order(fe1, basket, "kept", 2);
       guest.awaitConvergence(fe1);
       new BackupFile(backup, false)
@@ -67,8 +67,7 @@ class RestoreTest {
           catchThrowableOfType(RequestFailed.class, () -> guest.through(fe1).order(lost));
       assertThat(missing.problem().code()).isEqualTo("ORDER_UNKNOWN");
 
-      assertThat(ann.through(fe1).accounts().whoAmI().json().at("/account/name").asText())
-          .isEqualTo("Ann");
+      assertThat(ann.through(fe1).whoAmI().json().at("/account/name").asText()).isEqualTo("Ann");
       ann.order(fe1, basket, "next-of-ann", 2);
       assertThat(ann.notices()).singleElement().asString().contains("restored from a backup");
     }

@@ -3,7 +3,6 @@ package grapevine.client.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.client.api.TalkApi.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Messages and notices that people write through different front ends. */
 class TalkTest {
-  private static final Page ALL = new Page(100, null);
 
   @TempDir static Path folder;
 
@@ -32,13 +30,19 @@ class TalkTest {
     for (int n = 0; n < 12; n++) {
       Customer speaker = people.get(n % people.size());
       String frontEnd = cluster.frontEnd(1 + n % 2);
-      List<String> read = texts(speaker.through(frontEnd).talk().notices(ALL).json());
+      List<String> read =
+          texts(speaker.through(frontEnd).get("/v1/notices", "limit", "100").json());
       assertThat(read).as("no answer without its question").isSubsetOf(said);
       String text = "answer " + n + " to " + read.size();
-      JsonNode echo = speaker.through(frontEnd).talk().postNotice(text, "key-" + n).json();
+      JsonNode echo = speaker.through(frontEnd).postNotice(text, "key-" + n).json();
       assertThat(echo.path("text").asText()).isEqualTo(text);
       said.add(text);
-      assertThat(texts(speaker.through(cluster.frontEnd(2 - n % 2)).talk().notices(ALL).json()))
+      assertThat(
+              texts(
+                  speaker
+                      .through(cluster.frontEnd(2 - n % 2))
+                      .get("/v1/notices", "limit", "100")
+                      .json()))
           .as("what one has read and written, in that order")
           .containsSubsequence(and(read, text));
     }
@@ -57,13 +61,16 @@ class TalkTest {
     String fe1 = cluster.frontEnd(1);
     String fe2 = cluster.frontEnd(2);
     String order = customer.order(fe1, customer.basket(fe1), "order", 2);
-    JsonNode sent =
-        customer.through(fe1).talk().sendToOrder(order, "No onions, please", "m1").json();
-    JsonNode again =
-        customer.through(fe2).talk().sendToOrder(order, "No onions, please", "m1").json();
+    JsonNode sent = customer.through(fe1).sendToOrder(order, "No onions, please", "m1").json();
+    JsonNode again = customer.through(fe2).sendToOrder(order, "No onions, please", "m1").json();
     assertThat(again).as("the same key, later").isEqualTo(sent);
-    customer.through(fe2).talk().sendToOrder(order, "Ring twice", "m2");
-    assertThat(texts(customer.through(fe1).talk().orderMessages(order, ALL).json()))
+    customer.through(fe2).sendToOrder(order, "Ring twice", "m2");
+    assertThat(
+            texts(
+                customer
+                    .through(fe1)
+                    .get("/v1/orders/" + order + "/messages", "limit", "100")
+                    .json()))
         .containsExactly("No onions, please", "Ring twice");
   }
 
@@ -74,7 +81,8 @@ class TalkTest {
   }
 
   private static List<String> board(Customer reader, int frontEnd) {
-    return texts(reader.through(cluster.frontEnd(frontEnd)).talk().notices(ALL).json());
+    return texts(
+        reader.through(cluster.frontEnd(frontEnd)).get("/v1/notices", "limit", "100").json());
   }
 
   private static List<String> texts(JsonNode page) {

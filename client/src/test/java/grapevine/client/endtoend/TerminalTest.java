@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import grapevine.client.api.AccountCalls;
-import grapevine.client.api.RestaurantSearch;
-import grapevine.client.text.MenuText;
 import grapevine.ordering.OrderRequest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -84,8 +80,8 @@ class TerminalTest {
       terminal.awaitText("Your order is safe.");
 
       Customer diner = new Customer(session);
-      String order = diner.through(fe1).orders(null, null).json().at("/items/0/id").asText();
-      owner.through(fe1).move(order, "accept", JsonNodeFactory.instance.objectNode(), "accept");
+      String order = diner.through(fe1).orders().json().at("/items/0/id").asText();
+      owner.through(fe1).move(order, "accept", "accept");
       terminal.awaitText("ACCEPTED");
       assertThat(terminal.screen().lines())
           .as("nothing was broken by the terminal:%n%s", terminal.screen())
@@ -223,7 +219,7 @@ class TerminalTest {
   @Test
   void a_password_is_neither_shown_nor_remembered() throws Exception {
     Customer bob = new Customer(folder.resolve("bob.json"));
-    bob.through(fe1).accounts().create("Bob", PASSWORD, null, "create", null);
+    bob.through(fe1).create("Bob", PASSWORD, null, "create", null);
     Path state = folder.resolve("secret-state");
     Map<String, String> environment = Map.of("XDG_STATE_HOME", state.toString());
     try (Tmux terminal = client(environment, folder.resolve("login.json"), "login", "Bob")) {
@@ -248,7 +244,7 @@ class TerminalTest {
   }
 
   private static String nameOf(JsonNode menu, String itemId) {
-    return MenuText.items(menu).stream()
+    return menu.findParents("inStock").stream()
         .filter(item -> item.path("id").asText().equals(itemId))
         .map(item -> item.path("name").asText())
         .findFirst()
@@ -256,7 +252,7 @@ class TerminalTest {
   }
 
   private String restaurant(Customer customer, String id) {
-    JsonNode found = customer.through(fe1).restaurants(RestaurantSearch.near("DH1 3LE")).json();
+    JsonNode found = customer.through(fe1).restaurants("postcode", "DH1 3LE").json();
     for (JsonNode restaurant : found.path("items")) {
       if (restaurant.path("id").asText().equals(id)) {
         return restaurant.path("name").asText();
@@ -267,7 +263,7 @@ class TerminalTest {
 
   private Customer owner(String name, String restaurantId) {
     Customer owner = new Customer(folder.resolve(name + ".json"));
-    AccountCalls calls = owner.through(fe1).accounts();
+    Calls calls = owner.through(fe1);
     String credential = RunningCluster.KEY.linkCredential();
     calls.create(name, PASSWORD, "RESTAURANT", "create-" + name, credential);
     calls.own(restaurantId, name, "own-" + name, credential);

@@ -44,8 +44,7 @@ class TwoFrontEndsTest {
   void an_order_placed_through_one_front_end_is_read_through_the_other() {
     String orderId = customer.order(fe1, basket, "key-read", 2);
     assertThat(customer.statusOf(fe2, orderId)).isEqualTo("PLACED");
-    assertThat(customer.through(fe2).orders(null, null).json().at("/items/0/id").asText())
-        .isEqualTo(orderId);
+    assertThat(customer.through(fe2).orders().json().at("/items/0/id").asText()).isEqualTo(orderId);
     assertThat(customer.notices()).isEmpty();
   }
 
@@ -57,7 +56,7 @@ class TwoFrontEndsTest {
     assertThat(again.status()).isEqualTo(200);
     assertThat(again.replayed()).isTrue();
     assertThat(again.json().path("id").asText()).isEqualTo(orderId);
-    assertThat(customer.through(fe1).orders(null, null).json().path("items")).hasSize(1);
+    assertThat(customer.through(fe1).orders().json().path("items")).hasSize(1);
   }
 
   /** Promise 3, also if the retries are sent before the first answer. */

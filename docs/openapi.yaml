@@ -2009,6 +2009,28 @@ paths:
           headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'}}
         '404': {$ref: '#/components/responses/NoSuchFile'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/assets/{folder}/{file}':
+    parameters:
+      - {name: folder, in: path, required: true, schema: {type: string, pattern: '^[a-z]+$'}, example: shared}
+      - {name: file, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]+\.[a-z]+$'}, example: api.js}
+    get:
+      tags: [operation]
+      summary: The scripts and styles of one feature of the pages
+      x-roles: [anybody]
+      security: [{}]
+      parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200':
+          description: The file.
+          headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'}}
+          content:
+            text/javascript: {schema: {type: string}}
+            text/css: {schema: {type: string}}
+        '304':
+          description: Your cached copy is still valid.
+          headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'}}
+        '404': {$ref: '#/components/responses/NoSuchFile'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/gallery/{file}':
     parameters: [{name: file, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]+\.[a-z]+$'}, example: index.html}]
     get:

@@ -1,18 +1,18 @@
 // The live view. It receives frames from one front end and draws the selected one.
 
-import {$, say} from './cluster-dom.js';
-import {Actions} from './cluster-actions.js';
-import {Cards} from './cluster-cards.js';
-import {drawCurve} from './cluster-curve.js';
-import {drawMatrix} from './cluster-matrix.js';
-import {Feed} from './cluster-feed.js';
-import {Follow} from './cluster-follow.js';
-import {dotsOf, flowsBetween, Graph} from './cluster-graph.js';
-import {Frames, mood, sentence} from './cluster-frames.js';
-import {TestOrders} from './cluster-orders.js';
-import {LiveSteps, travels} from './cluster-steps.js';
-import {Story} from './cluster-story.js';
-import {legend, Player} from './diagram-player.js';
+import {Actions} from './cluster/actions.js';
+import {Cards} from './cluster/cards.js';
+import {drawCurve} from './cluster/curve.js';
+import {Feed} from './cluster/feed.js';
+import {Follow} from './cluster/follow.js';
+import {Frames, mood, sentence} from './cluster/frames.js';
+import {dotsOf, flowsBetween, Graph} from './cluster/graph.js';
+import {drawMatrix} from './cluster/matrix.js';
+import {LiveSteps, travels} from './cluster/steps.js';
+import {Story} from './cluster/story.js';
+import {TestOrders} from './cluster/test-orders.js';
+import {$, say} from './diagram/dom.js';
+import {legend, Player} from './diagram/player.js';
 
 const TOKEN_MILLIS = 2000;
 const LOST_MILLIS = 3000;

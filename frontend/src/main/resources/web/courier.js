@@ -1,12 +1,12 @@
 // The couriers' page.
 
-import {account, onSession} from './api.js';
-import {startBanner} from './banner.js';
-import {jobsView} from './courier-jobs.js';
-import {h, notice} from './dom.js';
-import {talkView} from './kitchen-talk.js';
-import {loginForm, whoIsIn} from './login.js';
-import {go, start} from './router.js';
+import {loginForm, whoIsIn} from './accounts/login.js';
+import {jobsView} from './deliveries/jobs.js';
+import {talkView} from './orders/talk-view.js';
+import {account, onSession} from './shared/api.js';
+import {startBanner} from './shared/banner.js';
+import {h, notice} from './shared/dom.js';
+import {go, start} from './shared/router.js';
 
 const main = document.getElementById('main');
 

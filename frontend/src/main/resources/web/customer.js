@@ -1,18 +1,17 @@
 // The customer's page: its views, and the header above them.
 
-import {account, onSession} from './api.js';
-import {startBanner} from './banner.js';
-import {accountView} from './customer-account.js';
-import {basketCount, onBasket} from './customer-basket.js';
-import {checkoutView} from './customer-checkout.js';
-import {favouritesView} from './customer-favourites.js';
-import {menuView} from './customer-menu.js';
-import {orderView} from './customer-order.js';
-import {ordersView} from './customer-orders.js';
-import {restaurantsView} from './customer-restaurants.js';
-import {startView} from './customer-start.js';
-import {isOpenOrder} from './customer-placing.js';
-import {address, go, place, start} from './router.js';
+import {accountView} from './accounts/account.js';
+import {basketCount, onBasket} from './orders/basket.js';
+import {checkoutView} from './orders/checkout.js';
+import {orderView} from './orders/customer-order.js';
+import {ordersView} from './orders/customer-orders.js';
+import {isOpenOrder} from './orders/placing.js';
+import {startView} from './places/postcode.js';
+import {menuView} from './restaurants/customer-menu.js';
+import {favouritesView, restaurantsView} from './restaurants/customer-restaurants.js';
+import {account, onSession} from './shared/api.js';
+import {startBanner} from './shared/banner.js';
+import {address, go, place, start} from './shared/router.js';
 
 const main = document.getElementById('main');
 

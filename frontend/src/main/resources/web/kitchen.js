@@ -1,24 +1,24 @@
 // The restaurants' page: login, choice of the restaurant, and its views.
 
-import {account, get, onSession} from './api.js';
-import {startBanner} from './banner.js';
-import {field, fill, h, notice} from './dom.js';
-import {startAccepting} from './kitchen-accept.js';
-import {startAlarm} from './kitchen-alarm.js';
-import {datesView} from './kitchen-dates.js';
-import {dishView} from './kitchen-dish.js';
-import {fileView} from './kitchen-file.js';
-import {hoursView} from './kitchen-hours.js';
-import {inboxView} from './kitchen-inbox.js';
-import {ledgerView} from './kitchen-ledger.js';
-import {menuView} from './kitchen-menu.js';
-import {openingForm, openView, profileView} from './kitchen-profile.js';
-import {talkView} from './kitchen-talk.js';
-import {termsView} from './kitchen-terms.js';
-import {watch} from './kitchen-watch.js';
-import {loginForm, whoIsIn} from './login.js';
-import {openingOf} from './opening.js';
-import {address, go, place, start} from './router.js';
+import {loginForm, whoIsIn} from './accounts/login.js';
+import {startAccepting} from './orders/kitchen-accept.js';
+import {startAlarm} from './orders/kitchen-alarm.js';
+import {inboxView} from './orders/kitchen-inbox.js';
+import {watch} from './orders/kitchen-watch.js';
+import {talkView} from './orders/talk-view.js';
+import {datesView} from './restaurants/kitchen-dates.js';
+import {dishView} from './restaurants/kitchen-dish.js';
+import {hoursView} from './restaurants/kitchen-hours.js';
+import {fileView} from './restaurants/kitchen-menu-file.js';
+import {menuView} from './restaurants/kitchen-menu.js';
+import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
+import {termsView} from './restaurants/kitchen-terms.js';
+import {account, get, onSession} from './shared/api.js';
+import {startBanner} from './shared/banner.js';
+import {field, fill, h, notice} from './shared/dom.js';
+import {openingOf} from './shared/opening.js';
+import {address, go, place, start} from './shared/router.js';
+import {ledgerView} from './takings/ledger.js';
 
 const main = document.getElementById('main');
 const WORKING = ['RESTAURANT', 'OPERATOR'];

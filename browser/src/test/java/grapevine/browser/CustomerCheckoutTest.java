@@ -76,7 +76,7 @@ class CustomerCheckoutTest {
     browser.awaitText("#zone", "London");
     Object evening =
         browser.run(
-            "const {clock} = await import('/assets/format.js'); return clock('2026-07-01T17:30:00Z')");
+            "const {clock} = await import('/assets/shared/format.js'); return clock('2026-07-01T17:30:00Z')");
     assertThat(evening).isEqualTo("18:30");
   }
 

@@ -23,7 +23,7 @@ class CustomerFindsTest {
   private static final String OPENING =
       """
       const [opensAt, now, done] = arguments;
-      import('/assets/opening.js').then(it => done(it.openingOf({opensAt}, now)), done);
+      import('/assets/shared/opening.js').then(it => done(it.openingOf({opensAt}, now)), done);
       """;
 
   @TempDir static Path folder;

@@ -146,7 +146,7 @@ class CustomerWordsTest {
     browser.visit(home + "/");
     Object days =
         browser.run(
-            "const {today} = await import('/assets/opening.js');"
+            "const {today} = await import('/assets/shared/opening.js');"
                 + " return ['2026-10-25T03:59Z', '2026-10-25T04:00Z', '2026-03-29T02:59Z', '2026-03-29T03:00Z']"
                 + ".map(at => today(Date.parse(at))).join(' ')");
     assertThat(days).isEqualTo("2026-10-24 2026-10-25 2026-03-28 2026-03-29");

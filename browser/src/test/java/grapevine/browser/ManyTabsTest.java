@@ -146,7 +146,7 @@ class ManyTabsTest {
     browser.run(
         """
         window.states = {};
-        import('/assets/stream-lists.js').then(({follow}) => arguments[0].forEach(id =>
+        import('/assets/shared/stream-lists.js').then(({follow}) => arguments[0].forEach(id =>
           follow('order:' + id, {list: ([order]) => (states[id] = order.status)})));
         """,
         orders);

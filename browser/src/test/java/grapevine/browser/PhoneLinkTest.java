@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the pages dial for numbers as people write them. Node.js runs the pages' own code. */
 class PhoneLinkTest {
-  private static final Path CODE = Path.of("../frontend/src/main/resources/web/phone.js");
+  private static final Path CODE = Path.of("../frontend/src/main/resources/web/shared/phone.js");
 
   /** Imports the file as a module, which Node.js does not take it for by its name. */
   private static final String SCRIPT =

@@ -124,6 +124,7 @@ class EveryOperationTest {
           "/cluster",
           "/favicon.ico",
           "/assets/grapevine.css",
+          "/assets/shared/api.js",
           "/gallery/index.html"
         }) {
       try (Response page = frontEnd.stream(path)) {

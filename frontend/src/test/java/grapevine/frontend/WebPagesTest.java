@@ -9,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,7 +25,25 @@ class WebPagesTest {
   private static final String[] BROWSER = {"Accept", "text/html,application/xhtml+xml,*/*;q=0.8"};
   private static final List<String> PAGES = List.of("/", "/kitchen", "/courier", "/cluster");
   private static final Pattern LINKED = Pattern.compile("(?:href|src)=\"(/assets/[^\"]+)\"");
-  private static final Pattern IMPORTED = Pattern.compile("from '\\./([^']+)'");
+  private static final Pattern IMPORTED = Pattern.compile("from '(\\.[^']+)'");
+
+  /**
+   * The folders, and the others that each may import. All may import {@code shared}. The pages'
+   * entry files stand outside the folders: they import any of them, and none imports them.
+   */
+  private static final Map<String, Set<String>> MAY_IMPORT =
+      Map.ofEntries(
+          Map.entry("shared", Set.of()),
+          Map.entry("accounts", Set.of()),
+          Map.entry("places", Set.of()),
+          Map.entry("messages", Set.of()),
+          Map.entry("reviews", Set.of()),
+          Map.entry("orders", Set.of("places", "messages", "reviews")),
+          Map.entry("restaurants", Set.of("places", "reviews", "orders")),
+          Map.entry("deliveries", Set.of("accounts", "places", "orders")),
+          Map.entry("takings", Set.of("orders")),
+          Map.entry("diagram", Set.of()),
+          Map.entry("cluster", Set.of("diagram")));
 
   /** Functions that turn text into markup or programs. */
   private static final Pattern DANGEROUS =
@@ -85,16 +106,15 @@ class WebPagesTest {
         }
       }
     }
-    for (Path script : scripts()) {
-      Matcher imported = IMPORTED.matcher(Files.readString(script));
-      while (imported.find()) {
-        if (get("/assets/" + imported.group(1)).status() != 200) {
-          missing.add(script.getFileName() + " imports " + imported.group(1));
+    for (Script script : scripts()) {
+      for (Path imported : script.imports()) {
+        if (get("/assets/" + imported).status() != 200) {
+          missing.add(script.path() + " imports " + imported);
         }
       }
     }
     assertThat(missing).isEmpty();
-    assertThat(get("/assets/dom.js").type()).isEqualTo("text/javascript; charset=utf-8");
+    assertThat(get("/assets/shared/dom.js").type()).isEqualTo("text/javascript; charset=utf-8");
   }
 
   @Test
@@ -111,12 +131,12 @@ class WebPagesTest {
       assertThat(other.status()).isEqualTo(200);
       assertThat(other.text()).isEqualTo(first.text());
     }
-    assertThat(get("/assets/api.js").tag()).isNotEqualTo(get("/assets/dom.js").tag());
+    assertThat(get("/assets/shared/api.js").tag()).isNotEqualTo(get("/assets/shared/dom.js").tag());
   }
 
   @Test
   void files_are_compressed_for_those_who_can_read_that() throws IOException {
-    for (String path : List.of("/kitchen", "/assets/grapevine.css", "/assets/api.js")) {
+    for (String path : List.of("/kitchen", "/assets/grapevine.css", "/assets/shared/api.js")) {
       try (Response plain = frontEnd.stream(path, "Accept-Encoding", "identity");
           Response small = frontEnd.stream(path, "Accept-Encoding", "gzip, br")) {
         assertThat(plain.header("Content-Encoding")).as(path).isNull();
@@ -136,7 +156,18 @@ class WebPagesTest {
   void other_files_are_not_served() {
     for (String file :
         new String[] {
-          "none.js", "openapi.yaml", "..openapi.yaml", "Dom.js", "dom.js.map", "dom", "kitchen.html"
+          "none.js",
+          "openapi.yaml",
+          "..openapi.yaml",
+          "Kitchen.js",
+          "kitchen.js.map",
+          "kitchen",
+          "kitchen.html",
+          "shared",
+          "shared/",
+          "shared/none.js",
+          "gallery/index.html",
+          "a/shared/dom.js"
         }) {
       assertThat(frontEnd.get("/assets/" + file).refusal()).as(file).isEqualTo("404 NOT_FOUND");
     }
@@ -158,17 +189,45 @@ class WebPagesTest {
   @Test
   void no_script_turns_text_into_markup() throws IOException {
     assertThat(scripts()).isNotEmpty();
-    for (Path script : scripts()) {
-      assertThat(Files.readString(script)).as("%s", script).doesNotContainPattern(DANGEROUS);
+    for (Script script : scripts()) {
+      assertThat(script.text()).as("%s", script.path()).doesNotContainPattern(DANGEROUS);
     }
   }
 
-  private static List<Path> scripts() throws IOException {
-    List<Path> scripts = new ArrayList<>();
+  @Test
+  void a_folder_imports_only_the_folders_that_it_may() throws IOException {
+    for (Script script : scripts()) {
+      if (script.path().getParent() != null) {
+        String folder = script.path().getParent().toString();
+        assertThat(MAY_IMPORT).containsKey(folder);
+        Set<String> allowed = new TreeSet<>(MAY_IMPORT.get(folder));
+        allowed.addAll(List.of("shared", folder));
+        assertThat(script.imports())
+            .as("what %s imports", script.path())
+            .allSatisfy(imported -> assertThat(imported.getName(0).toString()).isIn(allowed));
+      }
+    }
+  }
+
+  /** A script, with its path below {@code /assets/}. */
+  private record Script(Path path, String text) {
+    List<Path> imports() {
+      return IMPORTED
+          .matcher(text)
+          .results()
+          .map(found -> path.resolveSibling(found.group(1)).normalize())
+          .toList();
+    }
+  }
+
+  private static List<Script> scripts() throws IOException {
+    List<Script> scripts = new ArrayList<>();
     for (String module : List.of("frontend", "common")) {
       Path folder = Path.of("..", module, "src", "main", "resources", "web");
-      try (Stream<Path> files = Files.list(folder)) {
-        files.filter(file -> file.toString().endsWith(".js")).sorted().forEach(scripts::add);
+      try (Stream<Path> files = Files.walk(folder)) {
+        for (Path file : files.filter(each -> each.toString().endsWith(".js")).sorted().toList()) {
+          scripts.add(new Script(folder.relativize(file), Files.readString(file)));
+        }
       }
     }
     return scripts;

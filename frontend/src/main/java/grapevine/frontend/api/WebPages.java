@@ -67,6 +67,9 @@ final class WebPages {
     // Browsers request it without being told to.
     router.getOpen("/favicon.ico", request -> done(fresh(asset("icon.svg"), request)));
     router.getOpen("/assets/{file}", request -> done(part(request.capture(0), request)));
+    router.getOpen(
+        "/assets/{folder}/{file}",
+        request -> done(part(request.capture(0) + "/" + request.capture(1), request)));
     router.getOpen("/gallery/{file}", request -> done(page(pictured(request), request)));
   }
 
@@ -118,7 +121,7 @@ final class WebPages {
   private static Asset read(String file) {
     String type = TYPES.get(file.substring(file.lastIndexOf('.') + 1));
     // An encoded slash can arrive here, so the name is checked.
-    if (type == null || !file.matches("(gallery/)?[a-z0-9-]+\\.[a-z]+")) {
+    if (type == null || !file.matches("([a-z]+/)?[a-z0-9-]+\\.[a-z]+")) {
       throw Problem.of(ProblemCode.NOT_FOUND).refused();
     }
     try (InputStream found = WebPages.class.getResourceAsStream("/web/" + file)) {

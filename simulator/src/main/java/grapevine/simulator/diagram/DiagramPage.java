@@ -16,9 +16,8 @@ public final class DiagramPage {
   /** The most that a page may have. */
   public static final int BYTES_MAX = 300_000;
 
-  private static final List<String> MODULES =
-      List.of("cluster-dom.js", "diagram-picture.js", "diagram-player.js");
-  private static final List<String> STYLES = List.of("diagram-page.css", "diagram.css");
+  private static final List<String> MODULES = List.of("dom.js", "picture.js", "player.js");
+  private static final List<String> STYLES = List.of("page.css", "diagram.css");
   private static final Pattern IMPORT = Pattern.compile("(?m)^import .*\\n");
   private static final Pattern EXPORT = Pattern.compile("(?m)^export ");
 
@@ -95,9 +94,9 @@ public final class DiagramPage {
   }
 
   private static String read(String file) {
-    try (InputStream in = DiagramPage.class.getResourceAsStream("/web/" + file)) {
+    try (InputStream in = DiagramPage.class.getResourceAsStream("/web/diagram/" + file)) {
       if (in == null) {
-        throw new IllegalStateException("the resource web/" + file + " is missing");
+        throw new IllegalStateException("the resource web/diagram/" + file + " is missing");
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -1,0 +1,59 @@
+// Login, sign-up and logout, for all pages.
+
+import {account, logIn, logOut, signUp} from '../shared/api.js';
+import {button, field, h, notice} from '../shared/dom.js';
+
+/**
+ * A form to log in or sign up.
+ *
+ * @param options role: the role for new accounts (default CUSTOMER); canSignUp; done: called after a login
+ */
+export function loginForm({role = null, canSignUp = true, done}) {
+  const name = field('Name', {name: 'name', required: true, autocomplete: 'username'});
+  const password = field('Password', {name: 'password', type: 'password', required: true,
+    autocomplete: 'current-password'}, canSignUp ? 'To sign up, use at least 8 characters.' : '');
+  const said = h('div', {'aria-live': 'assertive'});
+  const buttons = [];
+  const work = async action => {
+    name.say('');
+    said.replaceChildren();
+    if (!form.reportValidity()) {
+      return;
+    }
+    buttons.forEach(each => (each.disabled = true));
+    try {
+      await action(name.input.value.trim(), password.input.value);
+      done?.(account());
+    } catch (problem) {
+      if (problem.code === 'NAME_TAKEN' || problem.code === 'NAME_INVALID') {
+        name.say(problem.message);
+      }
+      said.replaceChildren(notice('bad', h('p', {}, problem.message)));
+    } finally {
+      buttons.forEach(each => (each.disabled = false));
+    }
+  };
+  buttons.push(h('button', {type: 'submit', class: 'main'}, 'Log in'));
+  if (canSignUp) {
+    buttons.push(button('Sign up', () => work((who, secret) => signUp(who, secret, role))));
+  }
+  const form = h('form', {class: 'panel login', onsubmit: event => {
+    event.preventDefault();
+    work(logIn);
+  }}, name, password, said, h('p', {class: 'actions'}, buttons));
+  return form;
+}
+
+/** Shows who is logged in, with a button to log out. */
+export function whoIsIn(done) {
+  const me = account();
+  return me && h('p', {class: 'who'}, 'Logged in as ', h('strong', {}, me.name), ' ',
+    button('Log out', async () => {
+      try {
+        await logOut();
+      } catch {
+        // This browser has dropped the session anyway, and it expires by itself.
+      }
+      done?.();
+    }, {class: 'quiet'}));
+}

@@ -1,0 +1,225 @@
+// The operators' controls: the status of a replica manager, and injected faults.
+
+import {$, el, say} from '../diagram/dom.js';
+import {timeLimit} from '../shared/old-browsers.js';
+
+const KEPT = 'grapevine.operator';
+const SURE_MILLIS = 4000;
+const SEND_MILLIS = 5000;
+// The status pages show a new fault within a second.
+const KNOWN_MILLIS = 2500;
+const PRESSED = 'button, select, input';
+const DELAYS = {'500': 'late by 0.5 s', '3000': 'late by 3 s', '10000': 'late by 10 s'};
+
+export class Actions {
+  #rights = JSON.parse(sessionStorage.getItem(KEPT) ?? 'null');
+  #faults = new Map();
+  #last = Promise.resolve();
+
+  start() {
+    this.#drawLogin();
+  }
+
+  /** Rebuilds the controls only when they have changed, and keeps the focus. */
+  draw(box, replica, details) {
+    const peers = (details?.peers ?? []).map(it => it.name);
+    const shape = JSON.stringify([Boolean(this.#rights), peers, details?.chaos, details?.orderedStatus]);
+    if (box.dataset.shape === shape) {
+      return;
+    }
+    const focused = [...box.querySelectorAll(PRESSED)].indexOf(document.activeElement);
+    box.dataset.shape = shape;
+    box.replaceChildren(...this.#rights ? this.#controls(replica.name, details, peers) : []);
+    if (focused >= 0) {
+      box.querySelectorAll(PRESSED)[focused]?.focus({preventScroll: true});
+    }
+  }
+
+  /** Whether the reader may inject faults, and the replica managers allow it. */
+  mayBreak(frame) {
+    return (frame.playground || Boolean(this.#rights)) && Object.values(frame.details).some(it => it.chaos);
+  }
+
+  /** Cuts the link between two replica managers, or mends it. Either end can have the fault. */
+  toggleLink(frame, one, other) {
+    const ends = [[one, other], [other, one]].map(([at, peer]) => ({at, peer, faults: this.#faultsOf(frame, at)})).filter(it => it.faults);
+    const cut = ends.filter(it => it.faults.cut.includes(it.peer));
+    for (const {at, peer, faults} of cut) {
+      this.#setChaos(at, {...faults, cut: faults.cut.filter(it => it !== peer)});
+    }
+    if (cut.length === 0 && ends.length > 0) {
+      const {at, peer, faults} = ends[0];
+      this.#setChaos(at, {...faults, cut: [...faults.cut, peer]});
+    }
+  }
+
+  /** Buttons that break or mend one replica manager. */
+  breakers(frame, name) {
+    const faults = this.#faultsOf(frame, name);
+    if (!faults) {
+      return [frame.playground ? `${name} does not answer. It starts again in a few seconds.` : `${name} does not answer. Start it again with ./launch.sh --detach.`];
+    }
+    return [
+      surely(`Kill ${name}`, `Really kill ${name}?`, () => this.#setChaos(name, {killed: true})),
+      el('button', {type: 'button', onclick: () => this.#setChaos(name, {...faults, gossipPaused: !faults.gossipPaused})},
+        faults.gossipPaused ? `Let ${name} gossip again` : `Pause ${name}'s gossip`)];
+  }
+
+  // A click can come before the status page shows the effect of the one before.
+  #faultsOf(frame, name) {
+    const known = this.#faults.get(name);
+    return known && performance.now() - known.at < KNOWN_MILLIS ? known.faults : frame.details[name]?.chaos;
+  }
+
+  #controls(name, details, peers) {
+    const isDrained = details?.orderedStatus === 'OFFLINE';
+    const status = el('select', {'aria-label': `Status of ${name}`},
+      ['AUTO', 'ACTIVE', 'OVERLOADED', 'OFFLINE'].map(it => el('option', {value: it, selected: it === details?.orderedStatus}, it)));
+    status.addEventListener('change', () => this.#setStatus(name, status.value));
+    const controls = [el('div', {class: 'line'},
+      el('button', {type: 'button', class: 'drain', onclick: () => this.#setStatus(name, isDrained ? 'AUTO' : 'OFFLINE')},
+        isDrained ? `Let ${name} take calls` : `Drain ${name}`), status)];
+    if (details?.chaos) {
+      controls.push(el('div', {class: 'chaos'}, this.#chaos(name, details.chaos, peers)));
+    }
+    return controls;
+  }
+
+  #chaos(name, chaos, peers) {
+    const pause = el('input', {type: 'checkbox', checked: chaos.gossipPaused});
+    const links = peers.map(peer => {
+      const now = chaos.cut.includes(peer) ? 'cut' : String(chaos.delayMillis[peer] ?? '');
+      return {peer, select: el('select', {'data-peer': peer},
+        el('option', {value: ''}, 'normal'), el('option', {value: 'cut', selected: now === 'cut'}, 'cut'),
+        Object.entries(DELAYS).map(([millis, text]) => el('option', {value: millis, selected: now === millis}, text)))};
+    });
+    const apply = () => this.#setChaos(name, {
+      gossipPaused: pause.checked,
+      cut: links.filter(it => it.select.value === 'cut').map(it => it.peer),
+      delayMillis: Object.fromEntries(links.filter(it => it.select.value in DELAYS).map(it => [it.peer, Number(it.select.value)])),
+    });
+    pause.addEventListener('change', apply);
+    links.forEach(it => it.select.addEventListener('change', apply));
+    return [el('label', {class: 'line'}, pause, 'Pause gossip'),
+      links.map(it => el('label', {class: 'line'}, `Link to ${it.peer}`, it.select)),
+      el('div', {class: 'line'},
+        el('button', {type: 'button', class: 'heal', onclick: () => this.#setChaos(name, {})}, 'Heal all'),
+        surely('Kill', `Really kill ${name}?`, () => this.#setChaos(name, {killed: true})))];
+  }
+
+  #setStatus(name, status) {
+    this.#instruct(`/v1/cluster/replicas/${name}/status`, {status}, `The status of ${name} is set to ${status}.`);
+  }
+
+  #setChaos(name, chaos) {
+    const faults = chaos.killed ? null : {gossipPaused: false, cut: [], delayMillis: {}, ...chaos};
+    this.#faults.set(name, {faults, at: performance.now()});
+    const done = chaos.killed ? `${name} was killed.` : `The faults of ${name} are set.`;
+    this.#instruct(`/v1/cluster/replicas/${name}/chaos`, chaos, done);
+  }
+
+  /** Instructions are sent one after the other, because each replaces the one before. */
+  #instruct(path, body, done) {
+    this.#last = this.#last.then(() => this.#send(path, body, done));
+  }
+
+  async #send(path, body, done) {
+    say($('action-result'), 'Sending …');
+    const result = await send('PUT', path, body, this.#rights);
+    say($('action-result'), result.isDone ? done : result.text);
+    if (result.status === 401) {
+      this.#forget();
+    }
+  }
+
+  #drawLogin() {
+    if (this.#rights) {
+      $('operator').replaceChildren(
+        el('p', {}, `Logged in as ${this.#rights.name}. Use the controls on the cards. The front end logs each action.`),
+        el('button', {type: 'button', id: 'log-out', onclick: () => this.#logOut()}, 'Log out'));
+      return;
+    }
+    const name = el('input', {id: 'operator-name', autocomplete: 'username', required: true});
+    const password = el('input', {id: 'operator-password', type: 'password', autocomplete: 'current-password', required: true});
+    const form = el('form', {id: 'operator-form', class: 'stack'},
+      el('p', {class: 'soft'}, 'To drain a replica manager, or to inject faults into one that runs with --chaos, log in as an operator. If no replica manager answers, use the name cluster and the credential that ./grapevine credential prints.'),
+      el('label', {for: 'operator-name'}, 'Name'), name,
+      el('label', {for: 'operator-password'}, 'Password or credential'), password,
+      el('button', {type: 'submit'}, 'Log in'));
+    form.addEventListener('submit', event => {
+      event.preventDefault();
+      void this.#logIn(name.value.trim(), password.value);
+    });
+    $('operator').replaceChildren(form);
+  }
+
+  async #logIn(name, password) {
+    if (name === 'cluster') {
+      this.#keep({name: 'the cluster\'s key', header: ['Grapevine-Credential', password.trim()]});
+      say($('action-result'), '');
+      return;
+    }
+    const result = await send('POST', '/v1/sessions', {name, password}, null);
+    if (result.isDone && result.body.account.role === 'OPERATOR') {
+      this.#keep({name: result.body.account.name, header: ['Authorization', `Bearer ${result.body.session}`]});
+    }
+    say($('action-result'), !result.isDone ? result.text
+      : this.#rights ? '' : `${name} is not an operator. Create one with ./grapevine account create --role operator.`);
+  }
+
+  /** Ends the session. The cluster's credential has no session and is only forgotten. */
+  async #logOut() {
+    const rights = this.#rights;
+    this.#forget();
+    if (rights.header[0] === 'Authorization') {
+      const result = await send('DELETE', '/v1/sessions', undefined, rights);
+      say($('action-result'), result.isDone || result.status === 401 ? 'Logged out.'
+        : 'Logged out on this page. The session expires by itself.');
+    }
+  }
+
+  #keep(rights) {
+    this.#rights = rights;
+    sessionStorage.setItem(KEPT, JSON.stringify(rights));
+    this.#drawLogin();
+  }
+
+  #forget() {
+    this.#rights = null;
+    sessionStorage.removeItem(KEPT);
+    this.#drawLogin();
+  }
+}
+
+async function send(method, path, body, rights) {
+  const headers = body === undefined ? {} : {'Content-Type': 'application/json'};
+  if (rights) {
+    headers[rights.header[0]] = rights.header[1];
+  }
+  try {
+    const answer = await fetch(path, {method, headers, body: JSON.stringify(body),
+      credentials: 'omit', signal: timeLimit(SEND_MILLIS)});
+    const json = await answer.json();
+    return {isDone: answer.ok, status: answer.status, body: json, text: answer.ok ? '' : `${json.title}. ${json.detail}`};
+  } catch {
+    return {isDone: false, status: 0, body: {}, text: 'This front end does not answer. Check whether the action was done, and try again.'};
+  }
+}
+
+/** A button that needs a second click to confirm. */
+function surely(label, question, act) {
+  const button = el('button', {type: 'button', class: 'kill'}, label);
+  let isAsked = false;
+  button.addEventListener('click', () => {
+    if (isAsked) {
+      act();
+    }
+    isAsked = !isAsked;
+    say(button, isAsked ? question : label);
+    setTimeout(() => {
+      isAsked = false;
+      say(button, label);
+    }, SURE_MILLIS);
+  });
+  return button;
+}

@@ -1,0 +1,235 @@
+// A story in eight steps, for people who have never heard of replication. It waits for the reader at each step.
+
+import {el, isMotionReduced, say} from '../diagram/dom.js';
+import {lastOf} from '../shared/old-browsers.js';
+import {read, write} from '../shared/store.js';
+import {isHeard} from './frames.js';
+import {linkOf, mostOf} from './graph.js';
+
+const SPLIT_ORDERS = 3;
+const KEPT = 'story';
+
+export class Story {
+  #box;
+  #orders;
+  #at = -1;
+  #frame = null;
+  #isBreakable = false;
+  #result = '';
+  #isBusy = false;
+  #isDone = false;
+  #parts = {};
+
+  constructor(box, orders) {
+    this.#box = box;
+    this.#orders = orders;
+    this.#drawStep(false);
+  }
+
+  /** Called with every new state of the cluster. */
+  follow(frame, isBreakable) {
+    this.#frame = frame;
+    this.#isBreakable = isBreakable;
+    this.#update();
+  }
+
+  #go(at) {
+    this.#at = at;
+    this.#result = '';
+    this.#isDone = false;
+    this.#drawStep(true);
+    document.body.classList.toggle('telling', at >= 0 && at < STEPS.length - 1);
+    if (at === STEPS.length - 1) {
+      write(KEPT, 'read');
+    }
+  }
+
+  #drawStep(isChosen) {
+    const step = STEPS[this.#at] ?? START;
+    const title = el('h2', {id: 'story-title', tabindex: -1}, this.#at < 0 ? step.title : `${this.#at + 1} of ${STEPS.length}: ${step.title}`);
+    const text = el('p', {class: 'story-text'});
+    const result = el('p', {class: 'story-result', role: 'status', hidden: true});
+    const hint = el('p', {class: 'story-hint', hidden: true});
+    const act = step.label ? el('button', {type: 'button', class: 'main', id: 'story-act', onclick: () => this.#act(step)}, step.label) : null;
+    const next = el('button', {type: 'button', id: 'story-next', onclick: () => this.#go(this.#at + 1)}, this.#at < 0 ? 'Start' : 'Next');
+    const back = el('button', {type: 'button', onclick: () => this.#go(this.#at - 1)}, 'Back');
+    const isLast = this.#at === STEPS.length - 1;
+    const rule = step.rule ? el('p', {class: 'soft'}, el('a', {href: `/gallery/${step.rule.toLowerCase()}.html`}, isLast ? 'All rules of the protocol' : `Rule ${step.rule}`), ', with moving pictures') : null;
+    this.#box.replaceChildren(title, text, ...[act].filter(Boolean), result, hint, ...[rule].filter(Boolean),
+      el('div', {class: 'line'}, ...this.#at >= 0 ? [back] : [], ...isLast ? [] : [next]));
+    this.#parts = {text, result, hint, next};
+    this.#update();
+    if (isChosen) {
+      title.focus({preventScroll: true});
+      this.#box.scrollIntoView({block: 'nearest', behavior: isMotionReduced() ? 'auto' : 'smooth'});
+    }
+  }
+
+  async #act(step) {
+    if (this.#isBusy) {
+      return;
+    }
+    this.#isBusy = true;
+    try {
+      this.#result = await step.act(this.#orders, this.#frame) ?? '';
+    } catch (refused) {
+      this.#result = refused.message;
+    }
+    this.#isBusy = false;
+    this.#update();
+  }
+
+  /** What an action has returned: a text, or a function that makes one from each frame until it is final. */
+  #resultAt(frame) {
+    if (typeof this.#result === 'string') {
+      return this.#result;
+    }
+    const {text, isFinal} = this.#result(frame);
+    if (isFinal) {
+      this.#result = text;
+    }
+    return text;
+  }
+
+  #update() {
+    const step = STEPS[this.#at] ?? START;
+    const frame = this.#frame;
+    if (!frame) {
+      say(this.#parts.text, 'Loading …');
+      return;
+    }
+    const {text, result, hint, next} = this.#parts;
+    say(text, step.text(frame));
+    const isNow = step.isDone ? step.isDone(frame) : !step.label || this.#result !== '';
+    // What was reached once counts: a killed process, for example, soon starts again.
+    this.#isDone ||= isNow;
+    const found = this.#resultAt(frame) || (isNow && step.result ? step.result(frame) : result.textContent);
+    say(result, found);
+    result.hidden = !found;
+    const isBarred = Boolean(step.breaks) && !this.#isBreakable;
+    say(hint, isBarred ? 'Here only operators may break things, so read on. To do it yourself, start a cluster with ./launch.sh --playground.' : '');
+    hint.hidden = !isBarred;
+    next.disabled = !this.#isDone && !isBarred;
+  }
+}
+
+const namesOf = frame => frame.cluster.replicaManagers.map(it => it.name);
+const loneOf = frame => frame.cluster.replicaManagers[0];
+const othersOf = frame => frame.cluster.replicaManagers.slice(1);
+const isCutOff = frame => othersOf(frame).every(it => linkOf(frame, loneOf(frame), it) === 'cut');
+const isWhole = frame => frame.cluster.replicaManagers.every(isHeard) && frame.cluster.converged;
+
+/** Whether each of the two has records that the other one lacks. */
+function differ(one, other) {
+  const names = [...new Set([...Object.keys(one.replicaTimestamp), ...Object.keys(other.replicaTimestamp)])];
+  const gap = name => (one.replicaTimestamp[name] ?? 0) - (other.replicaTimestamp[name] ?? 0);
+  return names.some(name => gap(name) > 0) && names.some(name => gap(name) < 0);
+}
+
+const and = names => names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${lastOf(names)}`;
+
+const START = {
+  title: read(KEPT) === 'read' ? 'Break it again' : 'Break it, and lose nothing',
+  text: () => 'This system takes orders for restaurants. In three minutes you cut its network and kill a part of it, and see that no order is lost. You need to know nothing about it. Your orders are only tests: nobody cooks them.',
+};
+
+const STEPS = [{
+  title: 'One order, two disks',
+  text: () => 'The box takes orders from customers. It is called the front end. Each circle is a replica manager: a running program that keeps all orders on its own disk. Place an order, and watch where it goes.',
+  label: 'Place a test order',
+  act: async (orders, frame) => {
+    const order = await orders.place();
+    if (order.durability < 2) {
+      return `Only ${and(order.takers)} answered in time, so ${order.name} was confirmed with one disk, and the answer says so. Usually there are two: try again.`;
+    }
+    const others = namesOf(frame).filter(it => !order.takers.includes(it));
+    return `The front end sent ${order.name} to ${and(order.takers)}. When both had written it to their disks, the customer heard that it is confirmed. That took ${order.millis} milliseconds. Even if a disk breaks now, the order is still on the other one.`
+      + (others.length > 0 ? ` A moment later ${and(others)} had it too, because they tell each other about new orders. This is called gossip.` : '');
+  },
+  rule: 'R11',
+}, {
+  title: 'Who knows what?',
+  text: frame => `When the front end brings a replica manager a new order, it makes a record of it, and counts the records that it has made. Gossip copies them to the other disks. Below each circle stand ${frame.cluster.replicaManagers.length} numbers: how far ${and(namesOf(frame))} have counted, as far as this circle has heard. They are called its timestamp, but have nothing to do with the time of day. Place another order, and see which numbers grow.`,
+  label: 'Place another order',
+  act: async (orders, frame) => {
+    const order = await orders.place();
+    const origins = await orders.origins(order);
+    const told = order.takers.filter(it => !origins.includes(it));
+    const counted = told.length === 0 ? 'and each counted its own record of it'
+      : `but gossip reached ${and(told)} before the front end did, so only ${and(origins)} made a record. It is on both disks all the same`;
+    const grown = origins.map(it => `${it} (it was ${mostOf(frame, it)})`);
+    return `${and(order.takers)} took ${order.name}, ${counted}. So the count of ${and(grown)} grew by one, and gossip told everybody. If a number is lower below one circle than below another, it is red and underlined: it shows exactly which records are missing there.`;
+  },
+  rule: 'R1',
+}, {
+  title: 'Cut the lines',
+  text: frame => `Now separate ${loneOf(frame).name} from the other circles: click on each line between it and ${and(othersOf(frame).map(it => it.name))}. Nothing gets through a red line. The front end still reaches all of them.`,
+  breaks: true,
+  isDone: isCutOff,
+  rule: 'R12',
+  result: frame => `${loneOf(frame).name} hears no more gossip. It cannot know whether the others are dead or only out of reach. See what happens when customers order now.`,
+}, {
+  title: 'Take orders nevertheless',
+  text: frame => `Let ${SPLIT_ORDERS} customers order, and compare the numbers below ${loneOf(frame).name} with those of the others.`,
+  label: `Place ${SPLIT_ORDERS} orders`,
+  breaks: true,
+  act: async orders => {
+    await Promise.all(Array.from({length: SPLIT_ORDERS}, () => orders.place()));
+  },
+  isDone: frame => othersOf(frame).some(it => differ(loneOf(frame), it)),
+  result: frame => {
+    const lone = loneOf(frame).name;
+    return `All orders were confirmed, because the front end always found two disks. But ${lone} has not heard what the others counted, and they have not heard what ${lone} counted. So each side has a number that is lower than on the other side: neither of them has all records. An order usually has two records, and one is enough to know it.`;
+  },
+  rule: 'R6a',
+}, {
+  title: 'Where is my order?',
+  text: () => 'Now you are the customer. You order, and look at your order at once. Two replica managers take it. What if you ask the third, which has not heard of it? It could say that you never ordered.',
+  label: 'Order, then look at it',
+  act: async orders => {
+    const order = await orders.place(true);
+    const {asked, answered} = await orders.readBack(order);
+    return `${and(order.takers)} took your ${order.name}. Then the front end asked ${and(asked.sort())} for it, and it was there: ${and(answered)} answered first. This was not luck. With each answer your browser gets a timestamp too, of just the records that you have made or seen, and sends it along with the next question. A replica manager that lacks your order notices this, and waits instead of answering wrongly. Other people's records may still be missing there.`;
+  },
+  rule: 'R7',
+}, {
+  title: 'Mend the lines',
+  text: () => 'Click on the red lines, and watch the numbers.',
+  breaks: true,
+  isDone: frame => isWhole(frame) && frame.cluster.replicaManagers.every(one => frame.cluster.replicaManagers.every(it => linkOf(frame, one, it) !== 'cut')),
+  result: () => 'The numbers are the same everywhere, so all know the same orders again. By the numbers they saw what each of them had missed, and sent just that. Every order also has a name of its own. So they recognise an order that two of them have counted, and it is cooked only once.',
+  rule: 'R10',
+}, {
+  title: 'Kill one',
+  text: () => 'Click on a circle, and then twice on Kill. The program ends at once, like in a power cut. Then place another order.',
+  label: 'Place an order',
+  breaks: true,
+  act: async orders => {
+    const order = await orders.place();
+    const taken = `${and(order.takers)} took ${order.name}`;
+    // The page may hear of a death only after the order.
+    return frame => {
+      const dead = frame.cluster.replicaManagers.filter(it => !isHeard(it) && !order.takers.includes(it.name)).map(it => it.name);
+      return dead.length === 0 ? {text: `${taken}. Order again while one of them is dead.`}
+        : {isFinal: true, text: `${and(dead)} is dead, but ${taken} after ${order.millis} milliseconds. The orders that ${and(dead)} took before are safe too: each was on a second disk before its customer heard that it is confirmed.`};
+    };
+  },
+  rule: 'R19',
+  isDone: frame => frame.cluster.replicaManagers.some(it => !isHeard(it)),
+}, {
+  title: 'What you have seen',
+  text: frame => `No order was lost, because each is on two disks before it is confirmed. And no replica manager stays behind, because the timestamps, those numbers below the circles, say who has missed what.${frame.playground ? ' When the program that you killed starts again, its numbers catch up.' : ''} The page now shows more: what each process has seen, your own timestamp (called your token), and every message.`,
+  label: 'Look for all my orders',
+  act: async (orders, frame) => {
+    const holders = [];
+    for (const order of orders.placed) {
+      holders.push(await orders.holders(order));
+    }
+    const counts = frame.cluster.replicaManagers.map(replica => isHeard(replica)
+      ? `${replica.name} has ${holders.filter(it => it.includes(replica.name)).length} on its disk.`
+      : `${replica.name} did not answer: look again when it is back.`);
+    const missing = holders.filter(it => it.length === 0).length;
+    return `${holders.length} placed, ${missing} missing. ${counts.join(' ')}`;
+  },
+  rule: 'index',
+}];

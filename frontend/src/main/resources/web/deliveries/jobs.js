@@ -1,0 +1,195 @@
+// The deliveries that any courier may claim, and the courier's own, live.
+
+import {whoIsIn} from '../accounts/login.js';
+import {profileOf} from '../orders/basket-lines.js';
+import {cards, commander, linesOf, liveLine, withReason} from '../orders/cards.js';
+import {mapLink} from '../places/map.js';
+import {account} from '../shared/api.js';
+import {call} from '../shared/dish-facts.js';
+import {button, fill, h, notice} from '../shared/dom.js';
+import {distance, money, plural, statusText, typed, when} from '../shared/format.js';
+import {lastOf} from '../shared/old-browsers.js';
+import {address, failure} from '../shared/router.js';
+import {follow} from '../shared/stream-lists.js';
+import {areaChoice, chosenArea, inWords, nothingIn} from './area.js';
+import {onPressed, press, pressed, send} from './offline-queue.js';
+
+export async function jobsView({leaving, again}) {
+  const area = chosenArea();
+  const live = liveLine();
+  const said = h('div', {id: 'said', 'aria-live': 'assertive'});
+  const refused = h('div');
+  const own = list('Yours', 'mine', 'You have none. Claim one that is available.', 'You have more. They appear when you finish these.');
+  const free = list('Available', 'free', area ? nothingIn(area) : 'None at the moment. New ones appear here.',
+    area ? 'These are the nearest. There are more further away.' : 'These are the newest. There are more: choose an area to see those near you.',
+    areaChoice(area, again, leaving));
+  const mine = cards(order => ownCard(order), () => own.items);
+  const offers = cards(order => offer(order, said), () => free.items);
+  onPressed((id, answer, problem) => {
+    const card = mine.card(id);
+    if (answer || problem) {
+      // The card is gone if the delivery is over.
+      tell(said, answer);
+      card?.answered(problem);
+    } else {
+      card?.show(card.order());
+    }
+  }, leaving);
+  send();
+  const closing = [
+    follow('claimed', {
+      list: (orders, hasMore) => (mine.show(orders), own.count(hasMore)),
+      refused: problem => {
+        mine.show([]);
+        own.refuse();
+        fill(refused, failure(problem, again));
+      },
+    }),
+    follow(area ? `offers:${area.postcode}:${area.metres}` : 'offers', {
+      list: (orders, hasMore) => ((area ? offers.showSorted : offers.show)(orders), free.count(hasMore)),
+      state: live.say,
+      refused: problem => {
+        offers.show([]);
+        live.say('refused');
+        free.refuse(notice('bad', h('p', {}, area && `Deliveries ${inWords(area)} cannot be shown. `, problem.message)));
+      },
+    }),
+  ];
+  leaving.addEventListener('abort', () => closing.forEach(close => close()), {once: true});
+  return [h('h1', {}, 'Deliveries'), live, refused, said, h('div', {class: 'columns'}, own.element, free.element), whoIsIn(again)];
+}
+
+function tell(said, answer) {
+  if (answer?.status === 'COMPLETED') {
+    fill(said, notice('good', h('p', {}, `Delivered. Thank you, ${account()?.name}.`)));
+  } else if (answer && !answer.events) {
+    fill(said, notice('info', h('p', {}, 'The delivery is free again.')));
+  }
+}
+
+/** A list with its heading, and a line below it if it is empty or cut. */
+function list(title, id, none, more, above = null) {
+  const items = h('ul', {class: 'plain', id});
+  const below = h('div', {id: `${id}-note`});
+  const number = h('span', {class: 'tag'}, '0');
+  return {
+    items,
+    element: h('section', {}, h('h2', {}, `${title} `, number), above, items, below),
+    count(hasMore) {
+      number.textContent = `${items.childElementCount}${hasMore ? '+' : ''}`;
+      fill(below, (hasMore || items.childElementCount === 0) && h('p', {class: 'soft'}, hasMore ? more : none));
+    },
+    refuse(why) {
+      number.textContent = '0';
+      fill(below, why);
+    },
+  };
+}
+
+/** Some postcodes are known only by their district, so a smaller distance means nothing. */
+const CLOSE_METRES = 100;
+
+const pickUp = metres => `Pick up ${metres < CLOSE_METRES ? 'close by' : `about ${distance(metres)} away`}`;
+
+const dishes = order => plural(order.lines.reduce((sum, line) => sum + line.quantity, 0), 'dish', 'dishes');
+
+/** The kitchen's estimate, which means nothing once the food is ready. */
+const readyAt = order => order.readyAt && ['ACCEPTED', 'PREPARING'].includes(order.status) && `, ready at ${when(order.readyAt)}`;
+
+/** A delivery to claim. Only one courier gets it. */
+function offer(order, said) {
+  const element = h('li', {class: 'panel ticket', 'data-order': order.id});
+  const wrong = h('div');
+  const command = commander(order.id, wrong, () => {
+    fill(said, notice('good', h('p', {}, `The delivery from ${order.restaurantName} is yours.`)));
+    // Further down, the card would only vanish, as if another courier had got it.
+    said.scrollIntoView({block: 'nearest'});
+  });
+  const state = h('p', {class: 'small'});
+  element.append(h('h3', {}, `${order.number} · ${typed(order.restaurantName)}`), state, wrong, h('p', {class: 'actions'}, button('Claim', async () => {
+    if (!(await command('claim')) && wrong.textContent) {
+      // The card disappears with the offer, so the message moves to the top.
+      fill(said, ...wrong.childNodes);
+      said.scrollIntoView({block: 'nearest'});
+    }
+  }, {class: 'main', 'data-do': 'claim', 'aria-label': `Claim the delivery from ${order.restaurantName}`})));
+  return {
+    element,
+    show: now => fill(state, Number.isFinite(now.distanceMetres) && [h('strong', {class: 'away'}, pickUp(now.distanceMetres)), ' · '],
+      now.postcode && `To ${now.postcode} · `,
+      `${dishes(now)}, ${money(now.totalPence)}, ${statusText(now.status).toLowerCase()}`, readyAt(now)),
+  };
+}
+
+const WAITING = {'pick-up': 'Picked up', deliver: 'Delivered', fail: 'Could not deliver', release: 'Given back'};
+const LATER = {'pick-up': 'OUT_FOR_DELIVERY', deliver: 'COMPLETED', fail: 'DELIVERY_FAILED', release: 'RELEASED'};
+
+function ownCard(first) {
+  const actions = h('div');
+  const state = h('span', {class: 'soft small', role: 'status'});
+  const open = h('p', {class: 'open', role: 'status'});
+  const wrong = h('div', {'aria-live': 'assertive'});
+  const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, pickUpFrom(first), deliverTo(first),
+    first.note && h('p', {class: 'typed'}, h('strong', {}, first.note)), actions,
+    h('div', {class: 'row'}, h('details', {}, h('summary', {}, dishes(first)), linesOf(first)),
+      h('a', {href: address('order', first.id)}, 'Messages', h('span', {class: 'unseen'}, ` about the order ${first.number}`))));
+  const doing = (command, body) => press(first.id, command, body);
+  let now = first;
+  let shown = '';
+  // After a command that was not sent yet, the card goes on as if it was.
+  const show = () => {
+    const waits = pressed(first.id);
+    const status = waits.length ? LATER[lastOf(waits)] : now.status;
+    fill(state, statusText(now.status), readyAt(now));
+    fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be, as soon as there is a connection.`);
+    if (shown !== status) {
+      shown = status;
+      fill(actions, steps({...now, status}, doing));
+    }
+  };
+  return {
+    element,
+    order: () => now,
+    show(order) {
+      now = order;
+      show();
+    },
+    answered(problem) {
+      fill(wrong, problem && notice('bad', h('p', {}, problem.message)));
+      // After a refusal, the same buttons are there again.
+      shown = problem ? '' : shown;
+      show();
+    },
+  };
+}
+
+const contact = phone => phone && [' · ', call(phone)];
+
+/** The restaurant's own address, or its place on the map. It arrives a moment later. */
+function pickUpFrom(order) {
+  const line = h('p', {class: 'way'}, 'Pick up: ', h('bdi', {}, order.restaurantName));
+  profileOf({id: order.restaurantId, services: true}).then(({address: street, postcode, latitude, longitude, phone}) => {
+    if (street) {
+      fill(line, 'Pick up: ', h('bdi', {}, order.restaurantName), ', ', mapLink([street, postcode].filter(Boolean).join(', ')), contact(phone));
+    } else if (latitude !== undefined) {
+      fill(line, 'Pick up: ', mapLink(order.restaurantName, `${latitude},${longitude}`), contact(phone));
+    }
+  });
+  return line;
+}
+
+function deliverTo(order) {
+  const to = order.deliverTo;
+  return to && h('p', {class: 'way'}, 'To: ', h('bdi', {}, to.name), ', ',
+    mapLink([to.line1, to.line2, order.postcode].filter(Boolean).join(', ')), contact(to.phone));
+}
+
+function steps(order, doing) {
+  if (order.status === 'OUT_FOR_DELIVERY') {
+    const failed = withReason(`fail-${order.id}`, 'Could not deliver', 'Why not?', reason => doing('fail', {reason}));
+    return [h('p', {class: 'actions'}, button('Delivered', () => doing('deliver'), {class: 'main', 'data-do': 'deliver'}), failed.open), failed.form];
+  }
+  return ['ACCEPTED', 'PREPARING', 'READY'].includes(order.status) && h('p', {class: 'actions'},
+    order.status === 'READY' && button('Picked up', () => doing('pick-up'), {class: 'main', 'data-do': 'pick-up'}),
+    button('I cannot take it', () => doing('release'), {class: 'quiet', 'data-do': 'release'}));
+}

@@ -1,0 +1,95 @@
+// The messages about an order, and the form to write one.
+
+import {account, get, newKey, post} from '../shared/api.js';
+import {button, field, fill, h, notice} from '../shared/dom.js';
+import {when} from '../shared/format.js';
+import {lastOf} from '../shared/old-browsers.js';
+
+const LOOK_MILLIS = 5_000;
+
+/**
+ * Polls for messages, because the streams of orders do not include them.
+ *
+ * @param roles the names to show, by role
+ * @param isMine (role) => whether the reader wrote the message
+ * @param heard called with the id of the newest message that is shown
+ * @return {list, look}
+ */
+function messageList(path, leaving, roles, isMine, heard = undefined) {
+  const list = h('ul', {class: 'plain talk', 'aria-live': 'polite', 'aria-label': 'Messages', tabindex: 0});
+  const shown = each => h('li', {class: isMine(each.role) ? 'mine' : null},
+    h('p', {class: 'soft small'}, `${roles[each.role] ?? each.role}, `, h('time', {datetime: each.at}, when(each.at))), h('p', {class: 'typed'}, each.text));
+  let last = null;
+  const look = async () => {
+    if (document.hidden || leaving.aborted) {
+      return;
+    }
+    try {
+      const page = await get(`${path}/messages?limit=50`, {signal: leaving, patience: LOOK_MILLIS});
+      // Compares ids, not the number of messages: a full page always has fifty.
+      const newest = page.items.map(message => message.id).join();
+      if (newest !== last) {
+        last = newest;
+        fill(list, page.items.length === 0 ? h('li', {class: 'soft'}, 'No messages yet.') : page.items.map(shown));
+        list.scrollTop = list.scrollHeight;
+        page.items.length > 0 && heard?.(lastOf(page.items).id);
+      }
+    } catch {
+      // It polls again soon, and the banner reports connection problems.
+    }
+  };
+  const timer = setInterval(look, LOOK_MILLIS);
+  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
+  look();
+  return {list, look};
+}
+
+/** The form for a new message; calls done() when it has arrived. */
+function writing(path, done) {
+  const text = field('Message', {tag: 'textarea', id: 'message', rows: 2});
+  const said = h('div', {'aria-live': 'assertive'});
+  let draft = {key: newKey(), text: ''};
+  const send = button('Send', async () => {
+    const words = text.input.value.trim();
+    if (!words) {
+      text.input.focus();
+      return;
+    }
+    // Until there is an answer, sending the same text again repeats the same message.
+    draft = draft.text === words ? draft : {key: newKey(), text: words};
+    try {
+      await post(`${path}/messages`, {text: words}, {key: draft.key});
+      draft = {key: newKey(), text: ''};
+      text.input.value = '';
+      fill(said);
+      await done();
+    } catch (problem) {
+      fill(said, notice('bad', h('p', {}, problem.isOpen ? 'We do not know yet whether your message arrived. Send it again; it cannot appear twice.' : problem.message)));
+    }
+  }, {id: 'send', class: 'main'});
+  return [text, said, h('p', {class: 'actions'}, send)];
+}
+
+const NAMES_FOR_CUSTOMERS = {customer: 'You', restaurant: 'Restaurant', courier: 'Courier', operator: 'Operator'};
+
+/** The messages about one order, for its customer. */
+export function customerTalk(path, leaving) {
+  const {list, look} = messageList(path, leaving, NAMES_FOR_CUSTOMERS, role => role === 'customer');
+  return h('section', {class: 'panel', 'aria-labelledby': 'talk'},
+    h('h2', {id: 'talk'}, 'Messages'), h('p', {class: 'soft small'}, 'The restaurant and the courier can read them.'),
+    list, writing(path, look));
+}
+
+const OURS = {RESTAURANT: 'restaurant', COURIER: 'courier', OPERATOR: 'operator'};
+const NAMES_FOR_WORKERS = {customer: 'Customer', restaurant: 'Restaurant', courier: 'Courier', operator: 'Operator'};
+
+/**
+ * The messages about one order, for the restaurant, the courier and operators.
+ *
+ * @param heard called with the id of the newest message that is shown
+ */
+export function workerTalk(path, leaving, isReader, heard = undefined) {
+  const {list, look} = messageList(path, leaving, NAMES_FOR_WORKERS, role => role === OURS[account()?.role], heard);
+  return h('section', {class: 'panel', 'aria-labelledby': 'talk'}, h('h2', {id: 'talk'}, 'Messages'), list,
+    isReader ? h('p', {class: 'soft'}, 'Operators can read messages but not write them.') : writing(path, look));
+}

@@ -1,0 +1,137 @@
+// The basket, for one restaurant at a time. It survives a reload.
+
+import {confirmed, h} from '../shared/dom.js';
+import {dishName} from '../shared/format.js';
+import {forget, onChange, read, write} from '../shared/store.js';
+
+const QUANTITY_MAX = 99;
+const LINES_MAX = 50;
+const listeners = new Set();
+/** The menu that was shown last. It is not stored with the basket, because its portions are soon out of date. */
+let lastMenu = null;
+
+/**
+ * {restaurantId, restaurantName, services, etaMinutes, demo, isAgain, lines}, or null. A line is {itemId, name, heading, choices, choiceNames,
+ * unitPence, quantity, note}.
+ */
+export const basketNow = () => read('basket');
+
+export const basketCount = () => (basketNow()?.lines ?? []).reduce((sum, line) => sum + line.quantity, 0);
+
+export const basketPence = basket => basket.lines.reduce((sum, line) => sum + line.quantity * line.unitPence, 0);
+
+/** Calls the listener when the basket changes, in this tab or another. */
+export function onBasket(listener, signal = undefined) {
+  listeners.add(listener);
+  signal?.addEventListener('abort', () => listeners.delete(listener), {once: true});
+}
+
+const notify = () => listeners.forEach(listener => listener());
+
+onChange(['basket', 'placing'], notify);
+
+export function keep(basket) {
+  if (basket.lines.length) {
+    write('basket', basket);
+  } else {
+    forget('basket');
+  }
+  notify();
+}
+
+export function empty() {
+  forget('basket');
+  notify();
+}
+
+/** Asks before it replaces another restaurant's basket. Returns false if the customer keeps the old one. */
+export async function mayFill(restaurant) {
+  const basket = basketNow();
+  return !basket || basket.restaurantId === restaurant.id
+    || confirmed('Start a new basket?',
+      `Your basket has dishes from ${basket.restaurantName}. They will be removed if you order from ${restaurant.name}.`, 'New basket', 'Keep it');
+}
+
+/** The heading of a dish, if another dish of the menu has the same name. */
+export function headingOf(menu, dish) {
+  const isTwin = other => other.id !== dish.id && other.name.toLowerCase() === dish.name.toLowerCase();
+  return menu.categories.some(category => category.items.some(isTwin))
+    ? menu.categories.find(category => category.items.includes(dish)).name : undefined;
+}
+
+export function limitBy(menu) {
+  lastMenu = menu;
+}
+
+/** Whether so many more of a dish are left, as far as is known. All its lines count, whatever their choices. */
+export function areLeft(restaurantId, itemId, more) {
+  const dishes = lastMenu?.restaurantId === restaurantId ? lastMenu.categories.flatMap(category => category.items) : [];
+  const basket = basketNow();
+  const lines = basket?.restaurantId === restaurantId ? basket.lines.filter(line => line.itemId === itemId) : [];
+  return lines.reduce((sum, line) => sum + line.quantity, more) <= (dishes.find(dish => dish.id === itemId)?.portionsLeft ?? Infinity);
+}
+
+/** Adds a dish. The same dish with the same choices is one line. Returns false if the basket is full. */
+export function add(restaurant, line) {
+  const before = basketNow();
+  if (before?.restaurantId !== restaurant.id) {
+    forget('missing');
+  }
+  const basket = before?.restaurantId === restaurant.id ? before
+    : {restaurantId: restaurant.id, restaurantName: restaurant.name, lines: []};
+  basket.services = restaurant.services;
+  basket.etaMinutes = restaurant.etaMinutes;
+  basket.demo = restaurant.demo;
+  const same = basket.lines.find(other => other.itemId === line.itemId && other.choices.join() === line.choices.join());
+  if (same) {
+    same.quantity = Math.min(same.quantity + line.quantity, QUANTITY_MAX);
+  } else if (basket.lines.length >= LINES_MAX) {
+    return false;
+  } else {
+    basket.lines.push(line);
+  }
+  keep(basket);
+  return true;
+}
+
+export function setQuantity(index, quantity) {
+  const basket = basketNow();
+  if (!basket?.lines[index]) {
+    return;
+  }
+  if (quantity <= 0) {
+    basket.lines.splice(index, 1);
+  } else {
+    basket.lines[index].quantity = Math.min(quantity, QUANTITY_MAX);
+  }
+  keep(basket);
+}
+
+/** Keeps what the kitchen should know about one dish. Nothing is drawn again, because the customer may type on. */
+export function setNote(index, note) {
+  const basket = basketNow();
+  if (basket?.lines[index]) {
+    basket.lines[index].note = note;
+    write('basket', basket);
+  }
+}
+
+/** The lines in the form that quotes and orders need. */
+export const linesOf = basket =>
+  basket.lines.map(({itemId, quantity, choices, note}) => ({itemId, quantity, choices, ...(note && {note})}));
+
+/** The quantity of a line, with buttons to change it. */
+export function amount(line, index, changed) {
+  const to = (quantity, id) => {
+    setQuantity(index, quantity);
+    changed();
+    (document.querySelector(`#${id}:enabled`) ?? document.querySelector('.basket h2'))?.focus();
+  };
+  const button = (sign, step, label) => {
+    const id = `line-${index}-${step > 0 ? 'more' : 'less'}`;
+    return h('button', {type: 'button', class: 'quiet', id, 'aria-label': `${label} ${dishName(line)}`,
+      disabled: step > 0 && !areLeft(basketNow().restaurantId, line.itemId, step), onclick: () => to(line.quantity + step, id)}, sign);
+  };
+  return h('span', {class: 'amount'}, button('−', -1, 'One less'),
+    h('span', {}, h('span', {class: 'unseen'}, 'Quantity '), line.quantity), button('+', 1, 'One more'));
+}

@@ -1,0 +1,174 @@
+// Orders as cards that are updated in place, because text that somebody is typing into a card must not get lost.
+
+import {newKey, post} from '../shared/api.js';
+import {facts} from '../shared/dish-facts.js';
+import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {clock, dishName, typed, when} from '../shared/format.js';
+
+/** Longer than cooking and delivering usually take. */
+const EARLY_MILLIS = 90 * 60_000;
+
+/**
+ * @param make (order) => {element, show(order)}
+ * @param listOf returns the list element for an order, or null for none
+ */
+export function cards(make, listOf) {
+  const shown = new Map();
+  const versions = new WeakMap();
+  const place = order => {
+    const list = listOf(order);
+    if (!list) {
+      drop(order.id);
+      return;
+    }
+    if (!shown.has(order.id)) {
+      shown.set(order.id, make(order));
+    }
+    const card = shown.get(order.id);
+    // One order of a thousand has changed, and the others stay the same objects.
+    if (versions.get(card) === order) {
+      return;
+    }
+    versions.set(card, order);
+    const hadFocus = card.element.contains(document.activeElement);
+    card.show(order);
+    if (card.element.parentElement !== list) {
+      list.append(card.element);
+    }
+    if (hadFocus && !card.element.contains(document.activeElement)) {
+      card.element.querySelector('button, a')?.focus({preventScroll: true});
+    }
+  };
+  const drop = id => {
+    shown.get(id)?.element.remove();
+    shown.delete(id);
+  };
+  /** Shows these orders and no others. New ones come last, the oldest first, so that no card moves. */
+  const show = orders => {
+    const ids = new Set(orders.map(order => order.id));
+    [...shown.keys()].filter(id => !ids.has(id)).forEach(drop);
+    [...orders].reverse().forEach(place);
+  };
+  return {
+    show,
+    /** Shows these orders of one list in this sequence. */
+    showSorted(orders) {
+      show(orders);
+      const focused = document.activeElement;
+      orders.forEach((order, index) => {
+        const {element} = shown.get(order.id);
+        const there = element.parentElement.children[index];
+        if (there !== element) {
+          there.before(element);
+        }
+      });
+      if (document.activeElement !== focused) {
+        focused.focus({preventScroll: true});
+      }
+    },
+    card: id => shown.get(id),
+    all: () => [...shown.values()],
+  };
+}
+
+/**
+ * Sends commands for one order. A second click without an answer repeats the same command.
+ *
+ * @return (command, body) => whether it was done; if body is a function, its result is kept for the second click
+ */
+export function commander(id, said, done = undefined) {
+  const open = new Map();
+  return async (command, body = {}) => {
+    const isMade = typeof body === 'function';
+    const which = isMade ? command : command + JSON.stringify(body);
+    open.has(which) || open.set(which, {key: newKey(), body: isMade ? body() : body});
+    const sent = open.get(which);
+    try {
+      const now = await post(`/v1/orders/${encodeURIComponent(id)}/${command}`, sent.body, {key: sent.key});
+      open.delete(which);
+      fill(said);
+      done?.(now, command);
+      return true;
+    } catch (problem) {
+      if (!problem.isOpen) {
+        open.delete(which);
+      }
+      fill(said, notice('bad', h('p', {}, problem.isOpen ? 'We do not know yet whether this was done. Press again; it cannot be done twice.' : problem.message)));
+      return false;
+    }
+  };
+}
+
+/** Asks first if the order is wanted much later, because cooking cannot be taken back. */
+export const startCooking = (order, command) => button('Start cooking', async () => {
+  const isEarly = order.wantedAt && Date.parse(order.wantedAt) - Date.now() > EARLY_MILLIS;
+  if (!isEarly || await confirmed(`Cook ${order.number} already?`,
+    `It is for ${when(order.wantedAt)}. Once you start, the customer can no longer cancel.`, 'Cook it now', 'Not yet')) {
+    await command('prepare');
+  }
+}, {class: 'main', 'data-do': 'prepare'});
+
+/** A button for a final step. It first opens a form that asks for the reason. */
+export function withReason(id, label, question, work) {
+  const why = field(question, {id: `${id}-why`, required: true});
+  const form = h('form', {class: 'reason', hidden: true, onsubmit: async event => {
+    event.preventDefault();
+    if (form.getAttribute('aria-busy') === 'true') {
+      return;
+    }
+    form.setAttribute('aria-busy', 'true');
+    try {
+      await work(why.input.value.trim());
+    } finally {
+      form.removeAttribute('aria-busy');
+    }
+  }}, why, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, label), button('Back', () => turn(false), {class: 'quiet'})));
+  const open = button(label, () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': id});
+  const turn = isOpen => {
+    form.hidden = !isOpen;
+    open.setAttribute('aria-expanded', String(isOpen));
+    (isOpen ? why.input : open).focus();
+  };
+  return {open, form};
+}
+
+export const withChoices = line => `${dishName(line)}${line.choices.length ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
+
+/** The newest event with the order's status. */
+export const lastStep = order => order.events.filter(event => event.status === order.status).pop();
+
+/** Who comes for a delivery, or when it has left. Empty if there is nothing to say. */
+export function courierOf(order) {
+  const name = order.courierName ? typed(order.courierName) : null;
+  if (order.status === 'OUT_FOR_DELIVERY') {
+    const left = lastStep(order);
+    return `Left${left ? ` at ${clock(left.at)}` : ''} with ${name ?? 'the courier'}`;
+  }
+  if (order.service !== 'DELIVERY' || !['ACCEPTED', 'PREPARING', 'READY'].includes(order.status)) {
+    return '';
+  }
+  return order.courier ? `${name ?? 'A courier'} comes for it` : 'No courier yet';
+}
+
+/** When the food is promised, as long as that is still to come. */
+export const dueAt = order => ['ACCEPTED', 'PREPARING'].includes(order.status) ? order.readyAt : null;
+
+export const linesOf = order => h('ul', {}, order.lines.map(line => h('li', {}, `${line.quantity} × ${dishName(line)}`,
+  line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.map(typed).join(', ')}`),
+  line.ordered > line.quantity && h('span', {class: 'soft small'}, ` (was ${line.ordered})`), line.note && h('p', {class: 'typed'}, h('strong', {}, line.note)),
+  h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, 'Allergens not stated')))));
+
+// A stream also waits when a busy server has refused it, so the words name no cause.
+const STATES = {connecting: 'Connecting …', live: 'Live: this page updates by itself.', waiting: 'No updates at the moment: trying again …'};
+
+/** A line that shows whether the stream is connected. It is empty in any other state. */
+export function liveLine() {
+  const line = h('p', {class: 'soft small', id: 'live', role: 'status'}, STATES.connecting);
+  line.say = state => {
+    const text = STATES[state] ?? '';
+    if (line.textContent !== text) {
+      line.textContent = text;
+    }
+  };
+  return line;
+}

@@ -1,0 +1,80 @@
+// When the customer wants the food: as soon as possible, or at a time for which the restaurant takes orders.
+
+import {get, withQuery} from '../shared/api.js';
+import {h, select} from '../shared/dom.js';
+import {clock, plural, when} from '../shared/format.js';
+import {dateOf, dayOf} from '../shared/opening.js';
+
+const DAYS_AHEAD = 14;
+const DAY_MILLIS = 86_400_000;
+const PATIENCE_MILLIS = 5_000;
+
+/**
+ * Offers only what the restaurant would take.
+ *
+ * @param chosen the time that was chosen before; null for as soon as possible
+ * @param order postcode(): empty for a collection; lacksPostcode(); mayBeNow(): a promise of whether an order for now would be taken
+ * @param changed called with the new choice
+ * @return {element, refresh()}: refresh is called when the service or the postcode has changed
+ */
+export function timeForm(restaurantId, chosen, order, changed, leaving) {
+  const today = dateOf(Date.now());
+  // From noon, so that a change of the clocks neither skips nor repeats a day.
+  const days = Array.from({length: DAYS_AHEAD + 1}, (_, ahead) => Date.parse(`${today}T12:00Z`) + ahead * DAY_MILLIS)
+    .map(at => [dateOf(at), dayOf(at)]);
+  let wanted = chosen;
+  let turn = 0;
+  const day = select('Day', days, wanted ? dateOf(wanted) : today, () => refresh(), {id: 'day'});
+  let dayOfWanted = day.input.value;
+  const time = select('Time', [], null, value => {
+    wanted = value || null;
+    changed(wanted);
+  }, {id: 'time'});
+  /** Another day has no "as soon as possible", so its first time is chosen. An order for later never becomes one for now. */
+  const refresh = async () => {
+    const mine = ++turn;
+    const isToday = day.input.value === today;
+    // The times of a delivery depend on where it goes.
+    const lacksPostcode = order.lacksPostcode();
+    const [slots, mayBeNow] = await Promise.all([
+      lacksPostcode ? null : slotsOf(restaurantId, day.input.value, order.postcode(), leaving), isToday && order.mayBeNow()]);
+    if (leaving.aborted || mine !== turn) {
+      return;
+    }
+    const keep = day.input.value === dayOfWanted ? wanted : isToday ? null : slots?.[0]?.at ?? null;
+    dayOfWanted = day.input.value;
+    const none = lacksPostcode ? 'Postcode first' : !slots ? 'Times are not known' : slots.length ? 'Choose a time' : 'No times on this day';
+    time.input.replaceChildren(...options(slots, mayBeNow, keep, none));
+    time.input.required = !mayBeNow;
+    if (keep !== wanted) {
+      wanted = keep;
+      changed(wanted);
+    }
+  };
+  time.input.append(h('option', {value: wanted ?? ''}, wanted ? clock(wanted) : '…'));
+  refresh();
+  return {element: h('div', {class: 'fields'}, day, time), refresh};
+}
+
+/** A time that was chosen and is gone stays in view, so that the customer chooses the next one. */
+function options(slots, mayBeNow, wanted, none) {
+  const option = (value, text, disabled = false) => h('option', {value, disabled, selected: value === (wanted ?? '')}, text);
+  return [
+    mayBeNow ? option('', 'Soonest') : !wanted && option('', none, true),
+    wanted && !slots?.some(slot => slot.at === wanted) && option(wanted, slots ? `${when(wanted)}: no longer free` : clock(wanted), Boolean(slots)),
+    ...(slots ?? []).map(slot => option(slot.at, clock(slot.at) + left(slot))),
+  ].filter(Boolean);
+}
+
+const left = slot => slot.ordersLeft > 0 && slot.ordersLeft < 3 ? ` (${plural(slot.ordersLeft, 'place')} left)` : '';
+
+/** The times of a day for which the restaurant takes orders; null if they are not known. */
+export async function slotsOf(restaurantId, date, postcode, leaving) {
+  try {
+    const path = withQuery(`/v1/restaurants/${encodeURIComponent(restaurantId)}/slots`, {date, postcode});
+    return (await get(path, {signal: leaving, patience: PATIENCE_MILLIS})).slots;
+  } catch {
+    // Orders for now are possible without them.
+    return null;
+  }
+}

@@ -1,0 +1,292 @@
+// The checkout: address, price, and the button that places the order.
+
+import {suggested} from '../places/postcode.js';
+import {ask} from '../shared/api.js';
+import {button, field, fill, h, notice} from '../shared/dom.js';
+import {clock, dishName, money, typed, when} from '../shared/format.js';
+import {address, go, progress} from '../shared/router.js';
+import {onChange, read, write} from '../shared/store.js';
+import {learnFacts, lineList} from './basket-lines.js';
+import {basketNow, linesOf, onBasket} from './basket.js';
+import {deliveryForm} from './checkout-details.js';
+import {timeForm} from './checkout-time.js';
+import {giveUp, isOpenOrder, placeOnce, placing} from './placing.js';
+
+export async function checkoutView({leaving, again}) {
+  if (isOpenOrder()) {
+    return openOrder(leaving, again);
+  }
+  if (!basketNow()) {
+    return [h('h1', {}, 'Basket'), h('p', {}, 'It is empty.'), h('p', {}, h('a', {href: '#/', class: 'button'}, 'Find a restaurant'))];
+  }
+  placing();
+  return new Checkout(leaving, again).view();
+}
+
+class Checkout {
+  constructor(leaving, again) {
+    this.leaving = leaving;
+    this.again = again;
+    this.restaurantId = basketNow().restaurantId;
+    this.offered = basketNow().services ?? ['DELIVERY', 'COLLECTION'];
+    this.choice = this.chosen();
+    this.missing = read('missing', []);
+    this.quote = null;
+    this.turn = 0;
+    this.price = h('section', {class: 'panel quote', 'aria-label': 'Price', 'aria-live': 'polite'});
+    this.said = h('div', {'aria-live': 'assertive', id: 'said'});
+    this.placeButton = h('button', {type: 'submit', class: 'main', id: 'place', disabled: true}, 'Place order');
+    this.details = deliveryForm(this.choice.service, () => {
+      this.refresh();
+      this.time.refresh();
+    });
+    this.time = timeForm(this.restaurantId, this.choice.wantedAt ?? null,
+      {postcode: () => this.postcode(), lacksPostcode: () => this.choice.service === 'DELIVERY' && !this.postcode(), mayBeNow: () => this.mayBeNow()},
+      wantedAt => this.choose({wantedAt}), leaving);
+    this.eta = h('span', {id: 'eta', class: 'small'});
+    onBasket(() => this.changed(), leaving);
+    // Another tab may choose too, and both show what would be ordered.
+    onChange(['checkout'], () => JSON.stringify(this.chosen()) !== JSON.stringify(this.choice) && this.again(), leaving);
+  }
+
+  chosen() {
+    const kept = read('checkout', {service: 'DELIVERY', voucher: '', tipPence: 0});
+    return {...kept, service: this.offered.includes(kept.service) ? kept.service : this.offered[0]};
+  }
+
+  view() {
+    this.lines = h('div', {class: 'basket'});
+    this.showLines();
+    this.refresh();
+    this.showTime();
+    const service = (value, text) => this.offered.includes(value) && h('label', {class: 'choice'},
+      h('input', {type: 'radio', name: 'service', value, checked: this.choice.service === value,
+        onchange: () => this.choose({service: value})}), text);
+    return [
+      h('h1', {}, `Checkout: ${basketNow().restaurantName}`),
+      basketNow().demo && notice('warn', h('p', {}, 'Demo menu: the allergens are invented.')),
+      basketNow().isAgain && notice('info', h('p', {id: 'again'}, 'Filled in from your earlier order. Check your details and the notes.')),
+      this.missing.length > 0 && notice('warn', h('p', {}, `No longer available, so not in the basket: ${this.missing.join(', ')}.`)),
+      h('form', {class: 'checkout', onsubmit: event => {
+        event.preventDefault();
+        this.place();
+      }},
+      h('div', {},
+        h('section', {class: 'panel'}, this.lines),
+        h('fieldset', {class: 'panel how'}, h('legend', {}, 'How'), service('DELIVERY', 'Deliver it'), service('COLLECTION', 'I collect it'), this.time.element),
+        this.details.element),
+      h('div', {}, this.price, this.extras(), this.said), h('div', {class: 'pay'},
+        h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
+    ];
+  }
+
+  /** How long it takes. It stays in view, with the way back and the price. */
+  showTime() {
+    const arrival = this.quote?.arrival;
+    const minutes = !this.choice.wantedAt && this.quote?.orderable && basketNow()?.etaMinutes;
+    this.eta.textContent = arrival ? `${when(arrival.from)}–${clock(arrival.to)}` : minutes ? `${minutes.join('–')} min` : '';
+  }
+
+  showLines() {
+    fill(this.lines, h('h2', {class: 'unseen', tabindex: -1}, 'Basket'), lineList(basketNow(), () => {}, true));
+  }
+
+  // The basket has changed, in this tab or another.
+  changed() {
+    if (this.leaving.aborted || isOpenOrder()) {
+      return;
+    }
+    if (basketNow()?.restaurantId !== this.restaurantId) {
+      this.again();
+      return;
+    }
+    this.showLines();
+    this.refresh();
+  }
+
+  extras() {
+    const voucher = field('Voucher', {value: this.choice.voucher, autocomplete: 'off', id: 'voucher'});
+    const tip = field('Tip in pounds', {type: 'number', min: 0, max: 100, step: '0.5', value: String(this.choice.tipPence / 100), inputmode: 'decimal', id: 'tip'});
+    voucher.input.addEventListener('change', () => this.choose({voucher: voucher.input.value.trim()}));
+    tip.input.addEventListener('change', () => this.choose({tipPence: Math.round(Number(tip.input.value) * 100) || 0}));
+    return h('div', {class: 'fields'}, voucher, tip);
+  }
+
+  choose(change) {
+    this.choice = {...this.choice, ...change};
+    write('checkout', this.choice);
+    this.details.service(this.choice.service);
+    if (change.service) {
+      this.time.refresh();
+    }
+    this.refresh();
+  }
+
+  postcode() {
+    return this.choice.service === 'DELIVERY' ? this.details.postcode() : '';
+  }
+
+  /** Without an answer, the price says what is wrong. */
+  async mayBeNow() {
+    try {
+      const {issues} = await ask('/v1/quotes', {...this.request(), wantedAt: undefined, voucher: undefined}, {signal: this.leaving});
+      return !issues.some(({code}) => code === 'CLOSED' || code === 'QUARTER_FULL');
+    } catch {
+      return true;
+    }
+  }
+
+  request() {
+    const basket = basketNow();
+    return {
+      restaurantId: basket.restaurantId, service: this.choice.service, lines: linesOf(basket),
+      ...(this.postcode() && {postcode: this.postcode()}),
+      ...(this.choice.wantedAt && {wantedAt: this.choice.wantedAt}),
+      ...(this.choice.voucher && {voucher: this.choice.voucher}),
+      ...(this.choice.tipPence && {tipPence: this.choice.tipPence}),
+    };
+  }
+
+  async refresh() {
+    const turn = ++this.turn;
+    const late = setTimeout(() => turn === this.turn && !this.quote && fill(this.price, progress('Getting the price …')), 1_000);
+    try {
+      const quote = await ask('/v1/quotes', this.request(), {signal: this.leaving});
+      if (turn === this.turn) {
+        this.show(quote);
+      }
+    } catch (problem) {
+      if (turn === this.turn && !this.leaving.aborted) {
+        this.quote = null;
+        this.placeButton.disabled = true;
+        fill(this.price, h('h2', {}, 'Price'), notice('bad', h('p', {}, problem.message)),
+          suggested(problem, postcode => this.details.correct(postcode)), h('p', {}, button('Try again', () => this.refresh())));
+      }
+    } finally {
+      clearTimeout(late);
+    }
+  }
+
+  show(quote) {
+    const before = this.quote;
+    this.quote = quote;
+    const isPriced = hasPrice(quote);
+    this.showTime();
+    learnFacts(this.restaurantId, quote);
+    fill(this.price, h('h2', {}, 'Price'),
+      isPriced && before && hasPrice(before) && before.totalPence !== quote.totalPence && h('p', {class: 'small'}, `Was ${money(before.totalPence)}.`),
+      priceChanges(quote).map(text => notice('warn', h('p', {}, text))),
+      // Nobody has made a mistake by not having typed yet.
+      quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
+        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, named(issue)))),
+      isPriced && sums(quote));
+    this.placeButton.disabled = !quote.orderable;
+    this.placeButton.textContent = isPriced ? `Place order for ${money(quote.totalPence)}` : 'Place order';
+  }
+
+  async place() {
+    if (this.placeButton.getAttribute('aria-busy') === 'true' || !this.quote?.orderable) {
+      return;
+    }
+    const details = this.details.read();
+    if (!details) {
+      return;
+    }
+    this.placeButton.setAttribute('aria-busy', 'true');
+    this.placeButton.textContent = 'Placing …';
+    fill(this.said);
+    try {
+      const body = {...this.request(), ...details, expectedTotalPence: this.quote.totalPence};
+      const order = await placeOnce(body, problem => this.open(problem), this.leaving);
+      go(address('order', order.id));
+    } catch (problem) {
+      if (!this.leaving.aborted) {
+        this.refused(problem);
+      }
+    } finally {
+      this.placeButton.removeAttribute('aria-busy');
+    }
+  }
+
+  open(problem) {
+    fill(this.said, notYetKnown(problem));
+  }
+
+  refused(problem) {
+    if (problem.document?.quote) {
+      this.show(problem.document.quote);
+    } else {
+      this.refresh();
+    }
+    this.time.refresh();
+    fill(this.said, refusal(problem));
+  }
+}
+
+/** The fee for a delivery depends on where it goes. */
+const hasPrice = quote => !quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');
+
+/** An issue with the dish or the field that it points at. Its own words often name neither. */
+function named({code, pointer, detail}) {
+  const [, part, index] = pointer.split('/');
+  const line = part === 'lines' && basketNow()?.lines[index];
+  const subject = line ? dishName(line) : {voucher: `Voucher ${typed(read('checkout', {}).voucher ?? '')}`, postcode: 'Postcode'}[part];
+  // That detail has the name already, but not the heading that tells two dishes of one name apart.
+  return subject ? `${subject}: ${code === 'ITEM_OUT_OF_STOCK' ? 'it is sold out' : detail}` : detail;
+}
+
+function notYetKnown(problem) {
+  return notice('warn',
+    h('p', {}, h('strong', {}, 'We do not know yet whether your order was placed.'), ' We keep trying. It cannot be placed twice.'),
+    h('p', {class: 'soft small'}, problem.message));
+}
+
+function refusal(problem) {
+  return notice('bad',
+    h('p', {}, problem.message),
+    (problem.document?.issues ?? []).map(issue => h('p', {}, named(issue))),
+    problem.wasOpen && h('p', {}, 'An earlier try got no answer. ', h('a', {href: address('orders')}, 'Check your orders'), ' before you order again.'));
+}
+
+/** The dishes whose prices have changed since they were put into the basket. */
+function priceChanges(quote) {
+  const lines = basketNow()?.lines ?? [];
+  return quote.lines.flatMap((line, index) => {
+    const mine = lines[index];
+    return mine?.itemId === line.itemId && mine.unitPence !== line.unitPricePence
+      ? [`${dishName(line)} is ${money(line.unitPricePence)} now (was ${money(mine.unitPence)}).`] : [];
+  });
+}
+
+/** The parts of the price, for a quote or an order. */
+export function sums(priced) {
+  const row = (label, pence, sign = '') => [h('dt', {}, label), h('dd', {}, sign + money(pence))];
+  return h('dl', {class: 'sums'},
+    row('Dishes', priced.subtotalPence),
+    priced.discountPence > 0 && row('Voucher', priced.discountPence, '−'),
+    row('Delivery', priced.deliveryFeePence), row('Service', priced.serviceFeePence),
+    priced.tipPence > 0 && row('Tip', priced.tipPence),
+    h('dt', {class: 'total'}, 'Total'), h('dd', {class: 'total', id: 'total'}, money(priced.totalPence)));
+}
+
+/** The view for an order that was sent but not answered. */
+function openOrder(leaving, again) {
+  const said = h('div', {'aria-live': 'assertive', id: 'said'}, notYetKnown({message: 'It was sent, but there was no answer.'}));
+  const stop = button('Stop trying', () => {
+    giveUp();
+    go(address('orders'));
+  }, {class: 'quiet'});
+  placeOnce(null, problem => fill(said, notYetKnown(problem)), leaving).then(
+    order => go(address('order', order.id)),
+    problem => {
+      if (!leaving.aborted) {
+        fill(said, refusal(problem), h('p', {}, button('Back to the checkout', again)));
+        stop.remove();
+      }
+    });
+  return [
+    h('h1', {}, 'Your order is pending'), progress('Checking whether it was placed …'), said,
+    h('p', {class: 'actions'}, stop),
+    h('p', {class: 'soft small'}, 'If you stop, the order may still have been placed. Check your orders.'),
+  ];
+}

@@ -1,0 +1,181 @@
+// One order, followed live, with its commands and messages.
+
+import {customerTalk} from '../messages/talk.js';
+import {reviewForm} from '../reviews/review.js';
+import {get, newKey, post} from '../shared/api.js';
+import {askBy, facts} from '../shared/dish-facts.js';
+import {button, confirmed, fill, h, notice, parts} from '../shared/dom.js';
+import {clock, dishName, isOver, money, statusText, when} from '../shared/format.js';
+import {lastOf} from '../shared/old-browsers.js';
+import {failure} from '../shared/router.js';
+import {follow} from '../shared/stream-lists.js';
+import {phoneFor} from './basket-lines.js';
+import {sums} from './checkout.js';
+import {reorder} from './customer-orders.js';
+import {justPlaced} from './placing.js';
+
+const STEPS = ['PLACED', 'ACCEPTED', 'PREPARING', 'READY', 'OUT_FOR_DELIVERY', 'COMPLETED'];
+const SHORT = {PLACED: 'Placed', ACCEPTED: 'Accepted', PREPARING: 'Preparing', READY: 'Ready', OUT_FOR_DELIVERY: 'On its way', COMPLETED: 'Completed'};
+// Also after a refusal, when the connection is fine.
+const LIVE = {live: 'Live: this page updates by itself.', waiting: 'No updates at the moment: trying again …'};
+
+export async function orderView({argument: id, leaving, again}) {
+  const path = `/v1/orders/${encodeURIComponent(id)}`;
+  const first = justPlaced(id) ?? await get(path, {signal: leaving});
+  const phone = await phoneFor(first.restaurantId, first.lines);
+  const live = h('p', {class: 'soft small', id: 'live', role: 'status'});
+  const status = h('p', {role: 'status', id: 'status', class: 'stands'});
+  const state = h('div');
+  // Created once, so that it stays open while the order changes.
+  const events = h('ul');
+  const history = h('details', {}, h('summary', {}, 'Order history'), events);
+  const actions = h('div');
+  const review = h('div');
+  const what = h('aside', {class: 'panel', 'aria-label': 'What was ordered'});
+  let shown = '';
+  let lines = '';
+  const show = now => {
+    const text = statusText(now.status);
+    if (status.textContent !== text) {
+      status.textContent = text;
+    }
+    fill(state, progressOf(now), trouble(now), !isOver(now.status) && pending(now));
+    fill(events, now.events.map(happened));
+    const ordered = JSON.stringify(now.lines);
+    if (lines !== ordered) {
+      lines = ordered;
+      fill(what, receipt(now, phone));
+    }
+    const which = `${now.status} ${mayCancel(now)}`;
+    if (shown !== which) {
+      shown = which;
+      fill(actions, commands(path, now, actions, leaving));
+      if (now.status === 'COMPLETED' && !review.hasChildNodes()) {
+        review.append(reviewForm(path));
+      }
+    }
+  };
+  show(first);
+  if (!isOver(first.status) || !first.settled) {
+    const close = follow(`order:${first.id}`, {
+      first: [first],
+      list: ([now]) => {
+        if (!now) {
+          return;
+        }
+        show(now);
+        if (isOver(now.status) && now.settled) {
+          close();
+          live.textContent = '';
+        }
+      },
+      state: now => (live.textContent = LIVE[now]),
+      refused: problem => {
+        live.textContent = '';
+        fill(state, failure(problem, again));
+      },
+    });
+    leaving.addEventListener('abort', close, {once: true});
+  }
+  return [
+    h('h1', {}, `Order ${first.number} at ${first.restaurantName}`),
+    h('div', {class: 'order'},
+      h('div', {},
+        h('section', {class: 'panel', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, state, history, live, actions),
+        review,
+        customerTalk(path, leaving)),
+      what),
+  ];
+}
+
+function progressOf(order) {
+  const steps = order.service === 'COLLECTION' ? STEPS.filter(step => step !== 'OUT_FOR_DELIVERY') : STEPS;
+  const at = steps.indexOf(order.status);
+  const reached = new Set(order.events.map(event => event.status));
+  return [
+    h('ol', {class: 'steps', 'aria-label': 'Steps'}, steps.map((step, index) => h('li', {
+      class: index < at || (index === at && step === 'COMPLETED') || (at < 0 && reached.has(step)) ? 'done' : null,
+      'aria-current': index === at && step !== 'COMPLETED' ? 'step' : null,
+    }, SHORT[step]))),
+    !isOver(order.status) && expected(order),
+  ];
+}
+
+function expected({status, arrival, readyAt, service}) {
+  const isCooked = status === 'READY' || status === 'OUT_FOR_DELIVERY';
+  if (isCooked && service === 'COLLECTION') {
+    return h('p', {}, 'You can collect it now.');
+  }
+  if (arrival) {
+    const what = status === 'PLACED' ? 'Expected ' : service === 'DELIVERY' ? 'Arrives ' : 'Ready ';
+    return h('p', {id: 'arrival'}, what, h('time', {datetime: arrival.from}, when(arrival.from)), `–${clock(arrival.to)}.`);
+  }
+  return readyAt && !isCooked && h('p', {}, 'Ready at about ', h('time', {datetime: readyAt}, when(readyAt)), '.');
+}
+
+function trouble(order) {
+  const last = lastOf(order.events);
+  if (isOver(order.status) && order.status !== 'COMPLETED') {
+    const reason = lastOf(order.events.filter(event => event.status === order.status))?.reason;
+    return reason ? notice('bad', h('p', {class: 'typed'}, `Reason: ${reason}`)) : null;
+  }
+  if (last.status === 'SHORTENED') {
+    return notice('warn', h('p', {class: 'typed'}, 'The restaurant has taken dishes off your order', last.reason ? `: ${last.reason}` : '.'),
+      mayCancel(order) && h('p', {}, 'You can still cancel it.'));
+  }
+  return last.status === 'DELAYED' ? notice('warn', h('p', {class: 'typed'}, 'It will take longer', last.reason ? `: ${last.reason}` : '.')) : null;
+}
+
+/** How safely the order is stored, in words for customers. */
+function pending(order) {
+  if (order.settled && order.status !== 'PLACED') {
+    return h('p', {class: 'soft small', id: 'settled'}, 'Your order is confirmed.');
+  }
+  return h('p', {class: 'soft small', id: 'settled'},
+    order.durability > 1 ? 'Your order is safe.' : 'Your order was received.');
+}
+
+const happened = event => h('li', {class: 'typed'}, h('time', {datetime: event.at}, when(event.at)),
+  ` ${statusText(event.status)}`, event.by !== 'system' && ` (by the ${event.by})`, event.reason && `: ${event.reason}`);
+
+function commands(path, order, actions, leaving) {
+  const said = h('div', {'aria-live': 'assertive'});
+  const key = newKey();
+  const cancel = button('Cancel order', async () => {
+    if (!(await confirmed('Cancel this order?', 'The restaurant will not cook it.', 'Cancel order', 'Keep it'))) {
+      return;
+    }
+    try {
+      await post(`${path}/cancel`, {}, {key});
+    } catch (problem) {
+      said.replaceChildren(notice('bad', h('p', {}, problem.message)));
+      actions.append(said);
+    }
+  }, {id: 'cancel'});
+  return [
+    h('p', {class: 'actions'},
+      mayCancel(order) && cancel,
+      button('Order the same again', () => reorder(order.id, said, leaving), {class: 'quiet', id: 'reorder'})),
+    said,
+  ];
+}
+
+/** After dishes were taken off, also while the kitchen is cooking. */
+const mayCancel = ({status, events}) =>
+  status === 'PLACED' || status === 'ACCEPTED' || (status === 'PREPARING' && events.some(event => event.status === 'SHORTENED'));
+
+function receipt(order, phone) {
+  const to = order.deliverTo;
+  return [
+    h('h2', {}, 'What was ordered'),
+    h('ul', {class: 'plain'}, order.lines.map(line => h('li', {class: 'line'},
+      h('span', {}, `${line.quantity} × ${dishName(line)}`, line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.join(', ')}`),
+        line.ordered > line.quantity && h('strong', {class: 'small'}, ` (you ordered ${line.ordered})`), line.note && h('span', {class: 'small'}, ' ', h('bdi', {}, line.note)),
+        h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, askBy(phone)))),
+      h('span', {}, money(line.linePence))))),
+    sums(order),
+    to && h('p', {class: 'small'}, order.service === 'DELIVERY' ? ['To ', parts(to.name, to.line1, to.line2, order.postcode)] : ['For ', parts(to.name)]),
+    order.note && h('p', {class: 'small typed'}, 'Note: ', h('bdi', {}, order.note)),
+    h('p', {class: 'soft small'}, 'Placed ', h('time', {datetime: order.placedAt}, when(order.placedAt)), ' · ', h('code', {id: 'order-id'}, order.id)),
+  ];
+}

@@ -1,0 +1,74 @@
+// The customer's orders, and ordering the same again.
+
+import {account, get, withQuery} from '../shared/api.js';
+import {button, fill, h, notice} from '../shared/dom.js';
+import {dishName, isOver, money, statusText, when} from '../shared/format.js';
+import {address, go} from '../shared/router.js';
+import {write} from '../shared/store.js';
+import {headingOf, keep, mayFill} from './basket.js';
+import {offerDetails} from './checkout-details.js';
+import {isOpenOrder} from './placing.js';
+
+const PAGE = 20;
+
+export async function ordersView({query, leaving}) {
+  const cursor = query.get('cursor') ?? '';
+  const page = await get(withQuery('/v1/orders', {limit: PAGE, cursor}));
+  return [
+    h('h1', {}, 'Your orders'),
+    isOpenOrder() && notice('warn', h('p', {}, 'You sent another order, and we do not know yet whether it was placed. ',
+      h('a', {href: address('checkout')}, 'Check it'))),
+    !account() && notice('info', h('p', {}, 'You are a guest in this browser. ',
+      h('a', {href: address('account')}, 'Sign up'), ' to see your orders on other devices too.')),
+    page.items.length === 0 && h('p', {}, 'None yet. ', h('a', {href: '#/'}, 'Find a restaurant')),
+    h('ul', {class: 'plain', id: 'orders'}, page.items.map(order => card(order, leaving))),
+    h('p', {class: 'more'},
+      cursor && h('a', {class: 'button quiet', href: address('orders')}, 'Newest'),
+      page.nextCursor && h('a', {class: 'button', href: address('orders', '', {cursor: page.nextCursor})}, 'Older')),
+  ];
+}
+
+function card(order, leaving) {
+  const said = h('div', {'aria-live': 'assertive'});
+  return h('li', {class: 'panel'},
+    h('div', {class: 'row'},
+      h('h2', {}, h('a', {href: address('order', order.id)}, order.restaurantName)),
+      h('span', {class: `tag ${isOver(order.status) ? '' : 'good'}`}, statusText(order.status))),
+    h('p', {class: 'soft small'}, `${order.number} · ${when(order.placedAt)} · ${money(order.totalPence)} · `,
+      order.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
+    said,
+    h('p', {class: 'actions'}, button('Order again', () => reorder(order.id, said, leaving),
+      {class: 'quiet', 'aria-label': `Order again from ${order.restaurantName}`})));
+}
+
+/** Fills the basket with those dishes of an order that are still available, and opens the checkout with its address and notes. */
+export async function reorder(orderId, said, leaving) {
+  try {
+    const old = `/v1/orders/${encodeURIComponent(orderId)}`;
+    const [order, today] = await Promise.all([get(old), get(`${old}/basket`)]);
+    const path = `/v1/restaurants/${encodeURIComponent(today.request.restaurantId)}`;
+    const [restaurant, menu] = await Promise.all([get(path), get(`${path}/menu`)]);
+    if (leaving.aborted || !(await mayFill(restaurant)) || leaving.aborted) {
+      return;
+    }
+    const dishes = new Map(menu.categories.flatMap(category => category.items).map(dish => [dish.id, dish]));
+    const lines = (today.request.lines ?? []).filter(line => dishes.has(line.itemId)).map(line => lineOf(line, dishes.get(line.itemId), menu));
+    if (lines.length === 0) {
+      throw new Error(`${restaurant.name} no longer has any of these dishes.`);
+    }
+    keep({restaurantId: restaurant.id, restaurantName: restaurant.name, services: restaurant.services, etaMinutes: restaurant.etaMinutes,
+      demo: menu.demo, lines, isAgain: true});
+    offerDetails(order);
+    write('missing', today.missing.map(gone => gone.choice ? `${gone.name} (${gone.choice})` : gone.name));
+    write('checkout', {service: today.request.service, voucher: '', tipPence: 0});
+    go(address('checkout'));
+  } catch (problem) {
+    fill(said, notice('bad', h('p', {}, problem.message)));
+  }
+}
+
+function lineOf({itemId, quantity, choices, note}, dish, menu) {
+  const chosen = dish.options.flatMap(option => option.choices).filter(choice => (choices ?? []).includes(choice.id));
+  return {itemId, name: dish.name, heading: headingOf(menu, dish), quantity, choices: choices ?? [], note, choiceNames: chosen.map(choice => choice.name),
+    unitPence: chosen.reduce((sum, choice) => sum + choice.pricePence, dish.pricePence)};
+}

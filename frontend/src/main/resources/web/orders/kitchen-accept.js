@@ -1,0 +1,83 @@
+// Accepts several orders at once, and by itself if the restaurant wants that.
+
+import {newKey, post} from '../shared/api.js';
+import {button, field, h, select} from '../shared/dom.js';
+import {plural} from '../shared/format.js';
+import {read, write} from '../shared/store.js';
+import {MINUTES, promise} from './kitchen-order.js';
+import {onOrders} from './kitchen-watch.js';
+
+const MOST_MAX = 99;
+const BUSY = ['ACCEPTED', 'PREPARING'];
+
+/** {minutes, isAuto, most}, for this browser. */
+export const settings = () => ({minutes: 25, isAuto: false, most: 10, ...read('accept', {})});
+
+const change = to => write('accept', {...settings(), ...to});
+
+/** What is promised for an order that is accepted without opening it. */
+export const promised = order => promise(order, settings().minutes);
+
+/**
+ * The line above the new orders.
+ *
+ * @param tickets () => the tickets of all new orders
+ * @return {element, count()}: count is called when an order comes, goes or is chosen
+ */
+export function acceptBar(tickets) {
+  const ready = select('Ready in', MINUTES.map(each => [String(each), plural(each, 'minute')]), String(settings().minutes),
+    value => change({minutes: Number(value)}), {id: 'minutes'});
+  const ticked = () => tickets().filter(each => each.isChosen());
+  // Somebody has to read the orders that may speak of an allergy.
+  const harmless = () => tickets().filter(each => !each.mentionsAllergy());
+  const chosen = () => (ticked().length ? ticked() : harmless());
+  const accept = button('', () => Promise.all(chosen().map(each => each.accept())), {id: 'accept-all'});
+  const most = field('orders at once', {type: 'number', id: 'most', min: 1, max: MOST_MAX, value: String(settings().most)});
+  most.input.addEventListener('change', () => change({most: Math.min(Math.max(Number(most.input.value) || 1, 1), MOST_MAX)}));
+  const auto = h('label', {class: 'choice'}, h('input', {type: 'checkbox', id: 'auto', checked: settings().isAuto,
+    onchange: event => {
+      change({isAuto: event.target.checked});
+      acceptWaiting();
+    }}), 'Accept by itself, up to');
+  return {
+    element: h('div', {class: 'accepting'}, ready, accept, h('span', {class: 'auto'}, auto, most)),
+    count() {
+      const all = tickets().length;
+      const rest = harmless().length;
+      const text = ticked().length ? `Accept ${ticked().length} chosen` : rest < all ? `Accept ${rest} without allergy notes` : `Accept all ${all}`;
+      accept.hidden = rest < 2 && !ticked().length;
+      if (accept.textContent !== text) {
+        accept.textContent = text;
+      }
+    },
+  };
+}
+
+const sent = new Map();
+let orders = [];
+
+/** Accepts new orders by itself, in every view. Those that may speak of an allergy wait for a person. */
+export function startAccepting() {
+  onOrders(now => {
+    orders = now?.orders ?? [];
+    acceptWaiting();
+  });
+}
+
+function acceptWaiting() {
+  const {isAuto, most} = settings();
+  if (!isAuto) {
+    return;
+  }
+  const waiting = orders.filter(order => order.status === 'PLACED' && !order.mentionsAllergy).reverse();
+  const isOnItsWay = order => sent.has(order.id);
+  const busy = orders.filter(order => BUSY.includes(order.status)).length + waiting.filter(isOnItsWay).length;
+  for (const order of waiting.filter(each => !isOnItsWay(each)).slice(0, Math.max(0, most - busy))) {
+    const key = newKey();
+    sent.set(order.id, key);
+    // After a refusal the order stays on the board, for a person.
+    post(`/v1/orders/${encodeURIComponent(order.id)}/accept`, promised(order), {key}).catch(() => {});
+  }
+  const open = new Set(orders.map(order => order.id));
+  [...sent.keys()].filter(id => !open.has(id)).forEach(id => sent.delete(id));
+}

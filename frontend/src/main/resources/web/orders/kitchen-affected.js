@@ -1,0 +1,28 @@
+// After a change of hours, pause, listing or profile: the orders that would not be taken now, for the owner to keep or reject.
+
+import {get} from '../shared/api.js';
+import {button, h, notice} from '../shared/dom.js';
+import {plural, statusText, when} from '../shared/format.js';
+import {settings} from './kitchen-accept.js';
+import {openOrder} from './kitchen-order.js';
+
+/** @param answer the answer to the change. Returns null if it names no order. */
+export function affected({affectedOrders: orders = []}) {
+  return orders.length === 0 ? null : notice('warn',
+    h('p', {}, h('strong', {}, `This affects ${plural(orders.length, 'open order')}.`), ' Nothing was cancelled. Open each to keep it or turn it down.'),
+    h('ul', {class: 'plain affected'}, orders.map(row)));
+}
+
+function row({id, number, wantedAt}) {
+  const state = h('span', {role: 'status'});
+  const open = async () => {
+    try {
+      const opened = openOrder(await get(`/v1/orders/${encodeURIComponent(id)}`), settings().minutes);
+      opened.closed.then(() => (state.textContent = ` · ${statusText(opened.order().status)}`));
+    } catch (problem) {
+      state.textContent = ` · ${problem.message}`;
+    }
+  };
+  return h('li', {'data-order': id}, button(number, open, {class: 'quiet', 'data-do': 'open', 'aria-haspopup': 'dialog'}),
+    wantedAt ? ` for ${when(wantedAt)}` : ' as soon as possible', state);
+}

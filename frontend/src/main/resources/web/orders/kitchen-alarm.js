@@ -1,0 +1,123 @@
+// Makes sure that a new order is noticed: it rings until somebody looks, and again shortly before the order expires.
+
+import {fill, h} from '../shared/dom.js';
+import {clock, dishName, plural} from '../shared/format.js';
+import {address, place} from '../shared/router.js';
+import {ring, startReadiness} from './kitchen-ready.js';
+import {onOrders} from './kitchen-watch.js';
+
+const RING_MILLIS = 3_000;
+const SECOND_MILLIS = 1_000;
+export const WARN_MILLIS = 3 * 60_000;
+const LOOKS = ['pointerdown', 'pointermove', 'keydown', 'wheel'];
+const TITLE_START = /^\(\d+\) (New order! )?/;
+
+const ringing = new Set();
+const warned = new Set();
+let known = null;
+let waiting = [];
+
+/** Shows the alarm in this element, above every view. */
+export function startAlarm(element) {
+  const line = h('div', {id: 'calling', 'aria-live': 'assertive'});
+  const ask = h('div', {id: 'alarm'});
+  const warning = h('div', {role: 'alert'});
+  fill(element, h('div', {class: 'foot'}, warning, line), ask);
+  startReadiness(ask, warning);
+  const show = () => {
+    fill(line, message());
+    title();
+  };
+  LOOKS.forEach(name => window.addEventListener(name, () => {
+    if (!document.hidden && ringing.size) {
+      ringing.clear();
+      show();
+    }
+  }, {passive: true}));
+  window.addEventListener('hashchange', show);
+  onOrders(now => {
+    arrive(now);
+    show();
+  });
+  setInterval(() => {
+    warn() && show();
+    title();
+  }, SECOND_MILLIS);
+  setInterval(() => ringing.size && ring(), RING_MILLIS);
+}
+
+function arrive(now) {
+  const orders = now?.orders ?? [];
+  waiting = orders.filter(order => order.status === 'PLACED');
+  const ids = new Set(waiting.map(order => order.id));
+  [ringing, warned].forEach(set => [...set].filter(id => !ids.has(id)).forEach(id => set.delete(id)));
+  if (known?.id === now?.id && known?.ids) {
+    call(waiting.filter(order => !known.ids.has(order.id)), 'New order');
+  } else if (now?.orders) {
+    // Orders that came before the page was opened have been missed already.
+    call(waiting, 'New order');
+  }
+  known = {id: now?.id, ids: now?.orders ? new Set(orders.map(order => order.id)) : null};
+}
+
+/** Returns whether an order has begun to be urgent. */
+function warn() {
+  const urgent = waiting.filter(order => !warned.has(order.id) && Date.parse(order.answerBy) - Date.now() < WARN_MILLIS);
+  urgent.forEach(order => warned.add(order.id));
+  call(urgent, 'About to expire');
+  return urgent.length > 0;
+}
+
+function call(orders, what) {
+  if (orders.length === 0) {
+    return;
+  }
+  orders.forEach(order => ringing.add(order.id));
+  ring();
+  if (document.hidden) {
+    notify(`${what}: ${orders.map(order => order.number).join(', ')}`, orders);
+  }
+}
+
+function message() {
+  if (waiting.length === 0) {
+    return null;
+  }
+  const isInbox = place().name === 'inbox';
+  const fresh = waiting.filter(order => ringing.has(order.id));
+  if (isInbox && fresh.length === 0) {
+    return null;
+  }
+  const first = fresh[0];
+  return h('p', {class: 'calling'},
+    fresh.length === 1 ? `New order ${first.number}: ${first.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')}`
+      : fresh.length ? `New orders: ${fresh.length}` : `${plural(waiting.length, 'order')} without an answer`,
+    !isInbox && [' ', h('a', {href: address('inbox', known.id)}, 'Show')]);
+}
+
+/** The number of unanswered orders comes first, and changes while it rings: a title that moves is noticed. */
+function title() {
+  const bare = document.title.replace(TITLE_START, '');
+  const isOdd = Math.floor(Date.now() / SECOND_MILLIS) % 2 === 1;
+  const text = `${waiting.length ? `(${waiting.length}) ` : ''}${ringing.size && isOdd ? 'New order! ' : ''}${bare}`;
+  if (document.title !== text) {
+    document.title = text;
+  }
+}
+
+function notify(text, orders) {
+  const Notice = window.Notification ?? null;
+  if (Notice?.permission !== 'granted') {
+    return;
+  }
+  try {
+    const first = Math.min(...orders.map(order => Date.parse(order.answerBy)));
+    const shown = new Notice(text, {tag: orders[0].id, requireInteraction: true, body: `Answer before ${clock(first)}.`});
+    shown.addEventListener('click', () => {
+      window.focus();
+      shown.close();
+    });
+  } catch {
+    // Phones allow this only to installed pages. The sound and the title remain.
+  }
+}

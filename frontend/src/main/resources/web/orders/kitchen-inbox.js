@@ -1,0 +1,122 @@
+// The kitchen's board: new orders first, and below them what is being cooked.
+
+import {listen} from '../messages/unread.js';
+import {account, get} from '../shared/api.js';
+import {fill, h, notice} from '../shared/dom.js';
+import {address, failure, go} from '../shared/router.js';
+import {cards, liveLine} from './cards.js';
+import {acceptBar, promised, settings} from './kitchen-accept.js';
+import {lostOrders} from './kitchen-lost.js';
+import {openOrder} from './kitchen-order.js';
+import {ticket} from './kitchen-ticket.js';
+import {onOrders} from './kitchen-watch.js';
+
+const COLUMNS = [
+  ['New', ['PLACED']],
+  ['Accepted', ['ACCEPTED']],
+  ['In the kitchen', ['PREPARING']],
+  ['Ready', ['READY']],
+  ['On the way', ['OUT_FOR_DELIVERY']],
+];
+const SECOND_MILLIS = 1_000;
+const MINUTE_MILLIS = 60_000;
+
+export async function inboxView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
+  const restaurant = await get(path, {signal: leaving});
+  const live = liveLine();
+  const refused = h('div');
+  const cut = notice('warn', h('p', {id: 'more'}, 'There are more open orders than this board can show. The oldest appear when you finish others.'));
+  const columns = COLUMNS.map(([name, statuses]) => column(name, statuses));
+  let opened = null;
+  const showOpened = order => order.id === opened?.id && opened.show(order);
+  const lost = lostOrders(path, leaving, showOpened);
+  const open = order => {
+    opened = openOrder(order, settings().minutes);
+    opened.closed.then(() => {
+      opened = null;
+      look(order.id);
+    });
+  };
+  const board = cards(order => ticket(order, {open, promised, chosen: () => bar.count()}),
+    order => columns.find(each => each.statuses.includes(order.status))?.list ?? null);
+  const bar = acceptBar(() => board.all().filter(each => each.order().status === 'PLACED'));
+  const later = laterOrders(order => ticket(order, {open, promised, chosen: () => {}}));
+  onOrders(now => {
+    live.say(now?.state);
+    // Going to the same address asks for the orders again.
+    fill(refused, now?.problem && failure(now.problem, () => go(location.hash)));
+    board.show([...(now?.later ?? []).filter(isBegun), ...now?.orders ?? []]);
+    cut.hidden = !now?.hasMore;
+    later.show((now?.later ?? []).filter(order => !isBegun(order)), now?.hasMoreLater);
+    columns.forEach(each => each.count());
+    bar.count();
+    if (now?.orders) {
+      const all = [...now.later, ...now.orders];
+      all.forEach(showOpened);
+      lost.see(all);
+    }
+  }, leaving);
+  const timer = setInterval(() => board.all().forEach(each => each.tick()), SECOND_MILLIS);
+  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
+  const look = listen(() => board.all().map(each => each.order().id), (order, heard) => {
+    board.card(order)?.said(heard);
+    bar.count();
+  }, leaving);
+  const [fresh, ...rest] = columns;
+  const isOwner = account()?.role !== 'OPERATOR';
+  return [
+    h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live), refused, cut,
+    closedNotice(path, restaurant, leaving),
+    !isOwner && notice('info', h('p', {}, 'You are watching as an operator. Only the owner can answer orders.')),
+    lost.element, fresh.element, isOwner && bar.element, fresh.list,
+    h('div', {class: 'columns'}, rest.map(each => h('div', {}, each.element, each.list))),
+    later.element,
+  ];
+}
+
+/** An order for later that is cooked early belongs with the others in the kitchen. */
+const isBegun = order => !['PLACED', 'ACCEPTED'].includes(order.status);
+
+/** A board stays open all day, so this asks again whether the restaurant is. */
+function closedNotice(path, first, leaving) {
+  const element = notice('warn', h('p', {id: 'closed'}, 'Closed for new orders now. ', h('a', {href: address('hours', first.id)}, 'Opening hours and pause')));
+  const show = restaurant => (element.hidden = restaurant.openNow);
+  const timer = setInterval(() => get(path, {signal: leaving}).then(show, () => {}), MINUTE_MILLIS);
+  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
+  show(first);
+  return element;
+}
+
+/** Orders for later, the next one first. They join the new ones when the kitchen has to answer them. */
+function laterOrders(make) {
+  const waiting = column('For later', []);
+  const cut = h('p', {class: 'soft', id: 'more-later'}, 'More orders follow after these. They appear as their time comes nearer.');
+  const element = h('section', {hidden: true}, waiting.element, waiting.list, cut);
+  const shown = cards(make, () => waiting.list);
+  return {
+    element,
+    show(orders, hasMore) {
+      shown.showSorted(orders);
+      waiting.count();
+      cut.hidden = !hasMore;
+      element.hidden = orders.length === 0;
+    },
+  };
+}
+
+function column(name, statuses) {
+  const list = h('ul', {class: 'plain tickets', 'data-column': name, 'aria-label': name});
+  const number = h('span', {class: 'tag'}, '0');
+  return {
+    statuses,
+    list,
+    element: h('h2', {}, `${name} `, number),
+    count() {
+      const now = String(list.childElementCount);
+      if (number.textContent !== now) {
+        number.textContent = now;
+      }
+    },
+  };
+}

@@ -1,0 +1,87 @@
+// Orders that expired, or that somebody else cancelled: they stay on the board until somebody has seen them.
+
+import {get, onCommand} from '../shared/api.js';
+import {button, fill, h} from '../shared/dom.js';
+import {statusText, when} from '../shared/format.js';
+import {read, write} from '../shared/store.js';
+import {lastStep} from './cards.js';
+
+const LOST = ['EXPIRED', 'REJECTED', 'CANCELLED', 'DELIVERY_FAILED'];
+const LIMIT = 50;
+const SHOWN_MILLIS = 12 * 3_600_000;
+const REMEMBERED_MAX = 200;
+
+/** What the board showed last. It outlasts the view, so that an order is missed that left while somebody edited the menu. */
+let board = {path: '', ids: new Set(), lost: new Map()};
+
+const markSeen = ids => write('seen', [...read('seen', []), ...ids].slice(-REMEMBERED_MAX));
+
+// What this page did itself is no news.
+onCommand(order => LOST.includes(order.status) && markSeen([order.id]));
+
+/**
+ * The list of lost orders; see(orders) takes all open ones, and asks what has become of those that have left.
+ *
+ * @param ended is called with each order that has left
+ */
+export function lostOrders(path, leaving, ended) {
+  board = board.path === path ? board : {path, ids: new Set(), lost: new Map()};
+  const {ids, lost} = board;
+  const asked = new Set();
+  const element = h('div', {id: 'lost', 'aria-live': 'polite'});
+  let open = new Set();
+  const show = () => {
+    const seen = new Set(read('seen', []));
+    const left = [...lost.values()].filter(order => !seen.has(order.id) && !open.has(order.id)).reverse();
+    const dismiss = orders => {
+      markSeen(orders.map(order => order.id));
+      show();
+    };
+    fill(element, left.length > 0 && h('section', {class: 'lost', 'aria-label': 'Lost orders'},
+      h('ul', {class: 'plain'}, left.map(order => h('li', {'data-lost': order.id},
+        h('span', {}, h('strong', {}, order.number), ` of ${when(order.placedAt)}: ${why(order)}`),
+        button('Dismiss', () => dismiss([order]), {class: 'quiet tiny', 'aria-label': `Dismiss ${order.number}`})))),
+      left.length > 1 && button('Dismiss all', () => dismiss(left), {class: 'quiet tiny', id: 'dismiss-all'})));
+  };
+  const keep = orders => {
+    orders.forEach(order => lost.set(order.id, order));
+    [...lost.keys()].slice(0, -REMEMBERED_MAX).forEach(id => lost.delete(id));
+    show();
+  };
+  const ask = async id => {
+    asked.add(id);
+    try {
+      const order = await get(`/v1/orders/${encodeURIComponent(id)}`, {signal: leaving});
+      open.has(id) || ids.delete(id);
+      ended(order);
+      LOST.includes(order.status) && keep([order]);
+    } catch {
+      // It asks again at the next change, and the banner reports connection problems.
+    }
+    asked.delete(id);
+  };
+  // Those that were lost before the page was opened.
+  get(`${path}/orders?status=all&limit=${LIMIT}`, {signal: leaving}).then(({items}) => keep(items.filter(isNews).reverse()), () => {});
+  return {
+    element,
+    see(orders) {
+      open = new Set(orders.map(order => order.id));
+      open.forEach(id => ids.add(id));
+      [...ids].filter(id => !open.has(id) && !asked.has(id)).forEach(ask);
+      // After a merge, a lost order can be open again.
+      if ([...lost.keys()].filter(id => open.has(id) && lost.delete(id)).length > 0) {
+        show();
+      }
+    },
+  };
+}
+
+const isNews = order => LOST.includes(order.status) && lastStep(order)?.by !== 'restaurant'
+  && Date.now() - Date.parse(lastStep(order)?.at) < SHOWN_MILLIS;
+
+function why(order) {
+  const {by, reason} = lastStep(order) ?? {};
+  const what = order.status === 'EXPIRED' ? 'expired, because nobody answered it in time'
+    : order.status === 'CANCELLED' ? `cancelled by the ${by}` : statusText(order.status).toLowerCase();
+  return reason ? `${what}: ${reason}` : `${what}.`;
+}

@@ -1,0 +1,135 @@
+// All of an order, in a dialog above the kitchen's board: dishes with their allergens, address, messages and every command.
+
+import {workerTalk} from '../messages/talk.js';
+import {markHeard} from '../messages/unread.js';
+import {account} from '../shared/api.js';
+import {call} from '../shared/dish-facts.js';
+import {answerOf, button, field, fill, h, notice, parts, select} from '../shared/dom.js';
+import {isOver, money, plural, statusText, when} from '../shared/format.js';
+import {commander, courierOf, dueAt, linesOf, startCooking, withChoices, withReason} from './cards.js';
+import {printOrder} from './kitchen-print.js';
+
+const DELAY_MINUTES = 10;
+const MINUTE_MILLIS = 60_000;
+export const MINUTES = [15, 25, 40, 60];
+
+/** What a kitchen promises when it accepts an order. The customer of an order for later has named the time. */
+export const promise = (order, minutes) => order.wantedAt ? {} : {readyAt: minutesFromNow(minutes)};
+
+const minutesFromNow = minutes => new Date(Date.now() + minutes * MINUTE_MILLIS).toISOString();
+
+/**
+ * Opens an order.
+ *
+ * @return {id, show(order), order(): as it is shown, closed: a promise}
+ */
+export function openOrder(first, minutes) {
+  const leaving = new AbortController();
+  const said = h('div', {'aria-live': 'assertive'});
+  const state = h('p', {class: 'stands', role: 'status'});
+  const facts = h('div');
+  const actions = h('div');
+  // The stream can be faster than the answer, and have brought a later step.
+  const command = commander(first.id, said, answer => answer.events.length >= now.events.length && show(answer));
+  let now = first;
+  let status = '';
+  let details = '';
+  const show = order => {
+    now = order;
+    fill(state, statusText(order.status), order.wantedAt && `, for ${when(order.wantedAt)}`, dueAt(order) && `, to be ready by ${when(dueAt(order))}`,
+      courierOf(order) && `. ${courierOf(order)}`);
+    const newer = JSON.stringify([order.lines, order.note, order.deliverTo]);
+    if (details !== newer) {
+      details = newer;
+      fill(facts, content(order));
+    }
+    const which = order.status + order.lines.map(line => line.quantity);
+    if (status !== which) {
+      status = which;
+      fill(actions, account()?.role === 'OPERATOR' ? stopping(order, command) : commands(order, command, () => now, minutes));
+    }
+  };
+  show(first);
+  const path = `/v1/orders/${encodeURIComponent(first.id)}`;
+  const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
+    h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${first.service === 'DELIVERY' ? 'Delivery' : 'Collection'}`),
+      button('Back to the list', () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
+    state, actions, said, facts,
+    h('p', {class: 'actions'}, button('Print for the kitchen', () => printOrder(now, false), {class: 'quiet', 'data-do': 'print'}),
+      button('Print for the bag', () => printOrder(now, true), {class: 'quiet', 'data-do': 'print-bag'})),
+    workerTalk(path, leaving.signal, account()?.role === 'OPERATOR', message => markHeard(first.id, message)));
+  const closed = answerOf(dialog).finally(() => leaving.abort());
+  return {id: first.id, show, order: () => now, closed};
+}
+
+function content(order) {
+  const to = order.deliverTo;
+  return [
+    order.mentionsAllergy && notice('bad', h('p', {}, h('strong', {}, 'The note may speak of an allergy.'))),
+    order.note && h('p', {class: 'typed'}, h('strong', {}, 'Note: ', h('bdi', {}, order.note))),
+    linesOf(order),
+    to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, to.line1, to.line2, order.postcode) : parts(to.name), to.phone && [' · ', call(to.phone)]),
+    h('p', {class: 'soft small'}, `${money(order.totalPence)} · Placed `, h('time', {datetime: order.placedAt}, when(order.placedAt))),
+  ];
+}
+
+/** Operators only help out, for example when a restaurant does not answer. */
+function stopping(order, command) {
+  const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why is it cancelled?', reason => command('cancel', {reason}));
+  return !isOver(order.status) && answered(null, null, cancel);
+}
+
+function commands(order, command, latest, minutes) {
+  const press = (label, name, body) => button(label, () => command(name, body), {class: 'main', 'data-do': name});
+  if (order.status === 'PLACED') {
+    const ready = select('Ready in', MINUTES.map(each => [String(each), plural(each, 'minute')]), String(minutes));
+    // The time is kept, so that a second click repeats the same command.
+    let promised = null;
+    ready.input.addEventListener('change', () => (promised = null));
+    const accept = press('Accept', 'accept', () => (promised ??= promise(order, Number(ready.input.value))));
+    return answered(order.wantedAt ? null : ready, accept, withReason(`reject-${order.id}`, 'Reject', 'Why do you reject it? The customer reads this.', reason => command('reject', {reason})));
+  }
+  const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why is it cancelled?', reason => command('cancel', {reason}));
+  const later = button('10 minutes more', () => command('delay', () => ({readyAt: laterThan(latest().readyAt)})), {class: 'quiet', 'data-do': 'delay'});
+  const short = shortening(order, command);
+  switch (order.status) {
+    case 'ACCEPTED': return [answered(null, [startCooking(order, command), later, short.open], cancel), short.form];
+    case 'PREPARING': return [answered(null, [press('Ready', 'ready'), later, short.open], cancel), short.form];
+    case 'READY': return answered(null, order.service === 'COLLECTION' && press('Collected', 'collect'), cancel);
+    default: return null;
+  }
+}
+
+const answered = (before, main, {open, form}) => [before, h('p', {class: 'actions'}, main, open), form];
+
+const laterThan = readyAt =>
+  new Date(Math.max(Date.now(), readyAt ? Date.parse(readyAt) : 0) + DELAY_MINUTES * MINUTE_MILLIS).toISOString();
+
+/**
+ * Takes dishes off an accepted order because they have run out.
+ *
+ * @param command (name, body) => sends it
+ */
+function shortening(order, command) {
+  const left = order.lines.map((line, index) => field(withChoices(line),
+    {type: 'number', min: 0, max: line.quantity, value: String(line.quantity), required: true, inputmode: 'numeric', 'data-left': index}));
+  const why = field('What should the customer know?', {id: `short-${order.id}-why`, required: true});
+  const changed = () => order.lines.flatMap(({quantity}, line) =>
+    Number(left[line].input.value) < quantity ? [{line, quantity: Number(left[line].input.value)}] : []);
+  const form = h('form', {class: 'reason', hidden: true, onsubmit: event => {
+    event.preventDefault();
+    if (changed().length) {
+      command('shorten', {lines: changed(), reason: why.input.value.trim()});
+    } else {
+      left[0].input.focus();
+    }
+  }}, h('p', {}, 'How many of each are left? The customer can cancel afterwards.'), h('div', {class: 'pair'}, left), why,
+  h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Take off'), button('Back', () => turn(false), {class: 'quiet'})));
+  const open = button('Something ran out', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'shorten'});
+  const turn = isOpen => {
+    form.hidden = !isOpen;
+    open.setAttribute('aria-expanded', String(isOpen));
+    (isOpen ? left[0].input : open).focus();
+  };
+  return {open, form};
+}

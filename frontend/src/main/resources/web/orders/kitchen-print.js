@@ -1,0 +1,59 @@
+// Prints an order with the browser: large and without prices for the kitchen, or with address and prices for the bag.
+
+import {h, parts} from '../shared/dom.js';
+import {clock, money} from '../shared/format.js';
+import {dueAt, withChoices} from './cards.js';
+
+// Always with the date: nobody knows when paper is read.
+const DATED = new Intl.DateTimeFormat('en-GB',
+  {weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', timeZone: 'Europe/London'});
+const CALLED_OFF = ['CANCELLED', 'REJECTED', 'EXPIRED'];
+
+/** @param isForBag otherwise it is for the kitchen */
+export function printOrder(order, isForBag) {
+  const sheet = h('section', {class: isForBag ? 'sheet bag' : 'sheet'}, head(order), isForBag ? bag(order) : kitchen(order));
+  // A browser that does not report the end of printing has left the last sheet behind.
+  tidy();
+  document.body.append(sheet);
+  document.body.classList.add('printing');
+  window.addEventListener('afterprint', tidy, {once: true});
+  window.print();
+}
+
+function tidy() {
+  document.querySelector('.sheet')?.remove();
+  document.body.classList.remove('printing');
+}
+
+const head = order => [
+  CALLED_OFF.includes(order.status) && h('p', {class: 'warned'}, 'CANCELLED'),
+  h('h1', {}, order.number),
+  h('p', {}, order.service === 'DELIVERY' ? 'Delivery' : 'Collection', dueAt(order) && `, ready at ${clock(dueAt(order))}`),
+  order.wantedAt && h('p', {class: 'warned'}, `For ${DATED.format(new Date(order.wantedAt))}`),
+];
+
+const dish = line => `${line.quantity} × ${withChoices(line)}`;
+
+function kitchen(order) {
+  return [
+    h('p', {}, h('bdi', {}, order.deliverTo?.name)),
+    order.mentionsAllergy && h('p', {class: 'warned'}, 'Allergy'),
+    order.note && h('p', {class: 'typed warned'}, order.note),
+    h('ul', {}, order.lines.map(line => h('li', {}, dish(line), line.ordered > line.quantity && h('strong', {}, ` (was ${line.ordered})`),
+      line.note && h('p', {class: 'typed warned'}, line.note)))),
+  ];
+}
+
+function bag(order) {
+  const to = order.deliverTo;
+  return [
+    to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, to.line1, to.line2, order.postcode, to.phone) : parts(to.name, to.phone)),
+    order.note && h('p', {class: 'typed'}, order.note),
+    h('table', {}, h('tbody', {}, order.lines.map(line => amount(dish(line), line.linePence)),
+      [['Voucher', -order.discountPence], ['Delivery', order.deliveryFeePence], ['Service', order.serviceFeePence], ['Tip', order.tipPence]]
+        .filter(([, pence]) => pence !== 0).map(([label, pence]) => amount(label, pence)),
+      amount(h('strong', {}, 'Total'), order.totalPence))),
+  ];
+}
+
+const amount = (label, pence) => h('tr', {}, h('td', {}, label), h('td', {class: 'figure'}, money(pence)));

@@ -1,0 +1,106 @@
+// Keeps the page able to ring, and says so when it is not: without sound, without a connection, or with a screen that may sleep.
+
+import {button, fill, h} from '../shared/dom.js';
+import {read, write} from '../shared/store.js';
+import {keepAwake, whySleeps} from './kitchen-awake.js';
+import {canRing, checkSound, playTones, startSound} from './kitchen-sound.js';
+import {onOrders} from './kitchen-watch.js';
+
+const SECOND_MILLIS = 1_000;
+/** What browsers take for a person's consent. For a finger, pointerdown is not among them. */
+const BY_HAND = ['click', 'touchend', 'keydown'];
+
+let watched = null;
+
+/** True or false; null until somebody has chosen. */
+const choice = () => read('alarm');
+
+/** Rings once, unless the page is to stay silent. */
+export function ring() {
+  if (choice() === true) {
+    // A sound that another app has interrupted may come back without a tap.
+    canRing() ? playTones() : startSound(false);
+  }
+}
+
+/**
+ * @param settings gets the switch for the sound
+ * @param warning gets the reason why the page cannot ring
+ */
+export function startReadiness(settings, warning) {
+  const sleeps = h('p', {id: 'sleeps', role: 'status'});
+  const asking = h('div');
+  fill(settings, sleeps, asking);
+  let shown = '';
+  const show = () => {
+    const now = {isWorking: Boolean(watched?.orders), choice: choice(), obstacle: obstacle(), sleeps: whySleeps()};
+    if (shown !== JSON.stringify(now)) {
+      shown = JSON.stringify(now);
+      settings.hidden = !now.isWorking;
+      sleeps.textContent = now.sleeps;
+      fill(asking, soundSwitch(now, decide));
+      fill(warning, now.obstacle && h('p', {class: 'calling cannot', id: 'silent'}, `This page cannot ring: ${OBSTACLES[now.obstacle]} `,
+        now.obstacle === 'sound' && decide(true, 'Switch the sound on', {class: 'main', id: 'sound-on'})));
+    }
+  };
+  const decide = (isOn, text, attributes) => button(text, () => {
+    write('alarm', isOn);
+    if (isOn) {
+      startSound(true).then(() => (playTones(), show()));
+      askToNotify();
+    } else {
+      show();
+    }
+  }, attributes);
+  const prepare = isByHand => {
+    keepAwake(watched !== null);
+    if (watched && choice() === true) {
+      startSound(isByHand);
+    }
+  };
+  // These leave the page as it is: nothing may move between a touch and its click.
+  BY_HAND.forEach(name => window.addEventListener(name, () => prepare(true), {passive: true}));
+  document.addEventListener('visibilitychange', () => document.hidden || prepare(false));
+  onOrders(now => {
+    const isOther = now?.id !== watched?.id;
+    watched = now;
+    isOther && prepare(false);
+    show();
+  });
+  setInterval(() => {
+    checkSound();
+    show();
+  }, SECOND_MILLIS);
+}
+
+const OBSTACLES = {
+  waiting: 'it gets no orders at the moment. Trying again …',
+  refused: 'it was refused the orders. Open “Orders” to see why.',
+  sound: 'the browser holds the sound back.',
+};
+
+/** One of OBSTACLES, or null. */
+function obstacle() {
+  if (watched?.state in OBSTACLES) {
+    return watched.state;
+  }
+  return watched?.orders && choice() === true && !canRing() ? 'sound' : null;
+}
+
+/** Asks once whether it may ring. Afterwards a small button changes the answer. */
+function soundSwitch(now, decide) {
+  if (now.choice === null) {
+    return h('p', {class: 'calling'}, 'New orders can ring until somebody looks. ',
+      decide(true, 'Let them ring', {class: 'main', id: 'ring'}), ' ', decide(false, 'Stay silent', {class: 'quiet'}));
+  }
+  const state = !now.choice ? 'Sound is off.' : now.obstacle ? 'It cannot ring.' : 'Sound is on.';
+  return h('p', {class: 'soft small'}, h('span', {id: 'sound'}, state), ' ',
+    decide(!now.choice, now.choice ? 'Stay silent' : 'Let orders ring', {class: 'quiet tiny', id: 'sound-switch'}));
+}
+
+function askToNotify() {
+  const Notice = window.Notification ?? null;
+  if (Notice?.permission === 'default') {
+    Notice.requestPermission();
+  }
+}

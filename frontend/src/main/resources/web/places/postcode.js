@@ -1,0 +1,75 @@
+// The start view: asks for a postcode and completes it.
+
+import {get, withQuery} from '../shared/api.js';
+import {button, field, h} from '../shared/dom.js';
+import {address, go} from '../shared/router.js';
+import {read, write} from '../shared/store.js';
+
+const TYPING_MILLIS = 200;
+const SUGGESTED_MAX = 8;
+
+export async function startView() {
+  const postcode = read('postcode', '');
+  return h('section', {class: 'start'},
+    h('h1', {}, 'Where should it go?'),
+    h('p', {class: 'soft'}, 'Enter a postcode to see restaurants nearby.'),
+    postcodeForm(postcode),
+    postcode && h('p', {class: 'actions'},
+      h('a', {href: address('restaurants', '', {postcode})}, `Continue with ${postcode}`)));
+}
+
+/** The form for the postcode, for this view and the list of restaurants. */
+export function postcodeForm(postcode) {
+  const input = postcodeField(postcode);
+  return h('form', {onsubmit: event => {
+    event.preventDefault();
+    const typed = input.input.value.trim().toUpperCase();
+    if (typed) {
+      go(address('restaurants', '', {postcode: typed}));
+    }
+  }}, input, h('button', {type: 'submit', class: 'main'}, 'Show restaurants'));
+}
+
+/** A field that completes a postcode. */
+export function postcodeField(postcode) {
+  const list = h('datalist', {id: 'postcodes'});
+  const input = field('Postcode', {
+    id: 'postcode', list: 'postcodes', value: postcode, required: true, autocomplete: 'postal-code',
+    autocapitalize: 'characters', spellcheck: 'false', placeholder: 'DH1 3LE',
+  });
+  suggest(input.input, list);
+  input.append(list);
+  return input;
+}
+
+/** A button for the postcode that was probably meant; null if the problem suggests none. */
+export function suggested(problem, take) {
+  const meant = problem.document?.suggestion;
+  return meant ? h('p', {}, button(`Use ${meant}`, () => take(meant), {id: 'suggested'})) : null;
+}
+
+function suggest(input, list) {
+  let timer = null;
+  let asking = null;
+  input.addEventListener('input', () => {
+    clearTimeout(timer);
+    asking?.abort();
+    const prefix = input.value.trim();
+    if (!/^[A-Za-z0-9 ]{1,8}$/.test(prefix)) {
+      return;
+    }
+    timer = setTimeout(async () => {
+      asking = new AbortController();
+      try {
+        const known = await get(withQuery('/v1/postcodes', {prefix, limit: SUGGESTED_MAX}),
+          {signal: asking.signal, patience: 2_000});
+        list.replaceChildren(...known.items.map(value => h('option', {value})));
+      } catch {
+        // The form works without suggestions.
+      }
+    }, TYPING_MILLIS);
+  });
+}
+
+/** Keeps the postcode for the next visit. */
+export const rememberPostcode = postcode => write('postcode', postcode);

@@ -1,0 +1,198 @@
+// Restaurants around a postcode, and the favourite ones. The filters are part of the address, so the back button undoes them.
+
+import {postcodeForm, rememberPostcode, suggested} from '../places/postcode.js';
+import {caller, get, put, remove, withQuery} from '../shared/api.js';
+import {h, notice, select} from '../shared/dom.js';
+import {distance, money, plural, rating, tidyPostcode, when, word} from '../shared/format.js';
+import {openingOf} from '../shared/opening.js';
+import {address, failure, go} from '../shared/router.js';
+import {read} from '../shared/store.js';
+
+const SORTS = [['', 'Nearest first'], ['rating', 'Best rated first'], ['fee', 'Cheapest delivery first']];
+const PAGE = 24;
+
+/** All cuisines by postcode. They stay in the filter even if the filtered list lacks them. */
+const cuisines = new Map();
+
+export async function restaurantsView({query, again, leaving}) {
+  const asked = {
+    postcode: query.get('postcode') ?? '', cuisine: query.get('cuisine') ?? '', q: query.get('q') ?? '',
+    openNow: query.get('openNow') ?? '', sort: query.get('sort') ?? '', cursor: query.get('cursor') ?? '',
+  };
+  let page;
+  let favourites;
+  try {
+    [page, favourites] = await Promise.all([get(withQuery('/v1/restaurants', {...asked, limit: PAGE})), favouriteIds()]);
+    await knowCuisines(asked.postcode, isFiltered(asked) || page.nextCursor ? null : page);
+  } catch (problem) {
+    return [h('h1', {}, 'Restaurants'), h('div', {class: 'start'}, postcodeForm(asked.postcode)), failure(problem, again).slice(1),
+      suggested(problem, postcode => go(address('restaurants', '', {...asked, postcode})))];
+  }
+  // If the user has left this view, a newer postcode may be stored.
+  if (!leaving.aborted) {
+    rememberPostcode(asked.postcode);
+  }
+  return [
+    h('h1', {}, `Restaurants around ${tidyPostcode(asked.postcode)}`),
+    filters(asked),
+    h('p', {role: 'status', id: 'found'}, summary(page, asked)),
+    origin(page),
+    page.items.length === 0 && nothing(asked),
+    h('ul', {class: 'plain cards'}, page.items.map(restaurant => card(restaurant, asked.postcode, favourites))),
+    pages(page, asked),
+    page.attributions?.length > 0 && h('p', {class: 'soft small'}, page.attributions.join(' · ')),
+  ];
+}
+
+/** @param whole the list of all restaurants, if it is there already */
+async function knowCuisines(postcode, whole) {
+  if (!cuisines.has(postcode)) {
+    const all = whole ?? await get(withQuery('/v1/restaurants', {postcode, limit: 100}));
+    cuisines.set(postcode, [...new Set(all.items.flatMap(restaurant => restaurant.cuisines))].sort());
+  }
+}
+
+function summary(page, asked) {
+  if (page.items.length === 0) {
+    return isFiltered(asked) ? 'No restaurants found with these filters.' : `No restaurants deliver to ${asked.postcode} yet.`;
+  }
+  const more = page.nextCursor || asked.cursor ? ' on this page' : '';
+  return plural(page.items.length, 'restaurant') + more;
+}
+
+const isFiltered = asked => Boolean(asked.cuisine || asked.q || asked.openNow || asked.cursor);
+
+/** What to do when nothing was found. */
+function nothing(asked) {
+  if (isFiltered(asked)) {
+    return h('p', {class: 'actions'}, h('a', {class: 'button', id: 'all', href: address('restaurants', '', {postcode: asked.postcode})}, 'Show all restaurants'));
+  }
+  return h('section', {class: 'panel start', 'aria-label': 'What to do next'},
+    h('p', {}, 'Try another postcode, such as that of your work or the next town.'), postcodeForm(''),
+    h('p', {}, 'Do you run a restaurant here? ', h('a', {href: '/kitchen'}, 'Open it on Grapevine'), '.'));
+}
+
+/** A warning if the list may be incomplete. */
+function origin(page) {
+  if (page.items.some(restaurant => restaurant.degraded)) {
+    return notice('warn', h('p', {}, 'This list may be incomplete or out of date.'));
+  }
+  return null;
+}
+
+function filters(asked) {
+  const to = change => go(address('restaurants', '', {...asked, cursor: '', ...change}));
+  const known = cuisines.get(asked.postcode) ?? [];
+  const kinds = [['', 'Everything'], ...known.map(kind => [kind, word(kind)])];
+  const search = h('input', {id: 'search', type: 'search', value: asked.q, enterkeyhint: 'search'});
+  return h('form', {class: 'filters', role: 'search', 'aria-label': 'Filter restaurants', onsubmit: event => {
+    event.preventDefault();
+    to({q: search.value.trim()});
+  }},
+  select('Cuisine', kinds, asked.cuisine, cuisine => to({cuisine}), {id: 'cuisine'}),
+  h('div', {class: 'field'}, h('label', {for: 'search'}, 'Name or dish'), search),
+  select('Sort by', SORTS, asked.sort, sort => to({sort}), {id: 'sort'}),
+  h('label', {class: 'choice', for: 'open-now'},
+    h('input', {id: 'open-now', type: 'checkbox', checked: asked.openNow === 'true',
+      onchange: event => to({openNow: event.target.checked ? 'true' : ''})}), 'Open now'),
+  h('button', {type: 'submit', class: 'unseen'}, 'Search'));
+}
+
+/** A restaurant in this list or in the favourites. */
+function card(restaurant, postcode, favourites) {
+  return h('li', {class: 'panel card'},
+    h('h2', {}, h('a', {href: address('menu', restaurant.id, {postcode})}, restaurant.name)),
+    heart(restaurant, favourites),
+    h('p', {class: 'soft'}, [restaurant.cuisines.map(word).join(', '), distance(restaurant.distanceMetres)].filter(Boolean).join(' · ')),
+    h('p', {}, rating(restaurant.rating, restaurant.reviewCount), ` · ${restaurant.etaMinutes.join('–')} min`),
+    h('p', {class: 'soft small'}, delivers(restaurant)
+      ? [`Delivery ${restaurant.deliveryFeePence ? money(restaurant.deliveryFeePence) : 'free'}`,
+        restaurant.minimumOrderPence > 0 && `, from ${money(restaurant.minimumOrderPence)}`]
+      : 'Collection only'),
+    tags(restaurant));
+}
+
+/** Older replica managers do not say how the food gets to the customer: then it is delivered. */
+export const delivers = ({services}) => services?.includes('DELIVERY') ?? true;
+
+const SOURCES = {osm: 'Real place, demo menu', catalogue: 'Invented restaurant'};
+
+export function tags(restaurant) {
+  return h('p', {class: 'tags'},
+    h('span', {class: restaurant.openNow ? 'tag good' : 'tag warn'}, restaurant.openNow ? 'Open' : openingOf(restaurant)),
+    SOURCES[restaurant.source] && h('span', {class: 'tag'}, SOURCES[restaurant.source]),
+    restaurant.services?.length === 1 && delivers(restaurant) && h('span', {class: 'tag'}, 'Delivery only'),
+    restaurant.fetchedAt && h('span', {class: 'tag'}, `Found ${when(restaurant.fetchedAt)}`),
+    restaurant.hygiene && h('span', {class: 'tag'}, `Hygiene ${restaurant.hygiene.value}`),
+    restaurant.degraded && h('span', {class: 'tag warn'}, 'May be out of date'));
+}
+
+function pages(page, asked) {
+  return h('p', {class: 'more'},
+    asked.cursor && h('a', {class: 'button quiet', href: address('restaurants', '', {...asked, cursor: ''})}, 'First page'),
+    page.nextCursor && h('a', {class: 'button', href: address('restaurants', '', {...asked, cursor: page.nextCursor})}, 'Next page'));
+}
+
+/** Another device may change them meanwhile. */
+const FRESH_MILLIS = 60_000;
+
+let known = {by: null, ids: null, at: 0};
+
+/** The ids of the favourites, which the hearts keep up to date. If they cannot be read, the page works without them. */
+export async function favouriteIds() {
+  if (known.ids && known.by === caller() && Date.now() - known.at < FRESH_MILLIS) {
+    return known.ids;
+  }
+  try {
+    const favourites = await get('/v1/favourites', {patience: 3_000});
+    known = {by: caller(), ids: new Set(favourites.items.map(restaurant => restaurant.id)), at: Date.now()};
+    return known.ids;
+  } catch {
+    return new Set();
+  }
+}
+
+/** A button that adds or removes a favourite. */
+export function heart(restaurant, favourites) {
+  const show = () => {
+    const isKept = favourites.has(restaurant.id);
+    element.setAttribute('aria-pressed', String(isKept));
+    element.setAttribute('aria-label', `Favourite: ${restaurant.name}`);
+    element.textContent = isKept ? '♥' : '♡';
+  };
+  const element = h('button', {type: 'button', class: 'heart', onclick: async () => {
+    // Not disabled, because a disabled button loses the focus.
+    if (element.getAttribute('aria-busy') === 'true') {
+      return;
+    }
+    element.setAttribute('aria-busy', 'true');
+    const path = `/v1/favourites/${encodeURIComponent(restaurant.id)}`;
+    try {
+      const kept = favourites.has(restaurant.id) ? await remove(path) : await put(path, {});
+      if (kept.favourite) {
+        favourites.add(restaurant.id);
+      } else {
+        favourites.delete(restaurant.id);
+      }
+      element.removeAttribute('title');
+      show();
+    } catch (problem) {
+      element.title = problem.message;
+      element.setAttribute('aria-label', `Favourite: ${restaurant.name}. ${problem.message}`);
+    }
+    element.removeAttribute('aria-busy');
+  }});
+  show();
+  return element;
+}
+
+export async function favouritesView() {
+  const favourites = await get('/v1/favourites');
+  const ids = new Set(favourites.items.map(restaurant => restaurant.id));
+  return [
+    h('h1', {}, 'Favourites'),
+    favourites.items.length === 0
+      ? notice('info', h('p', {}, 'None yet. Press the heart next to a restaurant to add it.'), h('p', {}, h('a', {href: '#/'}, 'Find a restaurant')))
+      : h('ul', {class: 'plain cards'}, favourites.items.map(restaurant => card(restaurant, read('postcode', ''), ids))),
+  ];
+}

@@ -1,0 +1,47 @@
+// Dates with hours of their own, such as Christmas, and how long before closing the last orders are taken.
+
+import {affected} from '../orders/kitchen-affected.js';
+import {get, put} from '../shared/api.js';
+import {field, h} from '../shared/dom.js';
+import {growing, saving} from './kitchen-form.js';
+import {written} from './kitchen-hours.js';
+
+const DATES_MAX = 100;
+const DAY_MILLIS = 86_400_000;
+
+export async function datesView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}/hours`;
+  const hours = await get(path, {signal: leaving});
+  const dates = growing({id: 'dates', what: 'date', values: comingOf(hours.dates ?? {}), make: dateRow, max: DATES_MAX});
+  const last = field('Last orders, in minutes before closing', {id: 'last-orders', type: 'number', min: 0, max: 240, inputmode: 'numeric',
+    required: true, value: String(hours.lastOrdersMinutes ?? 0)});
+  return saving({
+    id: 'special', label: 'Save dates and last orders',
+    read: () => ({dates: Object.fromEntries(dates.read()), lastOrdersMinutes: Number(last.input.value)}),
+    fields: () => ({'/lastOrdersMinutes': last, ...Object.fromEntries(dates.rows().map(row => [`/dates/${row.read()[0]}`, row.hours]))}),
+    save: async wanted => {
+      // The API takes the week together with the dates, and somebody may have changed it since.
+      const {hours: week} = await get(path);
+      const now = await put(path, {hours: week, ...wanted});
+      // Shows how the typed hours were understood.
+      dates.rows().forEach(row => (row.hours.input.value = written(now.dates[row.read()[0]])));
+      return ['Saved. On these dates, these hours apply instead of the week’s.', affected(now)];
+    },
+  }, h('h2', {}, 'Dates with other hours'), h('p', {class: 'hint'}, 'For 25 December: closed. For 26 December: 12:00-16:00.'), dates, last);
+}
+
+/** The dates that are not past, the next one first. Yesterday counts, because its hours can end after midnight. */
+function comingOf(dates) {
+  const yesterday = new Date(Date.now() - DAY_MILLIS).toISOString().slice(0, 10);
+  return Object.entries(dates).filter(([date]) => date >= yesterday).sort();
+}
+
+function dateRow([date, spans] = ['', []]) {
+  const day = field('Date', {type: 'date', value: date, required: true, 'data-date': 'day'});
+  const hours = field('Hours', {value: written(spans), placeholder: 'closed', autocomplete: 'off', 'data-date': 'hours'});
+  const element = h('div', {class: 'pair'}, day, hours);
+  element.hours = hours;
+  // The API reads the hours as they were typed.
+  element.read = () => [day.input.value, hours.input.value];
+  return element;
+}

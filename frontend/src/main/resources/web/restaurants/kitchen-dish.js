@@ -1,0 +1,54 @@
+// One dish: everything that customers read about it, and what they can choose.
+
+import {get, post, put} from '../shared/api.js';
+import {allergensOf} from '../shared/dish-facts.js';
+import {field, h} from '../shared/dom.js';
+import {address, go} from '../shared/router.js';
+import {allergenQuestion, dietQuestion} from './kitchen-allergens.js';
+import {penceOf, pounds, saving} from './kitchen-form.js';
+import {optionsEditor} from './kitchen-options.js';
+
+const NEW = {name: '', description: '', diet: [], allergens: [], allergensStated: false, options: []};
+
+export async function dishView({argument: id, query, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}/menu/items`;
+  const wanted = query.get('dish');
+  const all = await get(path, {signal: leaving});
+  const dish = wanted ? await get(`${path}/${encodeURIComponent(wanted)}`, {signal: leaving})
+    : {...NEW, category: all.items[all.items.length - 1]?.category ?? ''};
+  const back = address('menu', id);
+  return [
+    h('h1', {}, wanted ? dish.name : 'A new dish'),
+    form(dish, new Set(all.items.map(each => each.category)), async (edited, key) => {
+      await (wanted ? put(`${path}/${encodeURIComponent(wanted)}`, edited, {key}) : post(path, edited, {key}));
+      go(back);
+    }),
+    h('p', {}, h('a', {href: back}, 'Back to the menu without saving')),
+  ];
+}
+
+function form(dish, headings, save) {
+  const name = field('Name', {id: 'dish-name', value: dish.name, required: true, autocomplete: 'off'});
+  const heading = field('Heading on the menu', {id: 'dish-heading', value: dish.category, required: true, list: 'headings', autocomplete: 'off'},
+    'Such as Starters or Pizza.');
+  const known = h('datalist', {id: 'headings'}, [...headings].map(value => h('option', {value})));
+  const price = field('Price in pounds', {id: 'dish-price', ...pounds(dish.pricePence)});
+  const description = field('Description (optional)', {tag: 'textarea', id: 'dish-description', rows: 2, value: dish.description ?? ''});
+  const diet = dietQuestion(dish.diet, 'It suits');
+  const allergens = allergenQuestion(allergensOf(dish),
+    {legend: 'Allergens', none: 'None of the fourteen', some: 'It contains these:'});
+  const options = optionsEditor(dish.options);
+  return saving({
+    id: 'dish', label: 'Save the dish', save,
+    fields: () => ({'/name': name, '/category': heading, '/pricePence': price, '/description': description}),
+    read() {
+      const stated = allergens.read();
+      const chosen = stated && options.read();
+      return chosen && {
+        name: name.input.value.trim(), category: heading.input.value.trim(), pricePence: penceOf(price),
+        description: description.input.value.trim(), diet: diet.read(),
+        allergens: stated.allergens ?? [], allergensStated: stated.allergens !== null, options: chosen,
+      };
+    },
+  }, name, heading, known, price, description, diet, allergens, options);
+}

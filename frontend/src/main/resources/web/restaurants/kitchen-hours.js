@@ -1,0 +1,90 @@
+// When a restaurant takes orders: its opening hours and pauses.
+
+import {affected} from '../orders/kitchen-affected.js';
+import {get, put} from '../shared/api.js';
+import {button, field, fill, h, notice} from '../shared/dom.js';
+import {when} from '../shared/format.js';
+import {saving} from './kitchen-form.js';
+
+const DAYS = {mon: 'Monday', tue: 'Tuesday', wed: 'Wednesday', thu: 'Thursday', fri: 'Friday', sat: 'Saturday', sun: 'Sunday'};
+const HOUR_MILLIS = 3_600_000;
+
+export async function hoursView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
+  const part = name => get(`${path}/${name}`, {signal: leaving});
+  // Before an upgrade has ended, there are no limits.
+  const [hours, pause, slots] = await Promise.all([part('hours'), part('pause'), part('slots').catch(() => null)]);
+  return [h('h1', {}, 'Opening hours'), pausing(`${path}/pause`, pause), [week(`${path}/hours`, hours.hours), slots && limit(`${path}/slots`, slots)]];
+}
+
+/** How many orders the kitchen can cook in a quarter of an hour. */
+function limit(path, {perQuarter}) {
+  const most = field('Orders for each quarter of an hour', {id: 'per-quarter', type: 'number', min: 0, max: 1000, value: perQuarter ?? '', inputmode: 'numeric'},
+    'Leave it empty for no limit.');
+  return saving({
+    id: 'limit', label: 'Save the limit',
+    fields: () => ({'/perQuarter': most}),
+    read: () => ({perQuarter: most.input.value === '' ? null : Number(most.input.value)}),
+    save: async wanted => {
+      await put(path, wanted);
+      return wanted.perQuarter === null ? 'Saved. There is no limit.' : 'Saved. New orders get the next quarter that has a place.';
+    },
+  }, h('h2', {}, 'How much you can cook'), most);
+}
+
+function pausing(path, first) {
+  const state = h('p', {id: 'pause', role: 'status'});
+  const said = h('div', {'aria-live': 'assertive'});
+  const show = pause => {
+    const isPaused = pause.until && Date.parse(pause.until) > Date.now();
+    state.textContent = isPaused ? `Paused until ${when(pause.until)}.` : 'Not paused: you get orders while you are open.';
+    resume.disabled = !isPaused;
+  };
+  const set = async until => {
+    try {
+      const now = await put(path, {until});
+      show(now);
+      fill(said, affected(now));
+    } catch (problem) {
+      fill(said, notice('bad', h('p', {}, problem.message)));
+    }
+  };
+  const later = hours => new Date(Date.now() + hours * HOUR_MILLIS).toISOString();
+  const resume = button('Take orders again', () => set(null), {class: 'main', id: 'resume'});
+  show(first);
+  return h('section', {class: 'panel', 'aria-labelledby': 'pause-title'}, h('h2', {id: 'pause-title'}, 'Pause'), state, said,
+    h('p', {class: 'actions'},
+      button('Pause for half an hour', () => set(later(0.5)), {class: 'quiet', id: 'pause-half'}),
+      button('Pause for two hours', () => set(later(2)), {class: 'quiet'}),
+      button('Pause for a day', () => set(later(24)), {class: 'quiet', id: 'pause-day'}),
+      button('Pause until tomorrow’s opening', () => set('TOMORROW'), {class: 'quiet', id: 'pause-tomorrow'}), resume));
+}
+
+export const written = spans => spans.map(([from, to]) => `${from}-${to}`).join(', ');
+
+function week(path, hours) {
+  const fields = Object.entries(DAYS).map(([day, name]) =>
+    [day, field(name, {id: `hours-${day}`, value: written(hours[day]), placeholder: 'closed', autocomplete: 'off'})]);
+  const said = h('div', {id: 'hours-said', 'aria-live': 'polite'});
+  return h('form', {class: 'panel', novalidate: true, onsubmit: async event => {
+    event.preventDefault();
+    fields.forEach(([, input]) => input.say(''));
+    fill(said);
+    try {
+      // The API reads the hours as they were typed.
+      const now = await put(path, {hours: Object.fromEntries(fields.map(([day, input]) => [day, input.input.value]))});
+      fields.forEach(([day, input]) => (input.input.value = written(now.hours[day])));
+      fill(said, notice('good', h('p', {}, 'Saved. These hours apply from now on.')), affected(now));
+    } catch (problem) {
+      const wrong = fields.find(([day]) => problem.document?.pointer?.startsWith(`/hours/${day}`))?.[1];
+      if (wrong) {
+        wrong.say(problem.message);
+        wrong.input.focus();
+      } else {
+        fill(said, notice('bad', h('p', {}, problem.message)));
+      }
+    }
+  }}, h('h2', {}, 'The week'), h('p', {class: 'hint'}, 'London time, such as 12:00-14:30, 17:00-22:00. Past midnight: 18:00-02:00.'),
+  h('div', {class: 'week'}, fields.map(([, input]) => input)), said,
+  h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main', id: 'save-hours'}, 'Save the week')));
+}

@@ -1,0 +1,246 @@
+// A menu from a file: shows what was understood before anything is saved. Also saves the menu as a file.
+
+import {ask, get, post, withQuery} from '../shared/api.js';
+import {facts} from '../shared/dish-facts.js';
+import {button, field, fill, h, notice, select} from '../shared/dom.js';
+import {money, plural} from '../shared/format.js';
+import {address, progress} from '../shared/router.js';
+import {saving} from './kitchen-form.js';
+
+export async function fileView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}/menu`;
+  return [h('h1', {}, 'Menu from a file'), new Reading(`${path}/import`, address('menu', id), leaving).element, asFile(`${path}/export`, id)];
+}
+
+class Reading {
+  constructor(path, menu, leaving) {
+    this.path = path;
+    this.menu = menu;
+    this.leaving = leaving;
+    this.content = null;
+    this.prices = '';
+    this.sheet = '';
+    this.columns = {};
+    this.turn = 0;
+    this.file = field('File', {type: 'file', id: 'menu-file',
+      onchange: () => this.choose()}, 'From Excel, a till or another ordering service: CSV, Excel (.xlsx) or JSON.');
+    this.found = h('div', {id: 'found', 'aria-live': 'polite'});
+    this.element = [h('section', {class: 'panel', 'aria-label': 'Read a file'}, this.file), this.found];
+  }
+
+  async choose() {
+    const [file] = this.file.input.files;
+    this.prices = '';
+    this.sheet = '';
+    this.columns = {};
+    // Read at once, because the file may change before it is saved.
+    const content = file ? new Blob([await file.arrayBuffer()]) : null;
+    if (file === this.file.input.files[0]) {
+      this.content = content;
+      await this.look();
+    }
+  }
+
+  /** Asks what the API understands. If another file is chosen meanwhile, its answer counts. */
+  async look() {
+    const turn = ++this.turn;
+    fill(this.found, this.content && progress('Reading the file …'));
+    if (!this.content) {
+      return;
+    }
+    let shown;
+    try {
+      const seen = await ask(this.address({dryRun: true}), this.content, {signal: this.leaving});
+      const how = howRead(seen.reading, sheet => this.chooseSheet(sheet),
+        (use, column) => this.chooseColumn(seen.reading.sheet, use, column));
+      shown = seen.refused ? [this.refused(seen.refused), how] : [how, this.understood(seen)];
+    } catch (problem) {
+      shown = problem.document?.reason ? this.refused(problem.document.reason) : notice('bad', h('p', {}, problem.message));
+    }
+    if (turn === this.turn) {
+      fill(this.found, shown);
+    }
+  }
+
+  /** The preview and the import are asked alike, so that what is saved is what was shown. */
+  address(query) {
+    const url = new URL(withQuery(this.path, {...query, prices: this.prices, sheet: this.sheet}), location.href);
+    Object.entries(this.columns).forEach(([use, column]) => url.searchParams.append('column', `${use}=${column}`));
+    return url.pathname + url.search;
+  }
+
+  async chooseSheet(sheet) {
+    this.sheet = sheet;
+    this.prices = '';
+    this.columns = {};
+    await this.look();
+    this.found.querySelector('#sheet')?.focus();
+  }
+
+  /** A column has one use, so it loses the one that was chosen for it before. */
+  async chooseColumn(sheet, use, column) {
+    // With other columns, another sheet might look more like a menu.
+    this.sheet = sheet;
+    const others = Object.entries(this.columns).filter(([, chosen]) => chosen === 'none' || chosen !== column);
+    this.columns = {...Object.fromEntries(others), [use]: column};
+    // Pounds or pence was said of another column.
+    this.prices = use === 'price' ? '' : this.prices;
+    await this.look();
+    this.found.querySelector(`#column-${use}`)?.focus();
+  }
+
+  refused(reason) {
+    return reason === 'PRICES_AMBIGUOUS' ? this.poundsOrPence() : notice('bad', h('p', {}, refusal(reason)));
+  }
+
+  poundsOrPence() {
+    const answer = (prices, label, example) => button([h('strong', {}, label), ` ${example}`], () => {
+      this.prices = prices;
+      return this.look();
+    }, {id: `in-${prices}`});
+    return h('fieldset', {}, h('legend', {}, 'Are the prices pounds or pence?'), h('p', {}, refusal('PRICES_AMBIGUOUS')),
+      h('p', {class: 'actions'}, answer('pounds', 'Pounds', '(5 is £5.00)'), answer('pence', 'Pence', '(500 is £5.00)')));
+  }
+
+  understood({dishes, left, reading}) {
+    const choice = (value, label) => h('label', {class: 'choice'},
+      h('input', {type: 'radio', name: 'missing', value, id: `missing-${value}`, checked: value === 'keep'}), label);
+    const missing = h('fieldset', {}, h('legend', {}, 'Dishes on your menu that are not in the file'),
+      choice('keep', 'They stay on the menu'), choice('leave', 'They leave the menu'));
+    const read = () => ({replace: missing.querySelector('input:checked').value === 'leave'});
+    const save = async ({replace}, key) => {
+      const done = await post(this.address({replace}), this.content, {key});
+      fill(this.found, this.saved(done));
+    };
+    const title = h('h2', {}, `${plural(dishes.length, 'dish', 'dishes')} understood`);
+    return dishes.length === 0 ? [title, leftOut(left), notUsed(reading)]
+      : saving({id: 'menu', label: 'Save the menu', read, save}, title, leftOut(left), notUsed(reading), menuTable(dishes),
+        h('p', {}, 'Nothing is saved yet.'), missing);
+  }
+
+  saved({added, changed, removed, unchanged, left, reading}) {
+    return [
+      notice('good', h('p', {}, `Saved: ${added} added, ${changed} changed, ${removed} taken off the menu, ${unchanged} unchanged.`)),
+      leftOut(left), notUsed(reading), h('p', {}, h('a', {href: this.menu, class: 'button'}, 'To the menu')),
+    ];
+  }
+}
+
+function asFile(path, id) {
+  const said = h('div', {'aria-live': 'assertive'});
+  const save = (format, label) => button(label, async () => {
+    try {
+      const file = await get(withQuery(path, {format}), {wantsFile: true});
+      const url = URL.createObjectURL(file);
+      h('a', {href: url, download: `menu-${id}.${format}`}).click();
+      URL.revokeObjectURL(url);
+      fill(said);
+    } catch (problem) {
+      fill(said, notice('bad', h('p', {}, problem.message)));
+    }
+  }, {id: `save-${format}`});
+  return h('section', {class: 'panel', 'aria-labelledby': 'as-file'}, h('h2', {id: 'as-file'}, 'Save as file'),
+    h('p', {class: 'soft'}, 'To change many dishes at once: save the menu, edit it, and read it again.'), said,
+    h('p', {class: 'actions'}, save('csv', 'Save as CSV'), save('xlsx', 'Save for Excel')));
+}
+
+const LEFT = {
+  NOT_A_DISH: 'this is not a dish',
+  NAME_MISSING: 'it has no name',
+  PRICE_MISSING: 'it has no price',
+  PRICE_UNCLEAR: 'its price could not be read',
+};
+const REFUSED = {
+  PRICES_AMBIGUOUS: 'The file has only whole numbers and does not say. Think of the price of one dish, and choose.',
+  NO_PRICE_COLUMN: 'No column with prices was found. Say below which it is, or add one with the heading “Price”.',
+  NOT_A_MENU: 'This does not look like a menu. Choose a table with a dish in each row, or a menu that another service has exported.',
+  OTHER_CURRENCY: 'The prices are not in pounds, and nothing is converted. Write them in pounds, with £, and choose the file again.',
+  NO_SUCH_SHEET: 'The file has no such sheet.',
+  NO_SUCH_COLUMN: 'The file has no such column.',
+  ENCODING_UNKNOWN: 'Some letters in the file cannot be read. Save it as UTF-8 or for Excel, and choose it again.',
+  TOO_LARGE: 'The file is too large. Remove pictures and other sheets from it, and choose it again.',
+  TOO_MANY_DISHES: 'The file has more dishes than a menu can have. Remove some, and choose it again.',
+};
+const USES = {
+  name: 'Name', price: 'Price', heading: 'Heading', description: 'Description',
+  size: 'Size', diet: 'Diet', allergens: 'Allergens', available: 'On the menu or not',
+};
+const OTHER_USES = {currency: 'the currency', options: 'options', structure: 'telling the rows apart'};
+const KINDS = {SHEET: 'Sheets', COLUMN: 'Columns', OPTION: 'Modifier sets and choices', PART: 'Parts', EMPTY_COLUMN: 'Empty columns'};
+
+const refusal = reason => REFUSED[reason] ?? 'The file could not be read. Try another format.';
+
+function menuTable(dishes) {
+  let section = null;
+  return h('table', {class: 'preview', id: 'understood'},
+    h('thead', {}, h('tr', {}, h('th', {scope: 'col'}, 'Dish'), h('th', {scope: 'col', class: 'figure'}, 'Price'))),
+    h('tbody', {}, dishes.map(dish => {
+      const isNew = dish.section !== section;
+      section = dish.section;
+      return [isNew && h('tr', {}, h('th', {colspan: 2, scope: 'colgroup', class: 'heading'}, section ?? 'Without a heading')), row(dish)];
+    })));
+}
+
+function row(dish) {
+  return h('tr', {}, h('td', {}, dish.name, dish.onMenu === false && h('span', {class: 'tag'}, 'Off the menu'),
+    dish.description && h('p', {class: 'soft small'}, dish.description),
+    dish.options.map(option => h('p', {class: 'small'}, `${option.name}: `, option.choices.map(priced).join(', '))),
+    h('p', {}, facts(dish.diet, dish.allergens, 'Allergens not stated'))), h('td', {class: 'figure'}, money(dish.pricePence)));
+}
+
+const priced = ({name, pricePence}) => pricePence ? `${name} (+ ${money(pricePence)})` : name;
+
+/** The rows that are not on the menu, and why. */
+function leftOut(left) {
+  return left.length > 0 && notice('warn', h('p', {}, `${plural(left.length, 'entry', 'entries')} left out:`),
+    h('ul', {id: 'left'}, left.map(({row, name, reason, currency}) =>
+      h('li', {}, `${[row && `Row ${row}`, name].filter(Boolean).join(', ') || 'One entry'}: ${why(reason, currency)}.`))));
+}
+
+const why = (reason, currency) => currency ? `its price is in ${currency}, not in pounds` : LEFT[reason] ?? 'it could not be read';
+
+/** All else that the file has and the menu will not. An earlier release answers without a reading. */
+function notUsed(reading) {
+  const unused = reading?.unused ?? [];
+  const ofKind = ([kind, label]) => {
+    const names = unused.filter(each => each.kind === kind).map(each => each.name);
+    return names.length > 0 && h('li', {}, h('strong', {}, `${label}: `), names.join('; '));
+  };
+  return unused.length > 0 && notice('warn', h('p', {}, 'In the file, but not used:'),
+    h('ul', {id: 'unused'}, Object.entries(KINDS).map(ofKind),
+      unused.filter(({kind}) => !KINDS[kind]).map(({row, name}) => h('li', {}, row && `Row ${row}, `, name)),
+      reading.moreUnused > 0 && h('li', {}, `And ${reading.moreUnused} more.`)));
+}
+
+/** Which sheet and which columns were taken for what. The owner can choose others. */
+function howRead(reading, chooseSheet, chooseColumn) {
+  if (!reading) {
+    return null;
+  }
+  const {form, sheet, sheets, columns} = reading;
+  const others = Object.entries(OTHER_USES).map(([use, what]) => [what, columns.filter(column => column.use === use)])
+    .filter(([, taken]) => taken.length > 0).map(([what, taken]) => `For ${what}: ${taken.map(called).join(', ')}.`);
+  return h('section', {class: 'panel', id: 'how-read', 'aria-labelledby': 'how-read-title'},
+    h('h2', {id: 'how-read-title'}, 'How the file was read'),
+    form && h('p', {}, `It has the form of ${form}.`),
+    columns.some(column => column.guessed) && notice('warn', h('p', {}, 'Some columns are guesses. Check them before you save.')),
+    h('div', {class: 'pair'},
+      sheets.length > 1 && select('Sheet', sheets.map(name => [name, name]), sheet, chooseSheet, {id: 'sheet'}),
+      columns.length > 0 && Object.keys(USES).map(use => columnFor(use, columns, chooseColumn))),
+    others.length > 0 && h('p', {class: 'soft small'}, others.join(' ')));
+}
+
+const called = ({letter, name, example}) => name ?? `Column ${letter} (${example})`;
+
+function columnFor(use, columns, choose) {
+  const taken = columns.filter(column => column.use === use);
+  const now = taken.map(column => column.number).join(',') || 'none';
+  const isNeeded = use === 'name' || use === 'price';
+  const choices = [
+    (!isNeeded || taken.length === 0) && ['none', isNeeded ? 'Choose a column' : 'No column'],
+    taken.length > 1 && [now, taken.map(called).join(', ')],
+    ...columns.map(column => [String(column.number), called(column)]),
+  ].filter(Boolean);
+  const label = taken.some(column => column.guessed) ? `${USES[use]} (a guess)` : USES[use];
+  return select(label, choices, now, value => choose(use, value), {id: `column-${use}`});
+}

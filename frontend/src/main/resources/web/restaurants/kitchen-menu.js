@@ -1,0 +1,117 @@
+// The dishes of a restaurant: prices, stock and remaining portions. The rest of a dish is in kitchen-dish.js.
+
+import {get, put} from '../shared/api.js';
+import {allergensOf} from '../shared/dish-facts.js';
+import {button, fill, h, notice} from '../shared/dom.js';
+import {money, plural} from '../shared/format.js';
+import {momentOf} from '../shared/opening.js';
+import {address} from '../shared/router.js';
+
+export async function menuView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}/menu/items`;
+  const [dishes, menu] = await Promise.all([get(path, {signal: leaving}),
+    get(`/v1/restaurants/${encodeURIComponent(id)}/menu`, {signal: leaving}).catch(() => ({categories: []}))]);
+  // Only the customers' menu says how many portions are left.
+  const portions = new Map(menu.categories.flatMap(category => category.items).map(dish => [dish.id, dish.portionsLeft ?? null]));
+  const said = h('div', {id: 'said', 'aria-live': 'polite'});
+  const rows = dishes.items.map(dish => row(`${path}/${encodeURIComponent(dish.id)}`, {...dish, portionsLeft: portions.get(dish.id)}, said,
+    address('dish', id, {dish: dish.id})));
+  return [
+    h('h1', {}, 'Menu'),
+    h('p', {class: 'soft'}, 'Changes apply to new orders. Orders that were placed keep their prices.'),
+    h('p', {class: 'actions'}, dishes.added < dishes.addedMax && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'New dish'),
+      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Menu from a file')),
+    h('p', {class: 'soft small'}, `You have ${plural(rows.length, 'dish', 'dishes')}.`,
+      dishes.added >= dishes.addedMax && ` You cannot add more than ${dishes.addedMax} one by one. Read the menu from a file instead.`), said,
+    rows.length === 0 ? notice('info', h('p', {}, 'There are no dishes yet. Add the first one, or read your menu from a file.')) : h('table', {class: 'dishes'},
+      h('thead', {}, h('tr', {}, ['Dish', 'Price', 'In stock', 'Portions left', 'On the menu'].map(name => h('th', {scope: 'col'}, name)))),
+      h('tbody', {}, rows)),
+  ];
+}
+
+/** Runs the work and shows its result, which screen readers read aloud. */
+async function report(said, work, done) {
+  try {
+    await work();
+    fill(said, notice('good', h('p', {}, done)));
+    return true;
+  } catch (problem) {
+    fill(said, notice('bad', h('p', {}, problem.message)));
+    return false;
+  }
+}
+
+function row(path, dish, said, editor) {
+  let now = dish;
+  const name = h('th', {scope: 'row'}, h('a', {href: editor}, dish.name), h('span', {class: 'soft small'}, ` ${dish.category}`),
+    allergensOf(dish) === null && h('span', {class: 'tag warn'}, 'Allergens not stated'));
+  const price = number(`Price of ${dish.name} in pounds`, {value: (dish.pricePence / 100).toFixed(2), step: '0.01', max: 1000, required: true, 'data-price': dish.id});
+  const portions = number(`Portions of ${dish.name} left, empty for no limit`, {value: dish.portionsLeft ?? '', step: '1', max: 100000,
+    placeholder: dish.portionsLeft === undefined ? '' : 'any', 'data-portions': dish.id});
+  const save = () => {
+    const pence = Math.round(Number(price.value) * 100);
+    return report(said, () => put(path, {pricePence: pence}), `${dish.name} costs ${money(pence)}.`);
+  };
+  const limit = () => {
+    const left = portions.value === '' ? null : Number(portions.value);
+    return report(said, () => put(`${path}/stock`, {portions: left}),
+      left === null ? `${dish.name}: no limit.` : `${dish.name}: ${left} left.`);
+  };
+  const back = h('p', {class: 'soft small'});
+  const switched = async state => {
+    now = await put(`${path}/availability`, state);
+    showStock();
+  };
+  const stock = turning(() => now.inStock, 'In stock', 'Sold out', dish.name, isOn =>
+    report(said, () => switched({inStock: isOn}), `${dish.name} is ${isOn ? 'in stock' : 'sold out'}.`));
+  stock.dataset.stock = dish.id;
+  const tomorrow = button('Out until tomorrow', async () => {
+    await report(said, () => switched({inStock: false, until: 'TOMORROW'}), `${dish.name} is sold out until tomorrow's opening.`);
+    stock.show();
+    // The button is hidden now, and must not take the focus with it.
+    stock.focus();
+  }, {class: 'quiet', 'data-tomorrow': dish.id, 'aria-label': `Out until tomorrow: ${dish.name}`});
+  const showStock = () => {
+    tomorrow.hidden = !now.inStock;
+    back.textContent = now.backAt ? `Back ${momentOf(now.backAt)}` : '';
+  };
+  showStock();
+  const listed = turning(() => now.onMenu, 'On the menu', 'Off the menu', dish.name, isOn => report(said, async () => {
+    now = await put(path, {onMenu: isOn});
+  }, `${dish.name} is ${isOn ? 'on' : 'off'} the menu.`));
+  return h('tr', {'data-dish': dish.id}, name,
+    h('td', {}, form(price, 'Save', `the price of ${dish.name}`, save)), h('td', {}, stock, ' ', tomorrow, back),
+    h('td', {}, form(portions, 'Set', `how many portions of ${dish.name} are left`, limit)), h('td', {}, listed));
+}
+
+const number = (label, attributes) =>
+  h('input', {type: 'number', min: 0, inputmode: 'decimal', 'aria-label': label, ...attributes});
+
+function form(input, label, of, work) {
+  const press = h('button', {type: 'submit', class: 'quiet'}, label, h('span', {class: 'unseen'}, ` ${of}`));
+  return h('form', {onsubmit: async event => {
+    event.preventDefault();
+    if (press.getAttribute('aria-busy') === 'true') {
+      return;
+    }
+    press.setAttribute('aria-busy', 'true');
+    await work();
+    press.removeAttribute('aria-busy');
+  }}, input, press);
+}
+
+/** A switch with a text for on and off. */
+function turning(isOn, on, off, of, work) {
+  const label = h('span', {});
+  const press = button(label, async () => {
+    await work(!isOn());
+    show();
+  }, {class: 'quiet', role: 'switch', 'aria-label': `${on}: ${of}`});
+  const show = () => {
+    label.textContent = isOn() ? on : off;
+    press.setAttribute('aria-checked', String(isOn()));
+  };
+  show();
+  press.show = show;
+  return press;
+}

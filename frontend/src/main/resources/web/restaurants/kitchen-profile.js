@@ -1,0 +1,137 @@
+// What a restaurant says of itself and where it delivers: the form that opens it, and the one that changes it.
+
+import {affected} from '../orders/kitchen-affected.js';
+import {account, get, post, put} from '../shared/api.js';
+import {field, fill, h, notice} from '../shared/dom.js';
+import {word} from '../shared/format.js';
+import {address, go} from '../shared/router.js';
+import {saving, tick} from './kitchen-form.js';
+
+const CUISINES_MAX = 10;
+const METRES_MAX = 50_000;
+
+const listOf = text => text.split(',').map(part => part.trim()).filter(Boolean);
+
+/** The form with which an account opens a restaurant. */
+export function openingForm() {
+  const form = said({delivery: true, collection: true, cuisines: []});
+  return saving({
+    id: 'open', label: 'Open the restaurant', fields: () => form.fields, read: form.read,
+    save: async (profile, key) => {
+      const {restaurantId} = await post('/v1/restaurants', profile, {key});
+      go(address('hours', restaurantId, {next: 'menu'}));
+    },
+  }, h('h2', {}, 'Open a restaurant'),
+  h('p', {class: 'hint'}, 'You can change everything later. Customers see it as soon as it has opening hours and dishes.'), form.content);
+}
+
+export async function openView() {
+  return [h('h1', {}, 'Another restaurant'), account()?.role === 'RESTAURANT' ? openingForm()
+    : notice('info', h('p', {}, 'Restaurants are opened with an account of their own.'))];
+}
+
+export async function profileView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
+  const [profile, {listed}] = await Promise.all([get(`${path}/profile`, {signal: leaving}), get(`${path}/listed`, {signal: leaving})]);
+  const form = said(profile);
+  const where = reach(profile);
+  return [
+    h('h1', {}, 'Profile'),
+    saving({
+      id: 'profile', label: 'Save the profile', fields: () => ({...form.fields, ...where.fields}),
+      read() {
+        const wanted = form.read();
+        return wanted && {...wanted, ...where.read()};
+      },
+      save: async wanted => ['Saved.', affected(await put(`${path}/profile`, wanted))],
+    }, h('h2', {}, 'What customers see'), form.content, where.element),
+    offTheLists(`${path}/listed`, listed),
+  ];
+}
+
+/** The fields that every restaurant has. */
+function said(profile) {
+  const name = field('Name', {id: 'name', value: profile.name ?? '', required: true, autocomplete: 'organization'});
+  const postcode = field('Postcode', {id: 'postcode', value: profile.postcode ?? '', required: !profile.restaurantId || Boolean(profile.postcode), autocomplete: 'postal-code'},
+    'Where the restaurant is, such as DH1 3LE.');
+  const cuisines = field('Cuisines', {id: 'cuisines', value: profile.cuisines.map(word).join(', '), autocomplete: 'off'},
+    `Such as: Pizza, Fish and chips. At most ${CUISINES_MAX}.`);
+  const phone = field('Phone (optional)', {id: 'phone', type: 'tel', value: profile.phone ?? '', autocomplete: 'tel'},
+    'Customers call it to ask about allergens.');
+  const street = field('Address (optional)', {id: 'address', value: profile.address ?? '', autocomplete: 'street-address'});
+  const description = field('Description (optional)', {tag: 'textarea', id: 'description', value: profile.description ?? '', rows: 3});
+  const delivery = tick('We deliver', {id: 'delivery', checked: profile.delivery});
+  const collection = tick('Customers can collect', {id: 'collection', checked: profile.collection});
+  const how = h('fieldset', {}, h('legend', {}, 'How the food gets to the customer'), delivery, collection);
+  // Removes the complaint about both boxes as soon as one of them changes.
+  how.addEventListener('change', () => delivery.input.setCustomValidity(''));
+  const text = each => each.input.value.trim();
+  return {
+    fields: {'/name': name, '/postcode': postcode, '/cuisines': cuisines, '/phone': phone, '/address': street, '/description': description},
+    content: [name, postcode, cuisines, phone, street, description, how],
+    read() {
+      if (!delivery.input.checked && !collection.input.checked) {
+        delivery.input.setCustomValidity('Choose delivery, collection, or both.');
+        delivery.input.reportValidity();
+        return null;
+      }
+      return {
+        name: text(name), cuisines: listOf(cuisines.input.value).map(each => each.toLowerCase().replaceAll(' ', '-')),
+        phone: text(phone), address: text(street), description: text(description), postcode: text(postcode),
+        delivery: delivery.input.checked, collection: collection.input.checked,
+      };
+    },
+  };
+}
+
+/** Where the restaurant delivers: within a distance, or to districts. */
+function reach(profile) {
+  const isByDistrict = profile.outcodes.length > 0;
+  const distance = field('Distance in kilometres', {id: 'radius', type: 'number', min: 0, max: METRES_MAX / 1000, step: 'any',
+    inputmode: 'decimal', required: true, value: String(profile.radiusMetres / 1000)});
+  const districts = field('Districts', {id: 'districts', value: profile.outcodes.join(', '), required: true, autocomplete: 'off'},
+    'The first halves of postcodes, such as DH1, DH7.');
+  const minutes = field('Minutes to prepare an order', {id: 'preparation', type: 'number', min: 0, max: 240, inputmode: 'numeric',
+    required: true, value: String(profile.preparationMinutes)});
+  const turn = byDistrict => {
+    // Disabled as well, because hidden fields would block the form.
+    [[distance, byDistrict], [districts, !byDistrict]].forEach(([each, isHidden]) => {
+      each.hidden = isHidden;
+      each.input.disabled = isHidden;
+    });
+  };
+  const choice = (label, byDistrict, id) => h('label', {class: 'choice'},
+    h('input', {type: 'radio', name: 'reach', id, checked: byDistrict === isByDistrict, onchange: () => turn(byDistrict)}), label);
+  turn(isByDistrict);
+  return {
+    element: [h('fieldset', {}, h('legend', {}, 'Where you deliver'), choice('Within a distance', false, 'by-distance'),
+      choice('To postcode districts', true, 'by-district'), distance, districts), minutes],
+    fields: {'/radiusMetres': distance, '/outcodes': districts, '/preparationMinutes': minutes},
+    read: () => ({
+      ...(distance.hidden ? {outcodes: listOf(districts.input.value)} : {outcodes: [], radiusMetres: Math.round(Number(distance.input.value) * 1000)}),
+      preparationMinutes: Number(minutes.input.value),
+    }),
+  };
+}
+
+function offTheLists(path, isListedFirst) {
+  const state = h('p', {id: 'listed', role: 'status'});
+  const told = h('div', {'aria-live': 'assertive'});
+  const show = isListed => {
+    off.input.checked = !isListed;
+    state.textContent = isListed ? 'Customers find your restaurant.' : 'Customers do not find your restaurant, and it takes no orders.';
+  };
+  const off = tick('Off the lists', {role: 'switch', id: 'off', onchange: async () => {
+    const isOff = off.input.checked;
+    try {
+      const now = await put(path, {listed: !isOff});
+      show(now.listed);
+      fill(told, affected(now));
+    } catch (problem) {
+      show(isOff);
+      fill(told, notice('bad', h('p', {}, problem.message)));
+    }
+  }});
+  show(isListedFirst);
+  return h('section', {class: 'panel', 'aria-labelledby': 'lists'}, h('h2', {id: 'lists'}, 'Lists'), off, state, told);
+}

@@ -3,9 +3,11 @@ package grapevine.simulator;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.NothingOversold;
 import grapevine.simulator.check.Probes;
 import grapevine.simulator.check.SameAsScan;
 import grapevine.simulator.client.Business;
+import grapevine.simulator.client.Pantry;
 import grapevine.simulator.client.Racers;
 import grapevine.simulator.client.SteadyClient;
 import grapevine.simulator.client.Workload;
@@ -113,7 +115,10 @@ public final class Simulation {
     Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
     boolean isMixed = kinds.contains(FaultKind.OTHER_RELEASE);
     this.releases = new Releases(checkers, dice.fork("releases"), isMixed);
-    Probes probes = new Probes(List.of(checkers, new SameAsScan(marks::changed), marks, releases));
+    NothingOversold reservations = Pantry.newChecker();
+    Probes probes =
+        new Probes(
+            List.of(checkers, reservations, new SameAsScan(marks::changed), marks, releases));
     this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
     releases.begin(world);
     new LinkObserver(world, probes).begin();
@@ -124,7 +129,7 @@ public final class Simulation {
     this.fairWeatherClient =
         new SteadyClient("fair", world, dice.fork("fair weather"), this::requireFair);
     this.racers = new Racers(world, dice.fork("racers"));
-    this.business = new Business(world, dice.fork("business"), isOneDiskEnough);
+    this.business = new Business(world, reservations, dice.fork("business"), isOneDiskEnough);
     this.loadMicros = dice.fork("length").between(4, 12) * Timeline.SECOND;
   }
 

@@ -1,5 +1,6 @@
 package grapevine.simulator.client;
 
+import grapevine.simulator.check.NothingOversold;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public final class Business {
   /**
    * @param isOneDiskEnough as for {@link Workload}
    */
-  public Business(World world, Dice dice, boolean isOneDiskEnough) {
+  public Business(World world, NothingOversold reservations, Dice dice, boolean isOneDiskEnough) {
     this.world = world;
     this.talkers = new Talkers(world, dice.fork("talkers"), isOneDiskEnough);
     this.registrar =
@@ -55,19 +56,21 @@ public final class Business {
             new TokenHolder("cook", world, dice.fork("cook"), isOneDiskEnough));
     this.owners = new Owners(world, dice.fork("owners"), isOneDiskEnough);
     this.diners = new Diners(world, dice.fork("diners"), isOneDiskEnough);
-    this.pantry = new Pantry(world, dice.fork("pantry"), isOneDiskEnough);
+    this.pantry = new Pantry(world, reservations, dice.fork("pantry"), isOneDiskEnough);
     this.parties = new ArrayList<>();
     List<Party> all = new ArrayList<>(List.of(talkers, registrar, kitchen, owners, diners));
     for (int i = 1; i <= DELIVERY_CREWS; i++) {
       all.add(new Deliveries("crew " + i, world, dice.fork("crew " + i), isOneDiskEnough));
     }
-    all.add(pantry);
+
     for (Party party : all) {
       // Only some take part in a run: each costs time, and many together may hide a bug.
       if (dice.chance(PRESENT)) {
         parties.add(party);
       }
     }
+    // It needs the newest feature level, so three runs in four leave it closed anyway.
+    parties.add(pantry);
   }
 
   public void begin() {

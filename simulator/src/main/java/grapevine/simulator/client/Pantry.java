@@ -12,7 +12,6 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Order;
 import grapevine.ordering.OrderMove;
-import grapevine.ordering.OrderStatus;
 import grapevine.ordering.Quarter;
 import grapevine.ordering.Query;
 import grapevine.ordering.QuotedLine;
@@ -27,6 +26,8 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.NothingOversold;
+import grapevine.simulator.check.NothingOversold.Amount;
 import grapevine.simulator.client.TokenHolder.Request;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
@@ -40,30 +41,30 @@ import java.util.TreeSet;
 
 /**
  * Invariant 31. Customers compete for a few pies, a voucher and the places of one quarter of an
- * hour, and cancel while a slow cook begins. Replica managers give back what the orders took. In
- * the end the counts are what the orders really have, and nothing is sold twice.
+ * hour, and cancel while a slow cook begins. Replica managers give back what the orders took.
+ * {@link NothingOversold} checks each decision. This class checks that the counts follow the
+ * decisions, and that in the end they are what the orders really have.
  */
-final class Pantry implements Party {
+public final class Pantry implements Party {
   private static final String RESTAURANT = "pantry";
   private static final String PIE = "pie";
   private static final String VOUCHER = "PANTRY";
   private static final long PAUSE_MICROS = 100 * Timeline.MILLI;
   private static final long LOOK_MICROS = 30 * Timeline.MILLI;
   private static final long QUARTER = Quarter.of(1_700_020_000_000L);
-  private static final int PIES = 6;
-  private static final int USES = 1;
-  private static final int PLACES = 3;
+  private static final Amount SUPPLY = new Amount(6, 1, 3);
   private static final int ORDERS_MAX = 60;
   private static final long PRICE = 500;
   private static final long DISCOUNT = 100;
 
   private static final List<Operation> LIMITS =
       List.of(
-          new Operation.SetStock(RESTAURANT, PIE, PIES),
-          new Operation.IssueVoucher(VOUCHER, DISCOUNT, USES),
-          new SetQuarterLimit(RESTAURANT, PLACES));
+          new Operation.SetStock(RESTAURANT, PIE, SUPPLY.portions()),
+          new Operation.IssueVoucher(VOUCHER, DISCOUNT, SUPPLY.uses()),
+          new SetQuarterLimit(RESTAURANT, SUPPLY.places()));
 
   private final World world;
+  private final NothingOversold decisions;
   private final TokenHolder owner;
   private final List<TokenHolder> customers = new ArrayList<>();
   // By order id: all that were sent, whatever became of them.
@@ -72,22 +73,28 @@ final class Pantry implements Party {
   private final TreeMap<String, Runnable> lateCooks = new TreeMap<>();
   private final Set<String> givenBack = new TreeSet<>();
   private final Set<String> takenAgain = new TreeSet<>();
+  private final Set<String> collected = new TreeSet<>();
+  // The invariant's exception: orders that took everything again after they had left the kitchen.
+  private final Set<String> excepted = new TreeSet<>();
   private final boolean isOneDiskEnough;
   private boolean isOpen;
-  // An order may have taken again what had left the kitchen, so the counts may be beyond their
-  // limits.
-  private boolean isOwed;
   private boolean isInspected;
   private int underWay;
   private int stopped;
 
-  Pantry(World world, Dice dice, boolean isOneDiskEnough) {
+  Pantry(World world, NothingOversold decisions, Dice dice, boolean isOneDiskEnough) {
     this.world = world;
+    this.decisions = decisions;
     this.isOneDiskEnough = isOneDiskEnough;
     owner = new TokenHolder("pantry's owner", world, dice.fork("owner"), isOneDiskEnough);
     for (String name : List.of("p1", "p2")) {
       customers.add(new TokenHolder(name, world, dice.fork(name), isOneDiskEnough));
     }
+  }
+
+  /** The probe that the world of a pantry needs. */
+  public static NothingOversold newChecker() {
+    return new NothingOversold(RESTAURANT, SUPPLY);
   }
 
   @Override
@@ -133,14 +140,14 @@ final class Pantry implements Party {
       return;
     }
     String replica = owner.dice().pick(world.replicaNames());
-    if (!isOwed) {
-      world.read(replica, Pantry::counted).ifPresent(Pantry::requireWithinLimits);
-    }
+    world.read(replica, this::counted);
     for (Answer.FoundAdjustment found : world.read(replica, this::due).orElse(List.of())) {
       if (found.isReady()) {
         AdjustReservation adjustment = found.adjustment();
-        isOwed |=
-            adjustment.turn() > 1 && adjustment.to() != Reserved.NOTHING && !adjustment.mayCancel();
+        if (adjustment.to() == Reserved.ALL && !adjustment.mayCancel()) {
+          require(collected.contains(adjustment.orderId()), "still in the kitchen: " + adjustment);
+          excepted.add(adjustment.orderId());
+        }
         (adjustment.to() == Reserved.ALL ? takenAgain : givenBack).add(adjustment.orderId());
         Optional.ofNullable(lateCooks.remove(adjustment.orderId()))
             .ifPresent(cook -> owner.after(2 * PAUSE_MICROS, cook));
@@ -242,6 +249,9 @@ final class Pantry implements Party {
     if (owner.isOver()) {
       return;
     }
+    if (move == OrderMove.CUSTOMER_COLLECTS) {
+      collected.add(order.orderId());
+    }
     underWay++;
     who.update(
         new Request(
@@ -271,93 +281,73 @@ final class Pantry implements Party {
     whenDone.run();
   }
 
-  /** What orders have of the three limited things. */
-  private static final class Count {
-    private int pies;
-    private int uses;
-    private int places;
-
-    void add(Order order) {
-      pies += order.lines().get(0).quantity();
-      uses += order.discountPence() > 0 ? 1 : 0;
-      places++;
-    }
-
-    @Override
-    public String toString() {
-      return pies + " pies, " + uses + " uses and " + places + " places";
-    }
-  }
-
   @Override
   public void inspect(Witnesses witnesses) {
     isInspected = true;
     if (!isOpen) {
       return;
     }
-    Count taken = new Count();
-    Count sold = new Count();
+    Amount taken = Amount.NONE;
+    Amount sold = Amount.NONE;
     for (Operation.PlaceOrder sent : orders.values()) {
       Query.GetOrder get = new Query.GetOrder(sent.orderId(), sent.customerId());
       if (witnesses.all(get) instanceof Answer.FoundOrder found) {
-        count(found, taken, sold);
+        Reserved kept = keptBy(found);
+        taken = taken.plus(Amount.of(sent, kept));
+        if (kept == Reserved.ALL && !excepted.contains(sent.orderId())) {
+          sold = sold.plus(Amount.of(sent, kept));
+        }
+        stopped += isStopped(found.order()) ? 1 : 0;
       }
     }
-    requireWithinLimits(sold);
+    require(SUPPLY.covers(sold), sold + " are sold");
     for (String replica : world.replicaNames()) {
-      Count counted = world.read(replica, Pantry::counted).orElseThrow();
-      require(
-          counted.toString().equals(taken.toString()),
-          replica + " counts " + counted + ", not " + taken);
+      Amount counted = world.read(replica, this::counted).orElseThrow();
+      require(counted.equals(taken), replica + " counts " + counted + ", not " + taken);
     }
   }
 
-  private void count(Answer.FoundOrder found, Count taken, Count sold) {
-    Order order = found.order();
-    boolean isStopped = order.events().stream().anyMatch(event -> event.by().equals("system"));
-    boolean isCooked =
-        order.events().stream().anyMatch(event -> event.status().equals("PREPARING"));
-    stopped += isStopped ? 1 : 0;
+  private static Reserved keptBy(Answer.FoundOrder found) {
     if (!found.exactStatus().isCancelled()) {
-      taken.add(order);
-      // The invariant's exception: food that was handed over after its order had given everything
-      // back.
-      if (!(found.exactStatus() == OrderStatus.COMPLETED && givenBack.contains(order.id()))) {
-        sold.add(order);
-      }
-    } else if (isCooked && !isStopped) {
-      taken.pies += order.lines().get(0).quantity();
+      return Reserved.ALL;
     }
+    boolean isCooked =
+        found.order().events().stream().anyMatch(event -> event.status().equals("PREPARING"));
+    return isCooked && !isStopped(found.order()) ? Reserved.PORTIONS : Reserved.NOTHING;
   }
 
-  private static Count counted(CommittedState state) throws CommittedState.Outdated {
-    Count count = new Count();
-    count.pies =
-        PIES
-            - state
-                .fact(ForcedFacts.stockKey(RESTAURANT), StockFact.class)
-                .map(stock -> stock.portions().get(PIE))
-                .orElse(PIES);
-    count.uses =
+  private static boolean isStopped(Order order) {
+    return order.events().stream().anyMatch(event -> event.by().equals("system"));
+  }
+
+  /** Reads the counts, which must be what the decisions up to this state give. */
+  private Amount counted(CommittedState state) throws CommittedState.Outdated {
+    int pies =
+        state
+            .fact(ForcedFacts.stockKey(RESTAURANT), StockFact.class)
+            .map(stock -> SUPPLY.portions() - stock.portions().get(PIE))
+            .orElse(0);
+    int uses =
         state
             .fact(ForcedFacts.voucherKey(VOUCHER), VoucherFact.class)
             .map(VoucherFact::used)
             .orElse(0);
-    count.places =
+    int places =
         state
             .fact(ForcedFacts.quartersKey(RESTAURANT, Quarter.dayOf(QUARTER)), QuartersFact.class)
             .orElse(QuartersFact.NONE)
             .taken(QUARTER);
-    return count;
-  }
-
-  private static void requireWithinLimits(Count sold) {
-    require(sold.pies <= PIES && sold.uses <= USES && sold.places <= PLACES, sold + " are sold");
+    Amount counted = new Amount(pies, uses, places);
+    Amount decided = decisions.takenAt(state.timestamps().value().forced());
+    if (!counted.equals(decided)) {
+      throw new InvariantViolated(NothingOversold.NAME, counted + " are counted, not " + decided);
+    }
+    return counted;
   }
 
   private static void require(boolean isRight, String otherwise) {
     if (!isRight) {
-      throw new InvariantViolated("reservations", otherwise);
+      throw new InvariantViolated(NothingOversold.NAME, otherwise);
     }
   }
 

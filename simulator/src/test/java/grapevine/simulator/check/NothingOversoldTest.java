@@ -1,0 +1,121 @@
+package grapevine.simulator.check;
+
+import static grapevine.simulator.check.Course.assertViolates;
+import static grapevine.simulator.check.Course.member;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.AdjustReservation;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Operation;
+import grapevine.ordering.QuotedLine;
+import grapevine.ordering.Reserved;
+import grapevine.ordering.Service;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Dot;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Token;
+import grapevine.protocol.Update;
+import grapevine.protocol.Value;
+import grapevine.simulator.check.NothingOversold.Amount;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Invariant 31. Ann has given back the only pie, and Bob has bought it. */
+class NothingOversoldTest {
+  private static final ForcedResult DONE = new ForcedResult.Done();
+  private static final ForcedResult SOLD_OUT = new ForcedResult.SoldOut("pie", 0);
+
+  private final NothingOversold checker = new NothingOversold("pantry", new Amount(1, 1, 9));
+  private final Operation.PlaceOrder ann = order("ann");
+  private final Operation.PlaceOrder bob = order("bob");
+  private long forced;
+
+  @BeforeEach
+  void sell_the_pie_again() {
+    decide(ann, DONE);
+    decide(adjust(ann, 1, Reserved.NOTHING, false), DONE);
+    decide(bob, DONE);
+  }
+
+  @Test
+  void a_reopened_order_is_refused_what_another_has() {
+    decide(adjust(ann, 2, Reserved.ALL, true), SOLD_OUT);
+    assertThat(checker.takenAt(forced)).isEqualTo(new Amount(1, 0, 1));
+    assertThat(checker.takenAt(2)).isEqualTo(Amount.NONE);
+  }
+
+  @Test
+  void a_reopened_order_does_not_share() {
+    assertViolates("reservations", () -> decide(adjust(ann, 2, Reserved.ALL, true), DONE));
+  }
+
+  @Test
+  void food_that_has_left_the_kitchen_excuses_no_other_order() {
+    decide(adjust(bob, 1, Reserved.NOTHING, false), DONE);
+    decide(order("cat"), DONE);
+    decide(adjust(ann, 2, Reserved.ALL, false), DONE);
+    assertThat(checker.takenAt(forced).portions()).isEqualTo(2);
+    assertViolates("reservations", () -> decide(adjust(bob, 2, Reserved.ALL, true), DONE));
+  }
+
+  @Test
+  void what_is_left_is_not_refused() {
+    decide(adjust(bob, 1, Reserved.NOTHING, false), DONE);
+    assertViolates("reservations", () -> decide(order("cat"), SOLD_OUT));
+  }
+
+  @Test
+  void an_adjustment_of_an_earlier_turn_changes_nothing() {
+    decide(adjust(ann, 1, Reserved.ALL, true), DONE);
+    assertThat(checker.takenAt(forced).portions()).isEqualTo(1);
+  }
+
+  private void decide(Operation operation, ForcedResult result) {
+    forced++;
+    Update update =
+        new Update(new CallId(0, forced), Token.EMPTY, 1, 0, Payload.of(Json.bytes(operation)));
+    checker.decided(
+        member("rm1"),
+        new LogRecord(new Dot(MemberId.FORCED, forced), update),
+        new Value.Decision(0, Payload.of(Json.bytes(result))));
+  }
+
+  private static AdjustReservation adjust(
+      Operation.PlaceOrder order, int turn, Reserved to, boolean mayCancel) {
+    return new AdjustReservation(order.orderId(), turn, to, new TreeMap<>(), mayCancel, 1);
+  }
+
+  private static Operation.PlaceOrder order(String customer) {
+    Hash128 hash = CanonicalHash.callId(customer, "pie");
+    List<QuotedLine> lines = List.of(new QuotedLine("pie", "pie", 1, 500, 500, List.of()));
+    return new Operation.PlaceOrder(
+        CanonicalHash.orderId(hash),
+        customer,
+        hash,
+        1,
+        "pantry",
+        "The Pantry",
+        Service.COLLECTION,
+        null,
+        lines,
+        500,
+        0,
+        0,
+        0,
+        0,
+        500,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+}

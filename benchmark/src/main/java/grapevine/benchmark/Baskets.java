@@ -1,15 +1,15 @@
 package grapevine.benchmark;
 
 import grapevine.common.Json;
-import grapevine.ordering.BasketLine;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.DeliverTo;
-import grapevine.ordering.Menu;
-import grapevine.ordering.OrderRequest;
-import grapevine.ordering.Quote;
-import grapevine.ordering.RestaurantPage;
-import grapevine.ordering.RestaurantSummary;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.Quote;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantPage;
+import grapevine.ordering.restaurants.RestaurantSummary;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Names the records of a sealed interface in JSON, so that a new record needs no list. {@code
@@ -32,14 +33,14 @@ public final class SealedNames extends JacksonAnnotationIntrospector {
   @Override
   public String findTypeName(AnnotatedClass annotated) {
     Class<?> type = annotated.getRawType();
-    boolean isNamed = Arrays.stream(type.getInterfaces()).anyMatch(Class::isSealed);
+    boolean isNamed = Arrays.stream(type.getInterfaces()).anyMatch(SealedNames::isClosed);
     return isNamed ? of(type) : super.findTypeName(annotated);
   }
 
   @Override
   public List<NamedType> findSubtypes(Annotated annotated) {
     Class<?> type = annotated.getRawType();
-    if (!type.isSealed()) {
+    if (!isClosed(type)) {
       return super.findSubtypes(annotated);
     }
     List<NamedType> named = new ArrayList<>();
@@ -49,17 +50,27 @@ public final class SealedNames extends JacksonAnnotationIntrospector {
     return named;
   }
 
-  /** All records that are of this type, in the order of their declaration. */
-  public static <T> List<Class<? extends T>> records(Class<T> sealed) {
-    List<Class<? extends T>> records = new ArrayList<>();
-    for (Class<?> permitted : sealed.getPermittedSubclasses()) {
-      Class<? extends T> each = permitted.asSubclass(sealed);
-      if (each.isSealed()) {
-        records.addAll(records(each));
-      } else {
-        records.add(each);
-      }
-    }
-    return records;
+  /** All records that are of this type. */
+  public static <T> List<Class<? extends T>> records(Class<T> closed) {
+    return declaredBy(closed)
+        .filter(each -> each.isRecord() && closed.isAssignableFrom(each))
+        .distinct()
+        .<Class<? extends T>>map(each -> each.asSubclass(closed))
+        .toList();
+  }
+
+  private static Stream<Class<?>> declaredBy(Class<?> type) {
+    DeclaredIn places = type.getAnnotation(DeclaredIn.class);
+    Class<?>[] named =
+        places != null
+            ? places.value()
+            : type.isSealed() ? type.getPermittedSubclasses() : new Class<?>[0];
+    return Stream.concat(
+        Stream.concat(Stream.of(type), Arrays.stream(type.getDeclaredClasses())),
+        Arrays.stream(named).flatMap(SealedNames::declaredBy));
+  }
+
+  private static boolean isClosed(Class<?> type) {
+    return type.isSealed() || type.isAnnotationPresent(DeclaredIn.class);
   }
 }

@@ -1,7 +1,7 @@
 package grapevine.database;
 
-import grapevine.ordering.state.Filing;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.OperationTypes;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
@@ -24,7 +24,7 @@ public final class DamagedOperation {
    *
    * @param id the row's id, which is the operation's sequence number
    */
-  record Found(long id, long kind, CallId callId, Filing filing, Payload stored) {
+  record Found(long id, long kind, CallId callId, IndexEntry indexEntry, Payload stored) {
     static final String SELECT =
         "SELECT id, kind, call_high, call_low, subject, audience, at_millis, row FROM operation ";
 
@@ -37,7 +37,7 @@ public final class DamagedOperation {
           row.getLong(1),
           row.getLong(2),
           new CallId(OperationTable.column(row.getLong(3)), OperationTable.column(row.getLong(4))),
-          new Filing(OperationKind.of(row.getLong(2)), subject, audience, row.getLong(7)),
+          new IndexEntry(OperationTypes.kind(row.getLong(2)), subject, audience, row.getLong(7)),
           bytes == null ? Payload.EMPTY : Payload.of(bytes));
     }
 
@@ -49,11 +49,11 @@ public final class DamagedOperation {
     }
 
     boolean agreesWith(OperationRow row) {
-      return id == row.sequence() && callId.equals(row.callId()) && isFiledAs(row.filing());
+      return id == row.sequence() && callId.equals(row.callId()) && isFiledAs(row.indexEntry());
     }
 
-    boolean isFiledAs(Filing other) {
-      return kind == other.kind().number() && filing.equals(other);
+    boolean isFiledAs(IndexEntry other) {
+      return kind == other.kind().number() && indexEntry.equals(other);
     }
 
     private static Long optional(ResultSet row, int column) throws SQLException {

@@ -1,10 +1,10 @@
 package grapevine.database;
 
-import grapevine.ordering.state.Filing;
+import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.OpenWork;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.OrderProgress;
 import grapevine.ordering.state.RecentListings;
 import grapevine.protocol.CallId;
 import java.util.List;
@@ -130,7 +130,7 @@ final class OpenWorkWriter {
       for (CallId order : next.values()) {
         List<OperationRow> rows = rowsOfOrder(operations, order, OpenWork.factsOf(order));
         OrderProgress.of(order, rows).ifPresent(found -> found.listings().forEach(lists::put));
-        changes += rows.stream().filter(row -> isEventOrClaim(row.filing())).count();
+        changes += rows.stream().filter(row -> isEventOrClaim(row.indexEntry())).count();
         if (++orders % ORDERS_A_LOG_LINE == 0) {
           LOG.info("looking for open orders, which is needed once: {} orders were read", orders);
         }
@@ -140,8 +140,8 @@ final class OpenWorkWriter {
   }
 
   /** Of all facts, only claims are filed for an audience: their courier. */
-  private static boolean isEventOrClaim(Filing filing) {
-    return filing.kind() == OperationKind.ORDER_EVENT
-        || (filing.kind() == OperationKind.FACT && filing.audience() != null);
+  private static boolean isEventOrClaim(IndexEntry indexEntry) {
+    return indexEntry.kind() == OperationKind.ORDER_EVENT
+        || (indexEntry.kind() == OperationKind.FACT && indexEntry.audience() != null);
   }
 }

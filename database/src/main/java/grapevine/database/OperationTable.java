@@ -1,12 +1,13 @@
 package grapevine.database;
 
-import grapevine.ordering.state.FiledUnder;
-import grapevine.ordering.state.Filing;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.places.ProviderFact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.state.WrittenRows;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
 final class OperationTable implements WrittenRows {
   private static final String SELECT = "SELECT row FROM operation WHERE ";
   private static final String BY_CALL = SELECT + "call_high = ? AND call_low = ?";
-  private static final String BY_SUBJECT = by(FiledUnder.SUBJECT);
+  private static final String BY_SUBJECT = by(RowIndex.SUBJECT);
   private static final String AFTER =
       " AND at_millis <= ? AND (at_millis, call_high, call_low) < (?, ?, ?)"
           + " ORDER BY at_millis DESC, call_high DESC, call_low DESC"
@@ -47,7 +48,7 @@ final class OperationTable implements WrittenRows {
     this.mayContain = mayContain;
   }
 
-  private static String by(FiledUnder index) {
+  private static String by(RowIndex index) {
     return SELECT + index.column() + " = ? AND kind = ?";
   }
 
@@ -69,7 +70,7 @@ final class OperationTable implements WrittenRows {
   @Override
   public List<OperationRow> ofSubject(long subject, OperationKind kind) {
     return decodedOf(
-        FiledUnder.SUBJECT, subject, connection.all(ROW, BY_SUBJECT, subject, kind.number()));
+        RowIndex.SUBJECT, subject, connection.all(ROW, BY_SUBJECT, subject, kind.number()));
   }
 
   /**
@@ -79,7 +80,7 @@ final class OperationTable implements WrittenRows {
   @Override
   public List<OperationRow> orderAndEvents(CallId order) {
     List<OperationRow> rows = new ArrayList<>();
-    long subject = Filing.subjectOf(order);
+    long subject = Subjects.ofOrder(order);
     for (byte[] bytes :
         connection.all(
             ROW,
@@ -91,7 +92,7 @@ final class OperationTable implements WrittenRows {
       rows.add(
           decoded(
               bytes,
-              row -> row.callId().equals(order) || FiledUnder.SUBJECT.has(subject, row),
+              row -> row.callId().equals(order) || RowIndex.SUBJECT.has(subject, row),
               order));
     }
     return rows;
@@ -100,7 +101,7 @@ final class OperationTable implements WrittenRows {
   /** Returns the rows that follow {@code after} in a list with the newest first. */
   @Override
   public List<OperationRow> newest(
-      FiledUnder index, long key, OperationKind kind, ListCursor after, long limit) {
+      RowIndex index, long key, OperationKind kind, ListCursor after, long limit) {
     return decodedOf(
         index,
         key,
@@ -117,7 +118,7 @@ final class OperationTable implements WrittenRows {
   }
 
   @Override
-  public boolean isAny(FiledUnder index, long key) {
+  public boolean isAny(RowIndex index, long key) {
     return connection
         .first(
             row -> row.getLong(1),
@@ -171,9 +172,9 @@ final class OperationTable implements WrittenRows {
             SELECT + "id > ? AND id <= ? AND kind IN (?, ?, ?) ORDER BY id",
             after,
             upTo,
-            OperationKind.AREA_WANTED.number(),
-            OperationKind.POSTCODE_WANTED.number(),
-            OperationKind.RATINGS_WANTED.number())) {
+            ProviderFact.AreaWanted.KIND.number(),
+            ProviderFact.PostcodeWanted.KIND.number(),
+            ProviderFact.RatingsWanted.KIND.number())) {
       rows.add(decoded(bytes, row -> row.sequence() <= upTo, upTo));
     }
     return rows;
@@ -187,12 +188,12 @@ final class OperationTable implements WrittenRows {
     connection.update(
         "INSERT INTO operation (id, kind, call_high, call_low, subject, audience, at_millis, row) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
         row.sequence(),
-        row.filing().kind().number(),
+        row.indexEntry().kind().number(),
         column(row.callId().high()),
         column(row.callId().low()),
-        row.filing().subject(),
-        row.filing().audience(),
-        row.filing().atMillis(),
+        row.indexEntry().subject(),
+        row.indexEntry().audience(),
+        row.indexEntry().atMillis(),
         stored);
   }
 
@@ -212,7 +213,7 @@ final class OperationTable implements WrittenRows {
     if (repair.isLookedUpWrongly()) {
       // If an index entry does not match the row, the change would fail.
       connection.update("REINDEX operation_by_call");
-      for (FiledUnder index : FiledUnder.values()) {
+      for (RowIndex index : RowIndex.values()) {
         connection.update("REINDEX " + index.index());
       }
     }
@@ -272,7 +273,7 @@ final class OperationTable implements WrittenRows {
     return half ^ Long.MIN_VALUE;
   }
 
-  private List<OperationRow> decodedOf(FiledUnder index, long key, List<byte[]> found) {
+  private List<OperationRow> decodedOf(RowIndex index, long key, List<byte[]> found) {
     return found.stream().map(bytes -> decoded(bytes, row -> index.has(key, row), key)).toList();
   }
 

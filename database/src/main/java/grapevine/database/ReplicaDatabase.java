@@ -1,12 +1,12 @@
 package grapevine.database;
 
-import grapevine.ordering.ProviderMode;
-import grapevine.ordering.answer.Adjustments;
-import grapevine.ordering.answer.ProviderWants;
 import grapevine.ordering.answer.QueryAnswering;
 import grapevine.ordering.answer.RestaurantMemory;
-import grapevine.ordering.answer.UnansweredOrders;
 import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.orders.Adjustments;
+import grapevine.ordering.orders.UnansweredOrders;
+import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.ProviderWants;
 import grapevine.ordering.state.ChangeListener;
 import grapevine.ordering.state.ChangedKeys;
 import grapevine.ordering.state.OperationRow;

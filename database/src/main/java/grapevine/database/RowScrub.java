@@ -1,8 +1,8 @@
 package grapevine.database;
 
-import grapevine.ordering.state.FiledUnder;
 import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
 import grapevine.protocol.LogRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,12 +164,12 @@ public final class RowScrub implements AutoCloseable {
                 OperationTable.column(row.callId().high()),
                 row.sequence())
             .isPresent()
-        && isListed(FiledUnder.SUBJECT, row)
-        && isListed(FiledUnder.AUDIENCE, row);
+        && isListed(RowIndex.SUBJECT, row)
+        && isListed(RowIndex.AUDIENCE, row);
   }
 
-  private boolean isListed(FiledUnder index, OperationRow row) {
-    Long key = index.of(row.filing());
+  private boolean isListed(RowIndex index, OperationRow row) {
+    Long key = index.of(row.indexEntry());
     return key == null
         || connection
             .first(
@@ -180,7 +180,7 @@ public final class RowScrub implements AutoCloseable {
                     + index.column()
                     + " = ? AND at_millis = ? AND id = ?",
                 key,
-                row.filing().atMillis(),
+                row.indexEntry().atMillis(),
                 row.sequence())
             .isPresent();
   }

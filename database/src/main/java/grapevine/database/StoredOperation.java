@@ -1,6 +1,7 @@
 package grapevine.database;
 
-import grapevine.ordering.state.Filing;
+import grapevine.ordering.OperationTypes;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
@@ -30,7 +31,7 @@ final class StoredOperation {
   }
 
   private static byte[] encode(OperationRow row, long origin, long n) {
-    Filing filing = row.filing();
+    IndexEntry indexEntry = row.indexEntry();
     byte[] body = row.body().bytes();
     ByteBuffer stored =
         ByteBuffer.allocate(FIXED_BYTES + body.length)
@@ -38,11 +39,11 @@ final class StoredOperation {
             .putLong(row.sequence())
             .putLong(row.callId().high())
             .putLong(row.callId().low())
-            .putLong(filing.kind().number());
-    putOptional(stored, filing.subject());
-    putOptional(stored, filing.audience());
+            .putLong(indexEntry.kind().number());
+    putOptional(stored, indexEntry.subject());
+    putOptional(stored, indexEntry.audience());
     stored
-        .putLong(filing.atMillis())
+        .putLong(indexEntry.atMillis())
         .putLong(row.lamport())
         .putLong(row.requestHash())
         .putLong(origin)
@@ -65,13 +66,15 @@ final class StoredOperation {
     }
     long sequence = stored.getLong();
     CallId callId = new CallId(stored.getLong(), stored.getLong());
-    OperationKind kind = OperationKind.of(stored.getLong());
-    Filing filing = new Filing(kind, getOptional(stored), getOptional(stored), stored.getLong());
+    OperationKind kind = OperationTypes.kind(stored.getLong());
+    IndexEntry indexEntry =
+        new IndexEntry(kind, getOptional(stored), getOptional(stored), stored.getLong());
     long lamport = stored.getLong();
     long requestHash = stored.getLong();
     Dot dot = new Dot(members.memberOf(stored.getLong()), stored.getLong());
     byte[] body = Arrays.copyOfRange(bytes, stored.position(), bytes.length);
-    return new OperationRow(sequence, callId, filing, lamport, requestHash, Payload.of(body), dot);
+    return new OperationRow(
+        sequence, callId, indexEntry, lamport, requestHash, Payload.of(body), dot);
   }
 
   /** Reads the call id of a damaged row, which may itself be damaged. */

@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.Account;
-import grapevine.ordering.AccountPage;
 import grapevine.ordering.Answer;
-import grapevine.ordering.NameKind;
 import grapevine.ordering.Operation;
-import grapevine.ordering.PasswordHash;
-import grapevine.ordering.Query;
-import grapevine.ordering.Role;
-import grapevine.ordering.Session;
-import grapevine.ordering.UniqueName;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountPage;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.DeleteAccount;
+import grapevine.ordering.accounts.EndSession;
+import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.RegisterName;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.Filing;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
@@ -50,7 +55,7 @@ class AccountQueriesTest {
     assertThat(find(" ANN "))
         .isEqualTo(new Account("a-1", "Ann", Role.CUSTOMER, HASH, "g-1", 5, false));
     assertThat(find("a/b")).isNull();
-    decide(new Operation.DeleteAccount("a-1", 9));
+    decide(new DeleteAccount("a-1", 9));
     assertThat(find("ann"))
         .isEqualTo(new Account("a-1", "Ann", Role.CUSTOMER, null, "g-1", 5, true));
   }
@@ -59,20 +64,20 @@ class AccountQueriesTest {
   void another_name_that_an_account_has_registered_is_no_way_in() {
     create("a-1", "Ann", null);
     UniqueName other = UniqueName.parse("Manager").orElseThrow();
-    decide(new Operation.RegisterName(NameKind.ACCOUNT, other, "a-1"));
+    decide(new RegisterName(NameKind.ACCOUNT, other, "a-1"));
     assertThat(find("manager")).isNull();
   }
 
   @Test
   void a_session_stands_until_it_is_ended_or_its_account_is_deleted() {
-    assertThat(session("s-1")).isEqualTo(new Answer.FoundSession(false, null));
+    assertThat(session("s-1")).isEqualTo(new AccountQuery.FoundSession(false, null));
     create("a-1", "Ann", null);
-    assertThat(session("s-1")).isEqualTo(new Answer.FoundSession(false, Role.CUSTOMER));
+    assertThat(session("s-1")).isEqualTo(new AccountQuery.FoundSession(false, Role.CUSTOMER));
     end("s-1");
-    assertThat(session("s-1")).isEqualTo(new Answer.FoundSession(true, Role.CUSTOMER));
-    assertThat(session("s-2")).isEqualTo(new Answer.FoundSession(false, Role.CUSTOMER));
-    decide(new Operation.DeleteAccount("a-1", 9));
-    assertThat(session("s-2")).isEqualTo(new Answer.FoundSession(false, null));
+    assertThat(session("s-1")).isEqualTo(new AccountQuery.FoundSession(true, Role.CUSTOMER));
+    assertThat(session("s-2")).isEqualTo(new AccountQuery.FoundSession(false, Role.CUSTOMER));
+    decide(new DeleteAccount("a-1", 9));
+    assertThat(session("s-2")).isEqualTo(new AccountQuery.FoundSession(false, null));
   }
 
   @Test
@@ -85,7 +90,7 @@ class AccountQueriesTest {
     data.reopen(); // from the tables now
     assertListed();
     forced = 10;
-    decide(new Operation.DeleteAccount("a-2", 9));
+    decide(new DeleteAccount("a-2", 9));
     assertThat(list("ann 2", 9, null).items()).extracting(Account::deleted).containsExactly(true);
   }
 
@@ -101,25 +106,25 @@ class AccountQueriesTest {
     } while (cursor != null);
     assertThat(names).containsExactly("Ann 4", "Ann 3", "Ann 2", "Ann 1", "Ann 0");
     assertThat(list(null, 100, null).items()).hasSize(10);
-    assertThat(data.answer(new Query.ListAccounts(null, 1, "nonsense")))
+    assertThat(data.answer(new AccountQuery.ListAccounts(null, 1, "nonsense")))
         .isInstanceOf(Answer.Invalid.class);
   }
 
   @Test
   void it_is_told_whose_a_restaurant_is_and_which_an_account_has() {
-    assertThat(data.answer(new Query.GetOwner("r1"))).isEqualTo(owner("r1", null));
+    assertThat(data.answer(new AccountQuery.GetOwner("r1"))).isEqualTo(owner("r1", null));
     create("a-1", "Ann", null);
-    decide(new Operation.GiveRestaurant("r2", "a-1"));
-    decide(new Operation.GiveRestaurant("r1", "a-1"));
-    assertThat(data.answer(new Query.GetOwner("r1"))).isEqualTo(owner("r1", "a-1"));
-    assertThat(data.answer(new Query.GetOwned("a-1")))
-        .isEqualTo(new Answer.FoundOwned("a-1", List.of("r1", "r2")));
-    decide(new Operation.GiveRestaurant("r1", null));
-    assertThat(data.answer(new Query.GetOwner("r1"))).isEqualTo(owner("r1", null));
-    assertThat(data.answer(new Query.GetOwned("a-1")))
-        .isEqualTo(new Answer.FoundOwned("a-1", List.of("r2")));
-    assertThat(data.answer(new Query.GetOwned("a-9")))
-        .isEqualTo(new Answer.FoundOwned("a-9", List.of()));
+    decide(new GiveRestaurant("r2", "a-1"));
+    decide(new GiveRestaurant("r1", "a-1"));
+    assertThat(data.answer(new AccountQuery.GetOwner("r1"))).isEqualTo(owner("r1", "a-1"));
+    assertThat(data.answer(new AccountQuery.GetOwned("a-1")))
+        .isEqualTo(new AccountQuery.FoundOwned("a-1", List.of("r1", "r2")));
+    decide(new GiveRestaurant("r1", null));
+    assertThat(data.answer(new AccountQuery.GetOwner("r1"))).isEqualTo(owner("r1", null));
+    assertThat(data.answer(new AccountQuery.GetOwned("a-1")))
+        .isEqualTo(new AccountQuery.FoundOwned("a-1", List.of("r2")));
+    assertThat(data.answer(new AccountQuery.GetOwned("a-9")))
+        .isEqualTo(new AccountQuery.FoundOwned("a-9", List.of()));
   }
 
   /** As a peer tells of them: or one replica would list what another does not. */
@@ -128,38 +133,36 @@ class AccountQueriesTest {
     create("a-1", "Ann", "g-1");
     for (String key : new String[] {"account/a-1", "name/ACCOUNT/ann", "guest/g-1"}) {
       LogRecord told = data.reader().operation(Fact.callId(key)).orElseThrow();
-      Long subject = Filing.of(told).subject();
-      assertThat(subject).isEqualTo(key.startsWith("account/") ? Filing.ACCOUNTS : null);
+      Long subject = IndexEntry.of(told).subject();
+      assertThat(subject).isEqualTo(key.startsWith("account/") ? IndexEntry.ACCOUNTS : null);
     }
   }
 
   private static Answer owner(String restaurantId, String accountId) {
-    return new Answer.FoundOwner(restaurantId, accountId);
+    return new AccountQuery.FoundOwner(restaurantId, accountId);
   }
 
   private Account find(String name) {
-    return data.found(new Query.FindAccount(name)).account();
+    return data.found(new AccountQuery.FindAccount(name)).account();
   }
 
   private AccountPage list(String pattern, int limit, String cursor) {
-    var query = new Query.ListAccounts(pattern, limit, cursor);
+    var query = new AccountQuery.ListAccounts(pattern, limit, cursor);
     return data.found(query).page();
   }
 
   private Answer session(String id) {
-    return data.answer(new Query.GetSession(id, "a-1"));
+    return data.answer(new AccountQuery.GetSession(id, "a-1"));
   }
 
   private void create(String id, String name, String guestId) {
     UniqueName unique = UniqueName.parse(name).orElseThrow();
-    decide(
-        new Operation.CreateAccount(
-            id, unique.shown(), unique.key(), Role.CUSTOMER, HASH, guestId, 5));
+    decide(new CreateAccount(id, unique.shown(), unique.key(), Role.CUSTOMER, HASH, guestId, 5));
   }
 
   private void end(String sessionId) {
     Hash128 hash = Session.endCallId(sessionId);
-    Operation end = new Operation.EndSession(sessionId, "a-1", 7);
+    Operation end = new EndSession(sessionId, "a-1", 7);
     own++;
     execute(
         new LogRecord(

@@ -4,16 +4,17 @@ import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.Author;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
-import grapevine.ordering.ThreadKind;
-import grapevine.ordering.Threads;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.messages.MarkRead;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.ThreadKind;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.state.ChangeListener;
 import grapevine.protocol.CallId;
 import grapevine.protocol.VectorTimestamp;
@@ -92,7 +93,7 @@ class ChangedKeysTest {
   void a_message_is_told_to_its_inbox_and_what_is_read_to_its_reader() {
     rows.make(
         "m",
-        new Operation.PostMessage(
+        new PostMessage(
             ThreadKind.DIRECT,
             Threads.between("a-ann", "a-bob"),
             BOBS_INBOX,
@@ -102,7 +103,7 @@ class ChangedKeysTest {
             "Lunch?",
             1_000));
     assertThat(told()).contains(Subjects.ofInbox(BOBS_INBOX));
-    rows.make("r", new Operation.MarkRead(BOBS_INBOX, List.of("m"), 2_000));
+    rows.make("r", new MarkRead(BOBS_INBOX, List.of("m"), 2_000));
     assertThat(told()).contains(Subjects.ofReads(BOBS_INBOX));
   }
 
@@ -127,6 +128,6 @@ class ChangedKeysTest {
   }
 
   private static long ofClaim(String key) {
-    return Subjects.ofFact(ForcedFacts.claimKey(Samples.orderId(key))).high();
+    return Subjects.ofFact(OrderFacts.claimKey(Samples.orderId(key))).high();
   }
 }

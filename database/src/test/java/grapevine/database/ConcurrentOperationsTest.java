@@ -8,8 +8,12 @@ import grapevine.common.SealedNames;
 import grapevine.database.GeneratedRecords.Side;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.OperationTypes;
 import grapevine.ordering.Query;
-import grapevine.ordering.state.Filing;
+import grapevine.ordering.accounts.EndSession;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OrderingState;
 import grapevine.ordering.state.RowsOnDisk;
@@ -41,7 +45,10 @@ class ConcurrentOperationsTest {
   void every_operation_has_a_generator() {
     assertThat(OperationKinds.all())
         .as("a generator in OperationKinds for each operation, and a query in Looks that shows it")
-        .containsExactlyInAnyOrderElementsOf(SealedNames.records(Operation.class));
+        .containsExactlyInAnyOrderElementsOf(
+            OperationTypes.ALL.stream()
+                .<Class<? extends Operation>>map(OperationType::type)
+                .toList());
   }
 
   /** A kind without a rule would be stored, but never have an effect. */
@@ -50,8 +57,8 @@ class ConcurrentOperationsTest {
     List<Class<? extends Operation>> without = new ArrayList<>(OperationKinds.all());
     without.removeIf(ConcurrentOperationsTest::hasRule);
     assertThat(without)
-        .as("no rule in ForcedRules or Filing; only the end of a session is found by its call id")
-        .containsExactly(Operation.EndSession.class);
+        .as("neither forced nor indexed; only the end of a session is found by its call id")
+        .containsExactly(EndSession.class);
   }
 
   private static boolean hasRule(Class<? extends Operation> kind) {
@@ -61,8 +68,8 @@ class ConcurrentOperationsTest {
       byte[] decided = state.decide(records.next(new Side(kind, true))).result().bytes();
       boolean isDecided =
           !(Json.readOwn(decided, ForcedResult.class) instanceof ForcedResult.NotUnderstood);
-      Filing filing = Filing.of(records.next(new Side(kind, false)));
-      if (isDecided || filing.kind() != OperationKind.IGNORED) {
+      IndexEntry indexEntry = IndexEntry.of(records.next(new Side(kind, false)));
+      if (isDecided || indexEntry.kind() != OperationKind.IGNORED) {
         return true;
       }
     }
@@ -164,7 +171,7 @@ class ConcurrentOperationsTest {
         random.nextInt(3) == 0 ? records.next(second, one.callId()) : records.next(second);
     List<List<LogRecord>> orders = new ArrayList<>();
     if (first.isForced() && second.isForced()) {
-      LogRecord causal = records.next(new Side(Operation.PlaceOrder.class, false), one.callId());
+      LogRecord causal = records.next(new Side(PlaceOrder.class, false), one.callId());
       orders.add(List.of(causal, one, other));
       orders.add(List.of(one, causal, other, one));
       orders.add(List.of(one, other, causal));

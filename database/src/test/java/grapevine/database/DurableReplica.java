@@ -1,6 +1,6 @@
 package grapevine.database;
 
-import grapevine.ordering.ProviderMode;
+import grapevine.ordering.places.ProviderMode;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;

@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.codec.WireCodec;
-import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.Operation;
+import grapevine.ordering.restaurants.SetStock;
+import grapevine.ordering.restaurants.StockFacts;
 import grapevine.ordering.state.Fact;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A damaged fact is mended by a peer that has the same, and by no other. */
 class FactRepairTest {
-  private static final String KEY = ForcedFacts.stockKey("r1");
+  private static final String KEY = StockFacts.stockKey("r1");
   private static final String DAMAGE =
       "UPDATE operation SET row = CAST(substr(row, 1, length(row) - 3) || x'07' || substr(row, -2) AS BLOB)"
           + " WHERE kind = 3 AND id = ";
@@ -142,7 +143,7 @@ class FactRepairTest {
   }
 
   private static void decide(ReplicaDatabase database, int f) {
-    Operation set = new Operation.SetStock("r1", "i1", f);
+    Operation set = new SetStock("r1", "i1", f);
     Samples.execute(database, forced(f, "k" + f, f, set));
     VectorTimestamp value = VectorTimestamp.ZERO.withForced(f);
     database.save(List.of(), new Timestamps(value, value, value, 0, 0, f, f));

@@ -6,17 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Basket;
-import grapevine.ordering.BasketLine;
-import grapevine.ordering.DishDetails;
-import grapevine.ordering.KitchenEdit;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.Query;
-import grapevine.ordering.QuoteRequest;
-import grapevine.ordering.QuotedLine;
-import grapevine.ordering.RestaurantSummary;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.Basket;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSummary;
+import grapevine.ordering.restaurants.SetFavourite;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,15 +37,15 @@ class FavouritesTest {
 
   @Test
   void favourites_are_listed_newest_first_and_the_newest_word_counts_whenever_it_came() {
-    make("3", 3, new Operation.SetFavourite(CUSTOMER, INDIAN, true, 1));
-    make("5", 5, new Operation.SetFavourite(CUSTOMER, THAI, true, 1));
-    make("4", 4, new Operation.SetFavourite("c-other", THAI, false, 1));
-    make("2", 2, new Operation.SetFavourite(CUSTOMER, INDIAN, false, 1));
-    make("6", 6, new Operation.SetFavourite(CUSTOMER, "closed-for-ever", true, 1));
+    make("3", 3, new SetFavourite(CUSTOMER, INDIAN, true, 1));
+    make("5", 5, new SetFavourite(CUSTOMER, THAI, true, 1));
+    make("4", 4, new SetFavourite("c-other", THAI, false, 1));
+    make("2", 2, new SetFavourite(CUSTOMER, INDIAN, false, 1));
+    make("6", 6, new SetFavourite(CUSTOMER, "closed-for-ever", true, 1));
     assertThat(favourites()).containsExactly(THAI, INDIAN);
-    make("7", 7, new Operation.SetFavourite(CUSTOMER, THAI, false, 1));
+    make("7", 7, new SetFavourite(CUSTOMER, THAI, false, 1));
     assertThat(favourites()).containsExactly(INDIAN);
-    make("8", 8, new Operation.SetFavourite(CUSTOMER, THAI, true, 1));
+    make("8", 8, new SetFavourite(CUSTOMER, THAI, true, 1));
     assertThat(favourites()).containsExactly(THAI, INDIAN);
   }
 
@@ -76,13 +79,13 @@ class FavouritesTest {
     DishDetails off = new DishDetails("Sides", "Pilau rice", 1, List.of(), List.of(), false);
     make("e", 9, new KitchenEdit.EditDish(INDIAN, "pilau-rice", off, 1));
     assertThat(basket().missing()).contains(new Basket.Missing("pilau-rice", "Pilau rice", null));
-    assertThat(data.answer(new Query.GetBasket(orderId("o"), "c-other")))
+    assertThat(data.answer(new OrderQuery.GetBasket(orderId("o"), "c-other")))
         .isInstanceOf(Answer.NotFound.class);
   }
 
   /** As a quote names them: those that must be chosen. */
   private List<String> choices() {
-    return data.found(new Query.GetMenu(INDIAN, 0)).menu().categories().stream()
+    return data.found(new RestaurantQuery.GetMenu(INDIAN, 0)).menu().categories().stream()
         .flatMap(category -> category.items().stream())
         .filter(item -> item.id().equals("chicken-tikka-masala"))
         .flatMap(item -> item.options().stream())
@@ -92,8 +95,8 @@ class FavouritesTest {
   }
 
   private void place(QuotedLine... lines) {
-    Operation.PlaceOrder order =
-        new Operation.PlaceOrder(
+    PlaceOrder order =
+        new PlaceOrder(
             orderId("o"),
             CUSTOMER,
             new Hash128(1, 2),
@@ -123,12 +126,12 @@ class FavouritesTest {
   }
 
   private List<String> favourites() {
-    return data.found(new Query.ListFavourites(CUSTOMER, 0)).page().items().stream()
+    return data.found(new RestaurantQuery.ListFavourites(CUSTOMER, 0)).page().items().stream()
         .map(RestaurantSummary::id)
         .toList();
   }
 
   private Basket basket() {
-    return data.found(new Query.GetBasket(orderId("o"), CUSTOMER)).basket();
+    return data.found(new OrderQuery.GetBasket(orderId("o"), CUSTOMER)).basket();
   }
 }

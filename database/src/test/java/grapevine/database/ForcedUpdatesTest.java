@@ -7,12 +7,19 @@ import static grapevine.database.Samples.record;
 import static grapevine.database.Samples.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.NameKind;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.UniqueName;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.RegisterName;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.SetStock;
+import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
@@ -63,8 +70,7 @@ class ForcedUpdatesTest {
           try (ReplicaDatabase database = Samples.open(directory.resolve(name))) {
             LogRecord order =
                 record(MemberId.FORCED, 2, "a", lamport, Samples.place("a", 2_000, 800));
-            Samples.execute(
-                database, forced(1, "stock", 1, new Operation.SetStock("r1", "i1", portions)));
+            Samples.execute(database, forced(1, "stock", 1, new SetStock("r1", "i1", portions)));
             if (isCausalFirst) {
               Samples.execute(database, causal);
             }
@@ -175,7 +181,7 @@ class ForcedUpdatesTest {
     long digest;
     try (ReplicaDatabase database = open("d", 2)) {
       for (long f = 1; f <= 20; f++) {
-        Operation.SetStock set = new Operation.SetStock("r1", "i" + f % 3, (int) f);
+        SetStock set = new SetStock("r1", "i" + f % 3, (int) f);
         Samples.execute(database, forced(f, "k" + f, f, set));
         save(database, f);
         database.pretendFull(true);
@@ -193,14 +199,15 @@ class ForcedUpdatesTest {
     try (ReplicaDatabase database = open("d", 2);
         QueryReader reader = database.newReader()) {
       assertThat(database.value().digest()).isEqualTo(digest);
-      assertThat(Samples.answer(reader, new Query.GetStock("r1", List.of("i0", "i1", "i2"))))
+      assertThat(
+              Samples.answer(reader, new RestaurantQuery.GetStock("r1", List.of("i0", "i1", "i2"))))
           .isEqualTo(
-              new Answer.FoundStock(
+              new RestaurantQuery.FoundStock(
                   "r1",
                   List.of(
-                      new Answer.StockLevel("i0", 18),
-                      new Answer.StockLevel("i1", 19),
-                      new Answer.StockLevel("i2", 20))));
+                      new RestaurantQuery.StockLevel("i0", 18),
+                      new RestaurantQuery.StockLevel("i1", 19),
+                      new RestaurantQuery.StockLevel("i2", 20))));
     }
   }
 
@@ -215,8 +222,8 @@ class ForcedUpdatesTest {
           database,
           record(OTHER, 2, "y", 1, Payload.of(grapevine.common.Json.bytes(name("Ann", "a")))));
       commit(database, 1);
-      assertThat(Samples.answer(reader, new Query.GetName(NameKind.ACCOUNT, "Ann")))
-          .isEqualTo(new Answer.FoundName(NameKind.ACCOUNT, "Ann", null));
+      assertThat(Samples.answer(reader, new AccountQuery.GetName(NameKind.ACCOUNT, "Ann")))
+          .isEqualTo(new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null));
       assertThat(database.value().decision(Samples.callId("y"))).isEmpty();
     }
   }
@@ -232,10 +239,10 @@ class ForcedUpdatesTest {
     Operation other =
         switch (random.nextInt(5)) {
           case 0 -> name("name" + random.nextInt(5), "owner" + random.nextInt(3));
-          case 1 -> new Operation.ClaimDelivery(Samples.orderId("k1"), "c" + random.nextInt(3));
-          case 2 -> new Operation.ReleaseDelivery(Samples.orderId("k1"), "c" + random.nextInt(3));
-          case 3 -> new Operation.SetStock("r1", "i1", random.nextInt(4));
-          default -> new Operation.IssueVoucher("V-" + random.nextInt(3), 100, 2);
+          case 1 -> new ClaimDelivery(Samples.orderId("k1"), "c" + random.nextInt(3));
+          case 2 -> new ReleaseDelivery(Samples.orderId("k1"), "c" + random.nextInt(3));
+          case 3 -> new SetStock("r1", "i1", random.nextInt(4));
+          default -> new IssueVoucher("V-" + random.nextInt(3), 100, 2);
         };
     boolean isOrder = origin.equals(ME) || random.nextBoolean();
     return isOrder ? record(origin, n, key, lamport, place) : forced(n, key, lamport, other);
@@ -253,13 +260,12 @@ class ForcedUpdatesTest {
   }
 
   private static Operation name(String name, String owner) {
-    return new Operation.RegisterName(
-        NameKind.ACCOUNT, UniqueName.parse(name).orElseThrow(), owner);
+    return new RegisterName(NameKind.ACCOUNT, UniqueName.parse(name).orElseThrow(), owner);
   }
 
-  private static grapevine.ordering.Order order(QueryReader reader) {
-    Query<?> query = new Query.GetOrder(Samples.orderId("a"), Samples.CUSTOMER);
-    return ((Answer.FoundOrder) Samples.answer(reader, query)).order();
+  private static grapevine.ordering.orders.Order order(QueryReader reader) {
+    Query<?> query = new OrderQuery.GetOrder(Samples.orderId("a"), Samples.CUSTOMER);
+    return ((OrderQuery.FoundOrder) Samples.answer(reader, query)).order();
   }
 
   private ReplicaDatabase open(String name, int recentMax) {

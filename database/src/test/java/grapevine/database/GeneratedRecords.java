@@ -2,7 +2,9 @@ package grapevine.database;
 
 import grapevine.common.Json;
 import grapevine.ordering.Operation;
-import grapevine.ordering.state.Filing;
+import grapevine.ordering.accounts.EndSession;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.OperationKind;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -40,8 +42,8 @@ final class GeneratedRecords {
     boolean isUsual() {
       LogRecord causal = new GeneratedRecords(new SplittableRandom(1)).next(new Side(kind, false));
       boolean isNeverForced =
-          kind == Operation.EndSession.class || Filing.of(causal).kind() != OperationKind.IGNORED;
-      return kind == Operation.PlaceOrder.class || isForced != isNeverForced;
+          kind == EndSession.class || IndexEntry.of(causal).kind() != OperationKind.IGNORED;
+      return kind == PlaceOrder.class || isForced != isNeverForced;
     }
   }
 
@@ -61,7 +63,7 @@ final class GeneratedRecords {
 
   LogRecord next(Side side) {
     CallId call =
-        side.kind == Operation.EndSession.class
+        side.kind == EndSession.class
             ? Universe.endOf(universe.pick(Universe.SESSIONS))
             : universe.pick(Universe.CALLS);
     return next(side, call);

@@ -11,28 +11,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Author;
-import grapevine.ordering.BasketLine;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.DeliveryTerms.Band;
-import grapevine.ordering.DishDetails;
-import grapevine.ordering.Kitchen;
-import grapevine.ordering.KitchenDish;
-import grapevine.ordering.KitchenEdit;
-import grapevine.ordering.Menu;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.Query;
-import grapevine.ordering.Quote;
-import grapevine.ordering.QuoteIssue;
-import grapevine.ordering.QuoteIssue.Code;
-import grapevine.ordering.QuoteRequest;
-import grapevine.ordering.RestaurantSort;
-import grapevine.ordering.RestaurantSummary;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.Quote;
+import grapevine.ordering.orders.QuoteIssue;
+import grapevine.ordering.orders.QuoteIssue.Code;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.DeliveryTerms.Band;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.Kitchen;
+import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSort;
+import grapevine.ordering.restaurants.RestaurantSummary;
+import grapevine.ordering.reviews.WriteReview;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -195,29 +197,29 @@ class KitchenAnswersTest {
   void an_order_keeps_the_prices_that_it_was_placed_at() {
     make("o", Samples.order("o", Service.COLLECTION, 5));
     make("e", edit(details("X", "Y", 77)));
-    assertThat(data.found(new Query.GetOrder(orderId("o"), CUSTOMER)).order().totalPence())
+    assertThat(data.found(new OrderQuery.GetOrder(orderId("o"), CUSTOMER)).order().totalPence())
         .isEqualTo(900);
   }
 
   @Test
   void only_who_runs_it_sees_what_is_set() {
     Viewer stranger = new Viewer("c", "a", Role.RESTAURANT);
-    assertThat(data.answer(new Query.GetKitchen(RESTAURANT, stranger)))
+    assertThat(data.answer(new RestaurantQuery.GetKitchen(RESTAURANT, stranger)))
         .isInstanceOfSatisfying(
             Answer.Invalid.class, answer -> assertThat(answer.code()).isEqualTo("NOT_ALLOWED"));
-    assertThat(data.answer(new Query.GetKitchen("nobody", OPERATOR)))
+    assertThat(data.answer(new RestaurantQuery.GetKitchen("nobody", OPERATOR)))
         .isInstanceOf(Answer.NotFound.class);
   }
 
   @Test
   void lists_are_rated_by_reviews_and_sorted_by_them() {
     Author ann = new Author(CUSTOMER, null, null);
-    make("1", new Operation.WriteReview(orderId("a"), "dh1-3le-thai", ann, 4, null, 1));
-    make("2", new Operation.WriteReview(orderId("b"), RESTAURANT, ann, 5, null, 1));
+    make("1", new WriteReview(orderId("a"), "dh1-3le-thai", ann, 4, null, 1));
+    make("2", new WriteReview(orderId("b"), RESTAURANT, ann, 5, null, 1));
     assertThat(listed(RestaurantSort.RATING, null, false))
         .extracting(RestaurantSummary::id)
         .startsWith(RESTAURANT, "dh1-3le-thai");
-    make("3", new Operation.WriteReview(orderId("b"), RESTAURANT, ann, 1, null, 1));
+    make("3", new WriteReview(orderId("b"), RESTAURANT, ann, 1, null, 1));
     List<RestaurantSummary> now = listed(RestaurantSort.RATING, null, false);
     assertThat(now).extracting(RestaurantSummary::id).startsWith("dh1-3le-thai", RESTAURANT);
     assertThat(now).extracting(RestaurantSummary::rating).startsWith(4.0, 1.0, null);
@@ -266,8 +268,8 @@ class KitchenAnswersTest {
   }
 
   private static Kitchen kitchen(QueryReader from) {
-    Answer answer = answer(from, new Query.GetKitchen(RESTAURANT, OPERATOR));
-    return ((Answer.FoundKitchen) answer).kitchen();
+    Answer answer = answer(from, new RestaurantQuery.GetKitchen(RESTAURANT, OPERATOR));
+    return ((RestaurantQuery.FoundKitchen) answer).kitchen();
   }
 
   private KitchenDish dish(String id) {
@@ -275,7 +277,7 @@ class KitchenAnswersTest {
   }
 
   private Menu menu() {
-    return data.found(new Query.GetMenu(RESTAURANT, EVENING)).menu();
+    return data.found(new RestaurantQuery.GetMenu(RESTAURANT, EVENING)).menu();
   }
 
   private Optional<Menu.Item> item(String id) {
@@ -294,11 +296,11 @@ class KitchenAnswersTest {
   }
 
   private Quote quote(BasketLine line) {
-    return data.found(new Query.GetQuote(request(line), EVENING)).quote();
+    return data.found(new OrderQuery.GetQuote(request(line), EVENING)).quote();
   }
 
-  private Answer.Prepared prepared(BasketLine line) {
-    var query = new Query.PrepareOrder(orderId("p"), CUSTOMER, request(line), EVENING, false);
+  private OrderQuery.Prepared prepared(BasketLine line) {
+    var query = new OrderQuery.PrepareOrder(orderId("p"), CUSTOMER, request(line), EVENING, false);
     return data.found(query);
   }
 
@@ -307,7 +309,7 @@ class KitchenAnswersTest {
   }
 
   private RestaurantSummary restaurant(long atMillis) {
-    return data.found(new Query.GetRestaurant(RESTAURANT, atMillis)).restaurant();
+    return data.found(new RestaurantQuery.GetRestaurant(RESTAURANT, atMillis)).restaurant();
   }
 
   private List<String> found(String words, boolean openNow) {
@@ -318,7 +320,7 @@ class KitchenAnswersTest {
 
   private List<RestaurantSummary> listed(RestaurantSort sort, String words, boolean openNow) {
     var query =
-        new Query.FindRestaurants(
+        new RestaurantQuery.FindRestaurants(
             new Postcode("DH1 3LE"), null, words, openNow, sort, 100, null, EVENING);
     return data.found(query).page().items();
   }

@@ -1,12 +1,13 @@
 package grapevine.database;
 
 import grapevine.database.OperationKinds.Generator;
-import grapevine.ordering.DeliveryTerms;
-import grapevine.ordering.DishDetails;
-import grapevine.ordering.KitchenEdit;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.RestaurantProfile;
+import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.SetFavourite;
 import java.util.List;
 import java.util.Map;
 
@@ -58,9 +59,9 @@ final class KitchenKinds {
                 some.millis()));
     addProfiles(all);
     all.put(
-        Operation.SetFavourite.class,
+        SetFavourite.class,
         (some, call) ->
-            new Operation.SetFavourite(
+            new SetFavourite(
                 some.pick(Universe.CUSTOMERS), restaurant(some), some.chance(0.6), some.millis()));
   }
 

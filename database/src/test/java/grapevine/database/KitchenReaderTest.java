@@ -6,15 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.KitchenEdit;
 import grapevine.ordering.Operation;
-import grapevine.ordering.answer.KitchenReader;
 import grapevine.ordering.answer.RestaurantMemory;
 import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.restaurants.RestaurantKeys;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.Filing;
-import grapevine.ordering.state.KitchenFiling;
-import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.ReadView;
 import grapevine.ordering.state.RecentRows;
@@ -76,13 +75,14 @@ class KitchenReaderTest {
   private static OperationRow pause(
       long sequence, String key, String says, long until, long lamport) {
     Operation pause = new KitchenEdit.SetPause(says, until, 1);
-    Filing filing =
-        new Filing(
-            OperationKind.PAUSE,
-            KitchenFiling.register(OperationKind.PAUSE, RESTAURANT),
-            KitchenFiling.editsOf(RESTAURANT),
+    IndexEntry indexEntry =
+        new IndexEntry(
+            KitchenEdit.SetPause.KIND,
+            KitchenEdit.SetPause.KIND.register(RESTAURANT),
+            RestaurantKeys.editsOf(RESTAURANT),
             lamport);
     Payload body = Payload.of(Json.bytes(pause));
-    return new OperationRow(sequence, callId(key), filing, lamport, 0, body, new Dot(ME, sequence));
+    return new OperationRow(
+        sequence, callId(key), indexEntry, lamport, 0, body, new Dot(ME, sequence));
   }
 }

@@ -5,20 +5,30 @@ import static grapevine.database.Samples.forced;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.BasketLine;
-import grapevine.ordering.Menu;
-import grapevine.ordering.NameKind;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderStatus;
-import grapevine.ordering.Query;
-import grapevine.ordering.Quote;
-import grapevine.ordering.QuoteIssue;
-import grapevine.ordering.QuoteIssue.Code;
-import grapevine.ordering.QuoteRequest;
-import grapevine.ordering.RaiseLevel;
 import grapevine.ordering.Service;
-import grapevine.ordering.UniqueName;
-import grapevine.ordering.VoucherUse;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.RegisterName;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Quote;
+import grapevine.ordering.orders.QuoteIssue;
+import grapevine.ordering.orders.QuoteIssue.Code;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.SetStock;
+import grapevine.ordering.vouchers.GetVoucher;
+import grapevine.ordering.vouchers.IssueVoucher;
+import grapevine.ordering.vouchers.VoucherUse;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.VectorTimestamp;
@@ -43,26 +53,26 @@ class LimitedBasketTest {
   @Test
   void a_menu_shows_how_many_portions_are_left_of_what_is_limited() {
     assertThat(rice().portionsLeft()).isNull();
-    decide(new Operation.SetStock(RESTAURANT, "pilau-rice", 2));
+    decide(new SetStock(RESTAURANT, "pilau-rice", 2));
     assertThat(rice().portionsLeft()).isEqualTo(2);
     assertThat(rice().inStock()).isTrue();
-    decide(new Operation.SetStock(RESTAURANT, "pilau-rice", 0));
+    decide(new SetStock(RESTAURANT, "pilau-rice", 0));
     assertThat(rice().portionsLeft()).isZero();
     assertThat(rice().inStock()).isFalse();
-    decide(new Operation.SetStock(RESTAURANT, "pilau-rice", null));
+    decide(new SetStock(RESTAURANT, "pilau-rice", null));
     assertThat(rice().portionsLeft()).isNull();
     assertThat(rice().inStock()).isTrue();
   }
 
   @Test
   void a_quote_says_what_is_sold_out_counting_all_lines_of_one_dish() {
-    decide(new Operation.SetStock(RESTAURANT, "pilau-rice", 3));
+    decide(new SetStock(RESTAURANT, "pilau-rice", 3));
     assertThat(quote(null, 3).orderable()).isTrue();
     Quote tooMany = quote(null, 2, 2, 1);
     assertThat(tooMany.issues())
         .containsExactly(new QuoteIssue(Code.SOLD_OUT, "/lines/1/itemId", "only 3 left"));
     assertThat(tooMany.lines()).hasSize(3);
-    decide(new Operation.SetStock(RESTAURANT, "pilau-rice", 0));
+    decide(new SetStock(RESTAURANT, "pilau-rice", 0));
     assertThat(quote(null, 1).issues()).extracting(QuoteIssue::code).containsExactly(Code.SOLD_OUT);
   }
 
@@ -71,28 +81,28 @@ class LimitedBasketTest {
     assertThat(quote("lucky", 1).issues())
         .extracting(QuoteIssue::code)
         .containsExactly(Code.VOUCHER_UNKNOWN);
-    decide(new Operation.IssueVoucher("LUCKY", 100, 1));
-    assertThat(data.answer(new Query.GetVoucher(" lucky ")))
-        .isEqualTo(new Answer.FoundVoucher("LUCKY", false, 100, 1, 0));
+    decide(new IssueVoucher("LUCKY", 100, 1));
+    assertThat(data.answer(new GetVoucher(" lucky ")))
+        .isEqualTo(new GetVoucher.FoundVoucher("LUCKY", false, 100, 1, 0));
     Quote quote = quote("lucky", 1);
     assertThat(quote.discountPence()).isEqualTo(100);
     assertThat(quote.totalPence()).isEqualTo(quote.subtotalPence() - 100);
     place("k", quote, "lucky");
-    Quote shown = data.found(new Query.GetQuote(basket("LUCKY", 1), EVENING)).quote();
+    Quote shown = data.found(new OrderQuery.GetQuote(basket("LUCKY", 1), EVENING)).quote();
     assertThat(shown.issues()).extracting(QuoteIssue::code).containsExactly(Code.VOUCHER_USED_UP);
     assertThat(shown.discountPence()).isZero();
     // If the use comes back before the order is decided, the order must have the discount.
     assertThat(prepared(basket("LUCKY", 1)).quote()).isEqualTo(quote.with(shown.issues().get(0)));
-    assertThat(data.answer(new Query.GetVoucher("LUCKY")))
-        .isEqualTo(new Answer.FoundVoucher("LUCKY", false, 100, 1, 1));
+    assertThat(data.answer(new GetVoucher("LUCKY")))
+        .isEqualTo(new GetVoucher.FoundVoucher("LUCKY", false, 100, 1, 1));
   }
 
   @Test
   void a_built_in_voucher_is_known_as_such_and_limits_nothing() {
-    decide(new Operation.SetStock("another", "dish", 1));
-    assertThat(data.answer(new Query.GetVoucher("freedel")))
-        .isEqualTo(new Answer.FoundVoucher("FREEDEL", true, 0, 0, 0));
-    assertThat(data.answer(new Query.GetVoucher("NONSENSE"))).isInstanceOf(Answer.NotFound.class);
+    decide(new SetStock("another", "dish", 1));
+    assertThat(data.answer(new GetVoucher("freedel")))
+        .isEqualTo(new GetVoucher.FoundVoucher("FREEDEL", true, 0, 0, 0));
+    assertThat(data.answer(new GetVoucher("NONSENSE"))).isInstanceOf(Answer.NotFound.class);
     assertThat(prepared(basket("FIVER", 1)).mustBeForced()).isFalse();
   }
 
@@ -103,7 +113,7 @@ class LimitedBasketTest {
     assertThat(prepared(welcome).voucherUse()).isNull();
     assertThat(prepared(welcome).mustBeForced()).isFalse();
     decide(new RaiseLevel(2));
-    Answer.Prepared prepared = prepared(welcome);
+    OrderQuery.Prepared prepared = prepared(welcome);
     assertThat(prepared.voucherUse()).isEqualTo(new VoucherUse(null, 1));
     assertThat(prepared.mustBeForced()).isTrue();
     assertThat(prepared(basket("FIVER", 20)).voucherUse()).isEqualTo(new VoucherUse(100, null));
@@ -114,19 +124,19 @@ class LimitedBasketTest {
         .extracting(QuoteIssue::code)
         .containsExactly(Code.VOUCHER_USED_UP);
     var another =
-        new Query.PrepareOrder(Samples.orderId("other"), "g-bob", welcome, EVENING, false);
+        new OrderQuery.PrepareOrder(Samples.orderId("other"), "g-bob", welcome, EVENING, false);
     assertThat(data.found(another).quote().orderable()).isTrue();
   }
 
   @Test
   void a_basket_that_is_limited_in_anything_has_to_be_decided_in_one_order() {
     assertThat(prepared(basket(null, 1)).mustBeForced()).isFalse();
-    decide(new Operation.SetStock("another", "pilau-rice", 1));
+    decide(new SetStock("another", "pilau-rice", 1));
     assertThat(prepared(basket(null, 1)).mustBeForced()).isFalse();
-    decide(new Operation.SetStock(RESTAURANT, "pilau-rice", 0));
+    decide(new SetStock(RESTAURANT, "pilau-rice", 0));
     assertThat(prepared(basket(null, 1)).mustBeForced()).isTrue();
-    decide(new Operation.SetStock(RESTAURANT, "pilau-rice", null));
-    decide(new Operation.IssueVoucher("LUCKY", 100, 1));
+    decide(new SetStock(RESTAURANT, "pilau-rice", null));
+    decide(new IssueVoucher("LUCKY", 100, 1));
     assertThat(prepared(basket("lucky", 1)).mustBeForced()).isTrue();
     assertThat(prepared(basket(null, 1)).mustBeForced()).isFalse();
   }
@@ -134,10 +144,10 @@ class LimitedBasketTest {
   /** Whatever is limited by now: the call id has been decided, be it refused. */
   @Test
   void a_retry_goes_where_the_first_try_was_decided() {
-    decide(new Operation.SetStock(RESTAURANT, "pilau-rice", 0));
+    decide(new SetStock(RESTAURANT, "pilau-rice", 0));
     String key = "other";
     decide(key, placement(key, quote(null, 1), null));
-    decide(new Operation.SetStock(RESTAURANT, "pilau-rice", null));
+    decide(new SetStock(RESTAURANT, "pilau-rice", null));
     assertThat(prepared(basket(null, 1)).existing()).isNull();
     assertThat(prepared(basket(null, 1)).mustBeForced()).isTrue();
   }
@@ -146,7 +156,7 @@ class LimitedBasketTest {
   @Test
   void an_order_that_is_there_is_told_before_anything_is_decided() {
     Quote quote = quote(null, 1);
-    decide(new Operation.SetStock(RESTAURANT, "pilau-rice", 5));
+    decide(new SetStock(RESTAURANT, "pilau-rice", 5));
     place("other", quote, null);
     assertThat(prepared(basket(null, 1)).existing()).isNotNull();
   }
@@ -154,35 +164,39 @@ class LimitedBasketTest {
   @Test
   void names_claims_and_stock_are_told() {
     UniqueName name = UniqueName.parse("Ann Lee").orElseThrow();
-    decide(new Operation.RegisterName(NameKind.ACCOUNT, name, "g-ann"));
-    assertThat(data.answer(new Query.GetName(NameKind.ACCOUNT, " ANN  lee")))
-        .isEqualTo(new Answer.FoundName(NameKind.ACCOUNT, "Ann Lee", "g-ann"));
-    assertThat(data.answer(new Query.GetName(NameKind.RESTAURANT, "ANN")))
-        .isEqualTo(new Answer.FoundName(NameKind.RESTAURANT, "ANN", null));
-    assertThat(data.answer(new Query.GetName(NameKind.ACCOUNT, "a/b")))
+    decide(new RegisterName(NameKind.ACCOUNT, name, "g-ann"));
+    assertThat(data.answer(new AccountQuery.GetName(NameKind.ACCOUNT, " ANN  lee")))
+        .isEqualTo(new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann Lee", "g-ann"));
+    assertThat(data.answer(new AccountQuery.GetName(NameKind.RESTAURANT, "ANN")))
+        .isEqualTo(new AccountQuery.FoundName(NameKind.RESTAURANT, "ANN", null));
+    assertThat(data.answer(new AccountQuery.GetName(NameKind.ACCOUNT, "a/b")))
         .isInstanceOf(Answer.Invalid.class);
 
-    assertThat(data.answer(new Query.GetClaim(Samples.orderId("k"))))
+    assertThat(data.answer(new DeliveryQuery.GetClaim(Samples.orderId("k"))))
         .isInstanceOf(Answer.NotFound.class);
     place("k", quote(null, 1), null);
     String orderId = Samples.orderId("k");
     assertThat(claim(orderId)).isNull();
-    decide(new Operation.ClaimDelivery(orderId, "g-bob"));
+    decide(new ClaimDelivery(orderId, "g-bob"));
     assertThat(claim(orderId)).isEqualTo("g-bob");
-    decide(new Operation.ReleaseDelivery(orderId, "g-bob"));
+    decide(new ReleaseDelivery(orderId, "g-bob"));
     assertThat(claim(orderId)).isNull();
 
-    decide(new Operation.SetStock("r", "a", 1));
-    decide(new Operation.SetStock("r", "b", 2));
-    Answer.StockLevel one = new Answer.StockLevel("a", 1);
-    assertThat(data.answer(new Query.GetStock("r", List.of())))
-        .isEqualTo(new Answer.FoundStock("r", List.of(one, new Answer.StockLevel("b", 2))));
-    assertThat(data.answer(new Query.GetStock("r", List.of("c", "a"))))
-        .isEqualTo(new Answer.FoundStock("r", List.of(new Answer.StockLevel("c", null), one)));
+    decide(new SetStock("r", "a", 1));
+    decide(new SetStock("r", "b", 2));
+    RestaurantQuery.StockLevel one = new RestaurantQuery.StockLevel("a", 1);
+    assertThat(data.answer(new RestaurantQuery.GetStock("r", List.of())))
+        .isEqualTo(
+            new RestaurantQuery.FoundStock(
+                "r", List.of(one, new RestaurantQuery.StockLevel("b", 2))));
+    assertThat(data.answer(new RestaurantQuery.GetStock("r", List.of("c", "a"))))
+        .isEqualTo(
+            new RestaurantQuery.FoundStock(
+                "r", List.of(new RestaurantQuery.StockLevel("c", null), one)));
   }
 
   private Menu.Item rice() {
-    Answer.FoundMenu found = data.found(new Query.GetMenu(RESTAURANT, EVENING));
+    RestaurantQuery.FoundMenu found = data.found(new RestaurantQuery.GetMenu(RESTAURANT, EVENING));
     return found.menu().categories().stream()
         .flatMap(category -> category.items().stream())
         .filter(item -> item.id().equals("pilau-rice"))
@@ -200,18 +214,19 @@ class LimitedBasketTest {
 
   private Quote quote(String voucher, int... quantities) {
     QuoteRequest basket = basket(voucher, quantities);
-    Quote quote = data.found(new Query.GetQuote(basket, EVENING)).quote();
+    Quote quote = data.found(new OrderQuery.GetQuote(basket, EVENING)).quote();
     assertThat(prepared(basket).quote()).isEqualTo(quote);
     return quote;
   }
 
-  private Answer.Prepared prepared(QuoteRequest basket) {
-    var query = new Query.PrepareOrder(Samples.orderId("other"), CUSTOMER, basket, EVENING, false);
+  private OrderQuery.Prepared prepared(QuoteRequest basket) {
+    var query =
+        new OrderQuery.PrepareOrder(Samples.orderId("other"), CUSTOMER, basket, EVENING, false);
     return data.found(query);
   }
 
   private String claim(String orderId) {
-    Answer.FoundClaim claim = data.found(new Query.GetClaim(orderId));
+    DeliveryQuery.FoundClaim claim = data.found(new DeliveryQuery.GetClaim(orderId));
     assertThat(claim.service()).isEqualTo(Service.COLLECTION);
     assertThat(claim.status()).isEqualTo(OrderStatus.PLACED);
     return claim.courier();
@@ -228,7 +243,7 @@ class LimitedBasketTest {
 
   private static Operation placement(
       String key, Quote quote, String voucher, VoucherUse voucherUse) {
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         Samples.orderId(key),
         CUSTOMER,
         Samples.callHash(key),

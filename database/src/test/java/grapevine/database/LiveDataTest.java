@@ -8,34 +8,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.BasketLine;
-import grapevine.ordering.HygieneRating;
-import grapevine.ordering.KitchenEdit;
-import grapevine.ordering.Menu;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.PostcodePlace;
-import grapevine.ordering.ProviderFact;
-import grapevine.ordering.ProviderFact.AreaLoaded;
-import grapevine.ordering.ProviderFact.AreaWanted;
-import grapevine.ordering.ProviderFact.PostcodeResolved;
-import grapevine.ordering.ProviderFact.PostcodeWanted;
-import grapevine.ordering.ProviderFact.RatingsLoaded;
-import grapevine.ordering.ProviderFact.RatingsWanted;
-import grapevine.ordering.ProviderFact.RestaurantFound;
-import grapevine.ordering.ProviderMode;
 import grapevine.ordering.Query;
-import grapevine.ordering.Quote;
-import grapevine.ordering.QuoteIssue;
-import grapevine.ordering.QuoteIssue.Code;
-import grapevine.ordering.QuoteRequest;
-import grapevine.ordering.RestaurantPage;
-import grapevine.ordering.RestaurantSort;
-import grapevine.ordering.RestaurantSummary;
 import grapevine.ordering.Service;
-import grapevine.ordering.Tile;
-import grapevine.ordering.answer.ProviderWants;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.Quote;
+import grapevine.ordering.orders.QuoteIssue;
+import grapevine.ordering.orders.QuoteIssue.Code;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.places.HygieneRating;
+import grapevine.ordering.places.PlaceQuery;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.PostcodePlace;
+import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.places.ProviderFact.AreaLoaded;
+import grapevine.ordering.places.ProviderFact.AreaWanted;
+import grapevine.ordering.places.ProviderFact.PostcodeResolved;
+import grapevine.ordering.places.ProviderFact.PostcodeWanted;
+import grapevine.ordering.places.ProviderFact.RatingsLoaded;
+import grapevine.ordering.places.ProviderFact.RatingsWanted;
+import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.ProviderWants;
+import grapevine.ordering.places.Tile;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantPage;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSort;
+import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import java.nio.file.Path;
@@ -94,7 +97,12 @@ class LiveDataTest {
     assertThat(placed).extracting(RestaurantSummary::id).contains(open);
     assertThat(summary(open).name()).endsWith(", " + FAR.text());
     Menu.Item dish =
-        data.found(new Query.GetMenu(open, NOW)).menu().categories().get(0).items().get(0);
+        data.found(new RestaurantQuery.GetMenu(open, NOW))
+            .menu()
+            .categories()
+            .get(0)
+            .items()
+            .get(0);
     QuoteRequest request =
         new QuoteRequest(
             open,
@@ -109,7 +117,7 @@ class LiveDataTest {
     make(new KitchenEdit.SetPause(open, NOW + 1, NOW));
     assertThat(summary(open).openNow()).isFalse();
     for (String nobodys : List.of("ze1-0aa-nothing", "ze1-0ab-burger", "ze1-burger", "burger")) {
-      assertThat(data.answer(new Query.GetRestaurant(nobodys, NOW)))
+      assertThat(data.answer(new RestaurantQuery.GetRestaurant(nobodys, NOW)))
           .isInstanceOf(Answer.NotFound.class);
     }
   }
@@ -118,7 +126,7 @@ class LiveDataTest {
   void a_loaded_area_shows_real_restaurants_with_demo_menus() {
     loadDurham(NOW);
     Answer answer = data.answer(find(DURHAM));
-    assertThat(answer).isInstanceOf(Answer.FoundRestaurants.class);
+    assertThat(answer).isInstanceOf(RestaurantQuery.FoundRestaurants.class);
     assertThat(page(answer).attributions()).hasSize(3);
     assertThat(page(answer).items()).extracting(RestaurantSummary::id).containsExactly(ANN, BOB);
     RestaurantSummary ann = page(answer).items().get(0);
@@ -128,7 +136,7 @@ class LiveDataTest {
     assertThat(ann.rating()).isNull();
     assertThat(ann.cuisines()).containsExactly("indian");
     assertThat(ann.fetchedAt()).isEqualTo("2026-11-21T19:00:00.000Z");
-    Menu menu = data.found(new Query.GetMenu(ANN, NOW)).menu();
+    Menu menu = data.found(new RestaurantQuery.GetMenu(ANN, NOW)).menu();
     assertThat(menu.demo()).isTrue();
     assertThat(menu.categories()).isNotEmpty();
   }
@@ -137,7 +145,13 @@ class LiveDataTest {
   void a_real_restaurant_is_quoted_edited_and_unknown_like_any_other() {
     loadDurham(NOW);
     String dish =
-        data.found(new Query.GetMenu(ANN, NOW)).menu().categories().get(0).items().get(0).id();
+        data.found(new RestaurantQuery.GetMenu(ANN, NOW))
+            .menu()
+            .categories()
+            .get(0)
+            .items()
+            .get(0)
+            .id();
     QuoteRequest request =
         new QuoteRequest(
             ANN,
@@ -151,7 +165,7 @@ class LiveDataTest {
     assertThat(quote(request).orderable()).isFalse();
     make(new KitchenEdit.SetPause(ANN, NOW + 1, NOW));
     assertThat(summary(ANN).openNow()).isFalse();
-    assertThat(data.answer(new Query.GetRestaurant("osm-node-404", NOW)))
+    assertThat(data.answer(new RestaurantQuery.GetRestaurant("osm-node-404", NOW)))
         .isInstanceOf(Answer.NotFound.class);
   }
 
@@ -198,10 +212,10 @@ class LiveDataTest {
     loadDurham(NOW - TimeUnit.DAYS.toMillis(7));
     try (ReplicaDatabase offline = Samples.open(directory.resolve("two"));
         QueryReader there = offline.newReader()) {
-      assertThat(answer(there, find(DURHAM))).isInstanceOf(Answer.FoundRestaurants.class);
+      assertThat(answer(there, find(DURHAM))).isInstanceOf(RestaurantQuery.FoundRestaurants.class);
       assertThat(answer(there, find(FAR))).isInstanceOf(Answer.NotFound.class);
-      Answer resolved = answer(there, new Query.GetPostcode(DURHAM, NOW));
-      assertThat(((Answer.FoundPostcode) resolved).place().degraded()).isFalse();
+      Answer resolved = answer(there, new PlaceQuery.GetPostcode(DURHAM, NOW));
+      assertThat(((PlaceQuery.FoundPostcode) resolved).place().degraded()).isFalse();
     }
   }
 
@@ -218,7 +232,7 @@ class LiveDataTest {
                         missing -> assertThat(missing.code()).isEqualTo("PROVIDER_UNAVAILABLE")));
     make(postcode(FAR, 54.768, -1.574, NOW));
     assertThat(page(data.answer(find(FAR))).items()).hasSize(2);
-    PostcodePlace place = data.found(new Query.GetPostcode(FAR, NOW)).place();
+    PostcodePlace place = data.found(new PlaceQuery.GetPostcode(FAR, NOW)).place();
     assertThat(place.latitude()).isEqualTo(54.768);
     assertThat(place.precision()).isEqualTo("postcode");
     assertThat(place.addresses()).containsExactly("1 Stockton Road");
@@ -229,7 +243,7 @@ class LiveDataTest {
 
   @Test
   void a_postcode_that_is_at_no_place_is_unknown_and_nobody_is_asked() {
-    assertThat(data.answer(new Query.GetPostcode(new Postcode("GIR 0AA"), NOW)))
+    assertThat(data.answer(new PlaceQuery.GetPostcode(new Postcode("GIR 0AA"), NOW)))
         .isInstanceOfSatisfying(
             Answer.NotFound.class,
             missing -> assertThat(missing.code()).isEqualTo("POSTCODE_UNKNOWN"));
@@ -262,7 +276,7 @@ class LiveDataTest {
       assertThat(wants.isMet(RatingsWanted.now(TILE, NOW), NOW)).isFalse();
       make(new RatingsLoaded(TILE, NOW));
       assertThat(wants.isMet(RatingsWanted.now(TILE, NOW), NOW)).isTrue();
-      assertThat(data.answer(find(DURHAM))).isInstanceOf(Answer.FoundRestaurants.class);
+      assertThat(data.answer(find(DURHAM))).isInstanceOf(RestaurantQuery.FoundRestaurants.class);
       assertThat(wants.isMet(RatingsWanted.now(TILE, NOW), NOW + day)).isFalse();
     }
   }
@@ -280,7 +294,8 @@ class LiveDataTest {
     assertThat(page(data.answer(find(DURHAM, 1, real))).items())
         .extracting(RestaurantSummary::id)
         .containsExactly(BOB);
-    assertThat(data.answer(find(FAR, 1, real))).isNotInstanceOf(Answer.FoundRestaurants.class);
+    assertThat(data.answer(find(FAR, 1, real)))
+        .isNotInstanceOf(RestaurantQuery.FoundRestaurants.class);
     assertThat(data.answer(find(DURHAM, 1, "x" + real)))
         .isInstanceOfSatisfying(
             Answer.Invalid.class,
@@ -316,9 +331,9 @@ class LiveDataTest {
       for (Query<?> query :
           List.of(
               find(DURHAM),
-              new Query.GetRestaurant(ANN, NOW),
-              new Query.GetPostcode(DURHAM, NOW),
-              new Query.ListPostcodes("DH", 100))) {
+              new RestaurantQuery.GetRestaurant(ANN, NOW),
+              new PlaceQuery.GetPostcode(DURHAM, NOW),
+              new PlaceQuery.ListPostcodes("DH", 100))) {
         assertThat(answer(there, query)).as("%s", query).isEqualTo(data.answer(query));
       }
       assertThat(second.value().digest()).isEqualTo(data.database().value().digest());
@@ -326,7 +341,7 @@ class LiveDataTest {
   }
 
   private List<Postcode> listed(String prefix) {
-    return data.found(new Query.ListPostcodes(prefix, 20)).items();
+    return data.found(new PlaceQuery.ListPostcodes(prefix, 20)).items();
   }
 
   private void loadDurham(long fetchedAt) {
@@ -370,21 +385,21 @@ class LiveDataTest {
   }
 
   private static Query<?> find(Postcode postcode, int limit, String cursor) {
-    return new Query.FindRestaurants(
+    return new RestaurantQuery.FindRestaurants(
         postcode, null, null, false, RestaurantSort.DISTANCE, limit, cursor, NOW);
   }
 
   private static RestaurantPage page(Answer answer) {
     Answer now = answer instanceof Answer.Awaiting awaiting ? awaiting.answer() : answer;
-    return ((Answer.FoundRestaurants) now).page();
+    return ((RestaurantQuery.FoundRestaurants) now).page();
   }
 
   private RestaurantSummary summary(String id) {
-    return data.found(new Query.GetRestaurant(id, NOW)).restaurant();
+    return data.found(new RestaurantQuery.GetRestaurant(id, NOW)).restaurant();
   }
 
   private Quote quote(QuoteRequest request) {
-    return data.found(new Query.GetQuote(request, NOW)).quote();
+    return data.found(new OrderQuery.GetQuote(request, NOW)).quote();
   }
 
   private static LogRecord of(long n, long stamp, ProviderFact fact) {

@@ -1,20 +1,27 @@
 package grapevine.database;
 
-import grapevine.ordering.BasketLine;
-import grapevine.ordering.BusinessDay;
-import grapevine.ordering.GetTakings;
-import grapevine.ordering.ListOffersNear;
-import grapevine.ordering.NameKind;
-import grapevine.ordering.OfferArea;
-import grapevine.ordering.Position;
 import grapevine.ordering.Query;
-import grapevine.ordering.QuoteRequest;
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.RestaurantSort;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
-import grapevine.ordering.Viewer;
 import grapevine.ordering.Watched;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.places.PlaceQuery;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSort;
+import grapevine.ordering.reviews.ListReviews;
+import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.takings.GetTakings;
+import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,21 +37,21 @@ final class Looks {
     List<Query<?>> all = new ArrayList<>();
     Universe.allCalls().forEach(call -> addOfCall(call, all));
     for (String customer : Universe.CUSTOMERS) {
-      all.add(new Query.ListOrders(customer, LIMIT, null));
-      all.add(new Query.ListFavourites(customer, Universe.NOW));
+      all.add(new OrderQuery.ListOrders(customer, LIMIT, null));
+      all.add(new RestaurantQuery.ListFavourites(customer, Universe.NOW));
     }
     Universe.RESTAURANTS.forEach(restaurant -> addOfRestaurant(restaurant, all));
     Universe.ACCOUNTS.forEach(account -> addOfAccount(account, all));
     for (String name : Universe.NAMES) {
-      all.add(new Query.FindAccount(name));
-      all.add(new Query.GetName(NameKind.ACCOUNT, name));
-      all.add(new Query.GetName(NameKind.RESTAURANT, name));
+      all.add(new AccountQuery.FindAccount(name));
+      all.add(new AccountQuery.GetName(NameKind.ACCOUNT, name));
+      all.add(new AccountQuery.GetName(NameKind.RESTAURANT, name));
     }
-    Universe.VOUCHERS.forEach(code -> all.add(new Query.GetVoucher(code)));
-    all.add(new Query.GetPostcode(ProviderKinds.POSTCODE, Universe.NOW));
-    all.add(new Query.ListPostcodes("ZE", LIMIT));
+    Universe.VOUCHERS.forEach(code -> all.add(new GetVoucher(code)));
+    all.add(new PlaceQuery.GetPostcode(ProviderKinds.POSTCODE, Universe.NOW));
+    all.add(new PlaceQuery.ListPostcodes("ZE", LIMIT));
     all.add(
-        new Query.FindRestaurants(
+        new RestaurantQuery.FindRestaurants(
             ProviderKinds.POSTCODE,
             null,
             null,
@@ -53,11 +60,11 @@ final class Looks {
             LIMIT,
             null,
             Universe.NOW));
-    all.add(new Query.ListAccounts(null, LIMIT, null));
-    all.add(new Query.ListNotices(LIMIT, null));
-    all.add(new Query.ListOffers(null, LIMIT, null, Universe.NOW));
+    all.add(new AccountQuery.ListAccounts(null, LIMIT, null));
+    all.add(new MessageQuery.ListNotices(LIMIT, null));
+    all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW));
     OfferArea durham = new OfferArea(new Position(54.77, -1.57), OfferArea.METRES_USUAL);
-    all.add(new ListOffersNear(durham, LIMIT, null, Universe.NOW));
+    all.add(new DeliveryQuery.ListOffersNear(durham, LIMIT, null, Universe.NOW));
     List<ReadWatched.Asked> boards = new ArrayList<>();
     for (String restaurant : Universe.RESTAURANTS) {
       boards.add(
@@ -70,16 +77,16 @@ final class Looks {
 
   private static void addOfCall(CallId call, List<Query<?>> all) {
     String order = Universe.orderId(call);
-    all.add(new Query.GetOrder(order, OPERATOR));
-    all.add(new Query.GetOrderPart(order, OPERATOR));
-    all.add(new Query.GetClaim(order));
-    all.add(new Query.GetAdjustment(order));
-    all.add(new Query.GetMessage(Universe.messageId(call)));
-    all.add(new Query.GetNotice("n" + Universe.messageId(call).substring(1)));
+    all.add(new OrderQuery.GetOrder(order, OPERATOR));
+    all.add(new MessageQuery.GetOrderPart(order, OPERATOR));
+    all.add(new DeliveryQuery.GetClaim(order));
+    all.add(new OrderQuery.GetAdjustment(order));
+    all.add(new MessageQuery.GetMessage(Universe.messageId(call)));
+    all.add(new MessageQuery.GetNotice("n" + Universe.messageId(call).substring(1)));
     for (String customer : Universe.CUSTOMERS) {
-      all.add(new Query.ListOrderMessages(order, Viewer.guest(customer), LIMIT, null));
-      all.add(new Query.PrepareOrder(order, customer, basket(), Universe.NOW, true));
-      all.add(new Query.GetBasket(order, customer));
+      all.add(new MessageQuery.ListOrderMessages(order, Viewer.guest(customer), LIMIT, null));
+      all.add(new OrderQuery.PrepareOrder(order, customer, basket(), Universe.NOW, true));
+      all.add(new OrderQuery.GetBasket(order, customer));
     }
   }
 
@@ -94,38 +101,38 @@ final class Looks {
   }
 
   private static void addOfRestaurant(String restaurant, List<Query<?>> all) {
-    all.add(new Query.ListInbox(restaurant, OPERATOR, false, LIMIT, null));
-    all.add(new Query.ListInbox(restaurant, OPERATOR, true, LIMIT, null));
-    all.add(new Query.ListInbox(restaurant, OPERATOR, true, LIMIT, null, null, Universe.NOW));
-    all.add(new Query.ListInbox(restaurant, OPERATOR, true, LIMIT, null, true, Universe.NOW));
+    all.add(new OrderQuery.ListInbox(restaurant, OPERATOR, false, LIMIT, null));
+    all.add(new OrderQuery.ListInbox(restaurant, OPERATOR, true, LIMIT, null));
+    all.add(new OrderQuery.ListInbox(restaurant, OPERATOR, true, LIMIT, null, null, Universe.NOW));
+    all.add(new OrderQuery.ListInbox(restaurant, OPERATOR, true, LIMIT, null, true, Universe.NOW));
     all.add(
-        new Query.ListSlots(
+        new OrderQuery.ListSlots(
             restaurant, null, Universe.NOW, Universe.NOW + 7_200_000, LIMIT, Universe.NOW));
     String today = BusinessDay.at(Universe.NOW).date().toString();
     all.add(new GetTakings(restaurant, OPERATOR, today, 1, Universe.NOW));
-    all.add(new Query.ListOffers(restaurant, LIMIT, null, Universe.NOW));
-    all.add(new Query.GetOwner(restaurant));
-    all.add(new Query.GetStock(restaurant, List.of()));
-    all.add(new Query.ListReviews(restaurant, LIMIT, null));
-    all.add(new Query.GetRestaurant(restaurant, Universe.NOW));
-    all.add(new Query.GetMenu(restaurant, Universe.NOW));
-    all.add(new Query.GetKitchen(restaurant, OPERATOR));
-    all.add(new Query.GetQuote(basket(), Universe.NOW));
+    all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW));
+    all.add(new AccountQuery.GetOwner(restaurant));
+    all.add(new RestaurantQuery.GetStock(restaurant, List.of()));
+    all.add(new ListReviews(restaurant, LIMIT, null));
+    all.add(new RestaurantQuery.GetRestaurant(restaurant, Universe.NOW));
+    all.add(new RestaurantQuery.GetMenu(restaurant, Universe.NOW));
+    all.add(new RestaurantQuery.GetKitchen(restaurant, OPERATOR));
+    all.add(new OrderQuery.GetQuote(basket(), Universe.NOW));
   }
 
   private static void addOfAccount(String account, List<Query<?>> all) {
     Viewer viewer = new Viewer(account, account, Role.COURIER);
     List<String> messages = Universe.CALLS.stream().map(Universe::messageId).toList();
-    all.add(new Query.ListMessages(viewer, false, LIMIT, null));
-    all.add(new Query.ListMessages(viewer, true, LIMIT, null));
-    all.add(new Query.FindUnread(viewer, messages));
-    all.add(new Query.ListClaimed(account, LIMIT, null));
-    all.add(new Query.GetOwned(account));
+    all.add(new MessageQuery.ListMessages(viewer, false, LIMIT, null));
+    all.add(new MessageQuery.ListMessages(viewer, true, LIMIT, null));
+    all.add(new MessageQuery.FindUnread(viewer, messages));
+    all.add(new DeliveryQuery.ListClaimed(account, LIMIT, null));
+    all.add(new AccountQuery.GetOwned(account));
     for (String other : Universe.ACCOUNTS) {
-      all.add(new Query.ListConversation(account, other, LIMIT, null));
+      all.add(new MessageQuery.ListConversation(account, other, LIMIT, null));
     }
     for (String session : Universe.SESSIONS) {
-      all.add(new Query.GetSession(session, account));
+      all.add(new AccountQuery.GetSession(session, account));
     }
   }
 }

@@ -7,9 +7,9 @@ import static grapevine.database.Samples.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.NameKind;
-import grapevine.ordering.Operation;
-import grapevine.ordering.UniqueName;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.RegisterName;
+import grapevine.ordering.accounts.UniqueName;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
@@ -219,7 +219,7 @@ class MembersOnDiskTest {
 
   private static LogRecord name(int f) {
     UniqueName name = UniqueName.parse("name " + f).orElseThrow();
-    return forced(f, "name" + f, f, new Operation.RegisterName(NameKind.ACCOUNT, name, "a"));
+    return forced(f, "name" + f, f, new RegisterName(NameKind.ACCOUNT, name, "a"));
   }
 
   /**

@@ -1,12 +1,12 @@
 package grapevine.database;
 
 import grapevine.common.Json;
-import grapevine.ordering.ProviderMode;
 import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryAnswering;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.answer.RestaurantMemory;
 import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.places.ProviderMode;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OrderingState;
 import grapevine.ordering.state.ReadView;

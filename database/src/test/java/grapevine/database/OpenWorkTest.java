@@ -3,14 +3,15 @@ package grapevine.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.Actor;
-import grapevine.ordering.Answer;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.Query;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import java.nio.file.Path;
@@ -83,7 +84,7 @@ class OpenWorkTest {
     rows.place("a", Service.DELIVERY, 1_000);
     rows.commit();
 
-    assertThat(ids(new Query.ListClaimed("bob", 10, null))).containsExactly(id("a"));
+    assertThat(ids(new DeliveryQuery.ListClaimed("bob", 10, null))).containsExactly(id("a"));
   }
 
   @Test
@@ -114,7 +115,7 @@ class OpenWorkTest {
 
     assertThat(board()).containsExactlyInAnyOrder(id("open"), id("new"));
     assertThat(offers()).containsExactly(id("open"));
-    assertThat(ids(new Query.ListClaimed("a-bob", 10, null))).containsExactly(id("new"));
+    assertThat(ids(new DeliveryQuery.ListClaimed("a-bob", 10, null))).containsExactly(id("new"));
   }
 
   @Test
@@ -176,14 +177,14 @@ class OpenWorkTest {
   }
 
   private List<String> board() {
-    return ids(new Query.ListInbox(OrderRows.RESTAURANT, OPERATOR, true, 10, null));
+    return ids(new OrderQuery.ListInbox(OrderRows.RESTAURANT, OPERATOR, true, 10, null));
   }
 
   private List<String> offers() {
-    return ids(new Query.ListOffers(null, 10, null, 5_000));
+    return ids(new DeliveryQuery.ListOffers(null, 10, null, 5_000));
   }
 
-  private List<String> ids(Query<Answer.FoundOrders> query) {
+  private List<String> ids(Query<OrderQuery.FoundOrders> query) {
     return rows.found(query).page().items().stream().map(Order::id).toList();
   }
 

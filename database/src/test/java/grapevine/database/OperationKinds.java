@@ -3,27 +3,42 @@ package grapevine.database;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.ProcessIdentity;
-import grapevine.ordering.Actor;
-import grapevine.ordering.AdjustReservation;
-import grapevine.ordering.NameKind;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.PasswordHash;
-import grapevine.ordering.Quarter;
-import grapevine.ordering.QuotedLine;
-import grapevine.ordering.RaiseLevel;
-import grapevine.ordering.ReservePlaces;
-import grapevine.ordering.Reserved;
-import grapevine.ordering.RetireProcess;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
-import grapevine.ordering.SetQuarterLimit;
-import grapevine.ordering.ShortenOrder;
-import grapevine.ordering.ThreadKind;
-import grapevine.ordering.Threads;
 import grapevine.ordering.Timing;
-import grapevine.ordering.UniqueName;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.DeleteAccount;
+import grapevine.ordering.accounts.EndSession;
+import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.RegisterName;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RetireProcess;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.messages.MarkRead;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.PostNotice;
+import grapevine.ordering.messages.ThreadKind;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.ReservePlaces;
+import grapevine.ordering.orders.Reserved;
+import grapevine.ordering.orders.SetQuarterLimit;
+import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.restaurants.SetStock;
+import grapevine.ordering.reviews.WriteReview;
+import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,8 +63,8 @@ final class OperationKinds {
   private static Map<Class<? extends Operation>, Generator> newMap() {
     Map<Class<? extends Operation>, Generator> all =
         new TreeMap<>(Comparator.comparing(Class::getName));
-    all.put(Operation.PlaceOrder.class, OperationKinds::placeOrder);
-    all.put(Operation.OrderCommand.class, (some, call) -> command(some));
+    all.put(PlaceOrder.class, OperationKinds::placeOrder);
+    all.put(OrderCommand.class, (some, call) -> command(some));
     all.put(
         ShortenOrder.class,
         (some, call) ->
@@ -74,18 +89,15 @@ final class OperationKinds {
             new ReservePlaces(
                 some.pick(Universe.RESTAURANTS),
                 List.of(new ReservePlaces.Place(some.order(), Quarter.of(some.millis())))));
-    all.put(Operation.RegisterName.class, (some, call) -> registerName(some));
+    all.put(RegisterName.class, (some, call) -> registerName(some));
+    all.put(ClaimDelivery.class, (some, call) -> new ClaimDelivery(some.order(), account(some)));
     all.put(
-        Operation.ClaimDelivery.class,
-        (some, call) -> new Operation.ClaimDelivery(some.order(), account(some)));
+        ReleaseDelivery.class, (some, call) -> new ReleaseDelivery(some.order(), account(some)));
+    all.put(SetStock.class, (some, call) -> setStock(some));
     all.put(
-        Operation.ReleaseDelivery.class,
-        (some, call) -> new Operation.ReleaseDelivery(some.order(), account(some)));
-    all.put(Operation.SetStock.class, (some, call) -> setStock(some));
-    all.put(
-        Operation.IssueVoucher.class,
+        IssueVoucher.class,
         (some, call) ->
-            new Operation.IssueVoucher(
+            new IssueVoucher(
                 some.pick(Universe.VOUCHERS), 100L + some.below(2), 1 + some.below(2)));
     all.put(
         SetQuarterLimit.class,
@@ -97,28 +109,25 @@ final class OperationKinds {
         RetireProcess.class,
         (some, call) ->
             new RetireProcess(ProcessIdentity.Role.FRONT_END, "fe" + some.below(3), some.millis()));
-    all.put(Operation.CreateAccount.class, (some, call) -> createAccount(some));
+    all.put(CreateAccount.class, (some, call) -> createAccount(some));
+    all.put(DeleteAccount.class, (some, call) -> new DeleteAccount(account(some), some.millis()));
     all.put(
-        Operation.DeleteAccount.class,
-        (some, call) -> new Operation.DeleteAccount(account(some), some.millis()));
-    all.put(
-        Operation.GiveRestaurant.class,
+        GiveRestaurant.class,
         (some, call) ->
-            new Operation.GiveRestaurant(
+            new GiveRestaurant(
                 some.pick(Universe.RESTAURANTS), some.chance(0.2) ? null : account(some)));
     all.put(
-        Operation.EndSession.class,
-        (some, call) ->
-            new Operation.EndSession(some.pick(Universe.SESSIONS), account(some), some.millis()));
+        EndSession.class,
+        (some, call) -> new EndSession(some.pick(Universe.SESSIONS), account(some), some.millis()));
     all.put(
-        Operation.PostNotice.class,
-        (some, call) -> new Operation.PostNotice(some.author(), some.text(), some.millis()));
-    all.put(Operation.PostMessage.class, (some, call) -> message(some));
-    all.put(Operation.MarkRead.class, (some, call) -> markRead(some));
+        PostNotice.class,
+        (some, call) -> new PostNotice(some.author(), some.text(), some.millis()));
+    all.put(PostMessage.class, (some, call) -> message(some));
+    all.put(MarkRead.class, (some, call) -> markRead(some));
     all.put(
-        Operation.WriteReview.class,
+        WriteReview.class,
         (some, call) ->
-            new Operation.WriteReview(
+            new WriteReview(
                 some.order(),
                 some.pick(Universe.RESTAURANTS),
                 some.author(),
@@ -148,7 +157,7 @@ final class OperationKinds {
     long price = 400L + some.below(2);
     String voucher = some.chance(0.5) ? some.pick(Universe.VOUCHERS) : null;
     long discount = voucher == null ? 0 : 100;
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         Universe.orderId(call),
         some.pick(Universe.CUSTOMERS),
         new Hash128(1, price),
@@ -184,7 +193,7 @@ final class OperationKinds {
     boolean isDelay = some.chance(0.2);
     OrderCommandKind kind = isDelay ? OrderCommandKind.DELAY : move.command();
     boolean saysWhen = isDelay || kind == OrderCommandKind.ACCEPT;
-    return new Operation.OrderCommand(
+    return new OrderCommand(
         some.order(),
         some.pick(Universe.CUSTOMERS),
         isDelay ? Actor.RESTAURANT : move.actor(),
@@ -197,19 +206,17 @@ final class OperationKinds {
 
   private static Operation registerName(Universe some) {
     UniqueName name = UniqueName.parse(some.pick(Universe.NAMES)).orElseThrow();
-    return new Operation.RegisterName(
-        some.pick(Arrays.asList(NameKind.values())), name, account(some));
+    return new RegisterName(some.pick(Arrays.asList(NameKind.values())), name, account(some));
   }
 
   private static Operation setStock(Universe some) {
     Integer portions = some.chance(0.2) ? null : Integer.valueOf(some.below(5));
-    return new Operation.SetStock(
-        some.pick(Universe.RESTAURANTS), some.pick(Universe.ITEMS), portions);
+    return new SetStock(some.pick(Universe.RESTAURANTS), some.pick(Universe.ITEMS), portions);
   }
 
   private static Operation createAccount(Universe some) {
     UniqueName name = UniqueName.parse(some.pick(Universe.NAMES)).orElseThrow();
-    return new Operation.CreateAccount(
+    return new CreateAccount(
         account(some),
         name.shown(),
         name.key(),
@@ -231,7 +238,7 @@ final class OperationKinds {
           case 2 -> Threads.toCustomersOf(some.pick(Universe.RESTAURANTS));
           default -> Threads.inboxOf(to);
         };
-    return new Operation.PostMessage(
+    return new PostMessage(
         kind,
         some.chance(0.5) ? Threads.ofOrder(order) : Threads.between(from, to),
         inbox,
@@ -249,6 +256,6 @@ final class OperationKinds {
         ids.add(Universe.messageId(call));
       }
     }
-    return new Operation.MarkRead(Threads.inboxOf(account(some)), ids, some.millis());
+    return new MarkRead(Threads.inboxOf(account(some)), ids, some.millis());
   }
 }

@@ -3,15 +3,15 @@ package grapevine.database;
 import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.Actor;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderQuery;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -61,8 +61,8 @@ class OrderAnswersTest {
     rows.claim("a", "a-bob");
     rows.commit();
     assertThat(found("a", Viewer.guest(CUSTOMER)).order().courier()).isEqualTo("a-bob");
-    Answer list = rows.answer(new Query.ListOrders(CUSTOMER, 5, null));
-    assertThat(((Answer.FoundOrders) list).page().items())
+    Answer list = rows.answer(new OrderQuery.ListOrders(CUSTOMER, 5, null));
+    assertThat(((OrderQuery.FoundOrders) list).page().items())
         .extracting(Order::courier)
         .containsExactly("a-bob");
   }
@@ -75,7 +75,7 @@ class OrderAnswersTest {
     rows.command("a", OrderCommandKind.DELAY, 3_000, 60_000L);
     rows.command("a", OrderCommandKind.PREPARE, 5_000, null);
     rows.commit();
-    Answer.FoundOrder found = found("a", Viewer.guest(CUSTOMER));
+    OrderQuery.FoundOrder found = found("a", Viewer.guest(CUSTOMER));
     assertThat(found.order().readyAt()).isEqualTo(Rfc3339.ofMillis(70_000));
     assertThat(found.order().status()).isEqualTo("PREPARING");
     assertThat(found.order().events())
@@ -96,8 +96,9 @@ class OrderAnswersTest {
         .isEqualTo(Rfc3339.ofMillis(isDelayLast ? 70_000 : 50_000));
   }
 
-  private Answer.FoundOrder found(String key, Viewer viewer) {
-    return (Answer.FoundOrder) rows.answer(new Query.GetOrder(Samples.orderId(key), viewer));
+  private OrderQuery.FoundOrder found(String key, Viewer viewer) {
+    return (OrderQuery.FoundOrder)
+        rows.answer(new OrderQuery.GetOrder(Samples.orderId(key), viewer));
   }
 
   private List<Actor> parts(String key, Viewer viewer) {
@@ -105,6 +106,7 @@ class OrderAnswersTest {
   }
 
   private boolean isUnknown(String key, Viewer viewer) {
-    return rows.answer(new Query.GetOrder(Samples.orderId(key), viewer)) instanceof Answer.NotFound;
+    return rows.answer(new OrderQuery.GetOrder(Samples.orderId(key), viewer))
+        instanceof Answer.NotFound;
   }
 }

@@ -4,13 +4,16 @@ import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
-import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.places.PlaceQuery;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import java.nio.file.Path;
@@ -34,17 +37,17 @@ class OrderMemoryTest {
   /** Some of the records are variants of the same call, of which one replaces the other (R10). */
   @Test
   void a_changed_order_is_never_answered_from_memory() {
-    requireSameAsRead(List.of(Query.GetOrder.class, ReadWatched.class));
+    requireSameAsRead(List.of(OrderQuery.GetOrder.class, ReadWatched.class));
   }
 
   @Test
   void a_changed_owner_account_or_postcode_is_never_answered_from_memory() {
     requireSameAsRead(
         List.of(
-            Query.GetOwner.class,
-            Query.GetSession.class,
-            Query.FindAccount.class,
-            Query.GetPostcode.class));
+            AccountQuery.GetOwner.class,
+            AccountQuery.GetSession.class,
+            AccountQuery.FindAccount.class,
+            PlaceQuery.GetPostcode.class));
   }
 
   private static void requireSameAsRead(List<Class<?>> kinds) {
@@ -83,7 +86,7 @@ class OrderMemoryTest {
 
   @Test
   void only_an_answer_that_still_holds_is_recalled() {
-    Payload query = Payload.of(Json.bytes(new Query.GetOrder(Samples.orderId("a"), CUSTOMER)));
+    Payload query = Payload.of(Json.bytes(new OrderQuery.GetOrder(Samples.orderId("a"), CUSTOMER)));
     rows.place("a", Service.DELIVERY, 1_000);
     rows.commit();
     assertThat(rows.reader().recall(query)).as("never read").isEmpty();
@@ -111,7 +114,7 @@ class OrderMemoryTest {
   }
 
   private Payload ask(Viewer viewer) {
-    Query<?> query = new Query.GetOrder(Samples.orderId("a"), viewer);
+    Query<?> query = new OrderQuery.GetOrder(Samples.orderId("a"), viewer);
     return rows.reader().answer(Payload.of(Json.bytes(query))).answer();
   }
 }

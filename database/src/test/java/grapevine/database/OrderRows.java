@@ -5,11 +5,14 @@ import static grapevine.database.Samples.ME;
 import static grapevine.database.Samples.record;
 
 import grapevine.common.Json;
-import grapevine.ordering.Actor;
-import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.Service;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.state.ChangeListener;
 import grapevine.ordering.state.Fact;
 import grapevine.protocol.Dot;
@@ -46,7 +49,7 @@ final class OrderRows extends DatabaseFixture {
   void command(String key, OrderCommandKind kind, long atMillis, Long readyAt) {
     make(
         key + "-" + kind + "-" + atMillis,
-        new Operation.OrderCommand(
+        new OrderCommand(
             Samples.orderId(key), CUSTOMER, by(kind), kind, null, atMillis, readyAt, null));
   }
 
@@ -63,11 +66,11 @@ final class OrderRows extends DatabaseFixture {
   }
 
   void claim(String key, String courier) {
-    force("claim", new Operation.ClaimDelivery(Samples.orderId(key), courier));
+    force("claim", new ClaimDelivery(Samples.orderId(key), courier));
   }
 
   void release(String key, String courier) {
-    force("release", new Operation.ReleaseDelivery(Samples.orderId(key), courier));
+    force("release", new ReleaseDelivery(Samples.orderId(key), courier));
   }
 
   private void force(String key, Operation operation) {
@@ -76,8 +79,8 @@ final class OrderRows extends DatabaseFixture {
 
   /** As if an update had decided it. */
   void giveRestaurant(String account) {
-    String key = ForcedFacts.ownerKey(RESTAURANT);
-    ForcedFacts.OwnerFact owner = new ForcedFacts.OwnerFact(account);
+    String key = AccountFacts.ownerKey(RESTAURANT);
+    AccountFacts.OwnerFact owner = new AccountFacts.OwnerFact(account);
     Fact fact = new Fact(Fact.OP, key, Json.mapper().valueToTree(owner));
     Update update = new Update(Fact.callId(key), Token.EMPTY, 1, 0, Payload.of(Json.bytes(fact)));
     database().value().apply(new LogRecord(new Dot(MemberId.FORCED, ++forced), update));

@@ -5,11 +5,11 @@ import static grapevine.database.Samples.OTHER;
 import static grapevine.database.Samples.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.Actor;
 import grapevine.ordering.Answer;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.OrderStatus;
-import grapevine.ordering.Query;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import grapevine.protocol.VectorTimestamp;
@@ -82,7 +82,8 @@ class OrderingStateTest {
         digests.add(database.value().digest());
         try (QueryReader reader = database.newReader()) {
           orders.add(
-              Samples.answer(reader, new Query.ListOrders(Samples.CUSTOMER, 100, null)).toString());
+              Samples.answer(reader, new OrderQuery.ListOrders(Samples.CUSTOMER, 100, null))
+                  .toString());
         }
       }
     }
@@ -126,9 +127,10 @@ class OrderingStateTest {
       records().forEach(record -> Samples.execute(database, record));
       database.commit();
       try (QueryReader reader = database.newReader()) {
-        Answer.FoundOrder found =
-            (Answer.FoundOrder)
-                Samples.answer(reader, new Query.GetOrder(Samples.orderId("a"), Samples.CUSTOMER));
+        OrderQuery.FoundOrder found =
+            (OrderQuery.FoundOrder)
+                Samples.answer(
+                    reader, new OrderQuery.GetOrder(Samples.orderId("a"), Samples.CUSTOMER));
         assertThat(found.order().totalPence()).isEqualTo(950);
         assertThat(found.exactStatus()).isEqualTo(OrderStatus.CANCELLED_BY_CUSTOMER);
         assertThat(found.order().status()).isEqualTo("CANCELLED");
@@ -162,9 +164,9 @@ class OrderingStateTest {
           Samples.timestamps(VectorTimestamp.ZERO.with(ME, 99), VectorTimestamp.ZERO, 99, 1));
       database.commit();
       try (QueryReader reader = database.newReader()) {
-        Answer.FoundOrders orders =
-            (Answer.FoundOrders)
-                Samples.answer(reader, new Query.ListOrders(Samples.CUSTOMER, 10, null));
+        OrderQuery.FoundOrders orders =
+            (OrderQuery.FoundOrders)
+                Samples.answer(reader, new OrderQuery.ListOrders(Samples.CUSTOMER, 10, null));
         assertThat(orders.page().items()).isEmpty();
       }
     }
@@ -181,7 +183,8 @@ class OrderingStateTest {
       database.commit();
       try (QueryReader reader = database.newReader()) {
         assertThat(
-                Samples.answer(reader, new Query.GetOrder(Samples.orderId("a"), Samples.CUSTOMER)))
+                Samples.answer(
+                    reader, new OrderQuery.GetOrder(Samples.orderId("a"), Samples.CUSTOMER)))
             .isInstanceOf(Answer.NotFound.class);
       }
     }

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.DishDetails;
-import grapevine.ordering.KitchenEdit;
-import grapevine.ordering.KitchenEdit.MenuDish;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.Query;
-import grapevine.ordering.RestaurantProfile;
-import grapevine.ordering.RestaurantSort;
-import grapevine.ordering.RestaurantSummary;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.KitchenEdit.MenuDish;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSort;
+import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import java.nio.file.Path;
@@ -112,7 +112,7 @@ class OwnRestaurantsTest {
   private List<String> found(String words) {
     return data
         .found(
-            new Query.FindRestaurants(
+            new RestaurantQuery.FindRestaurants(
                 DURHAM, null, words, false, RestaurantSort.DISTANCE, 20, null, 1))
         .page()
         .items()

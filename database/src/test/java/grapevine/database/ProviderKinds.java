@@ -1,13 +1,13 @@
 package grapevine.database;
 
 import grapevine.database.OperationKinds.Generator;
-import grapevine.ordering.HygieneRating;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.ProviderFact;
 import grapevine.ordering.Service;
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.HygieneRating;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.places.Tile;
 import java.util.List;
 import java.util.Map;
 

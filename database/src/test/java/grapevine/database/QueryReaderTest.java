@@ -9,19 +9,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.Actor;
 import grapevine.ordering.Answer;
-import grapevine.ordering.BasketLine;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.OrderPage;
-import grapevine.ordering.Query;
-import grapevine.ordering.QuoteRequest;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.state.Filing;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.QuoteRequest;
 import grapevine.protocol.Payload;
 import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ class QueryReaderTest {
   void what_is_not_committed_is_not_shown() {
     Samples.execute(data.database(), record(ME, 1, "a", 1, Samples.place("a", 1_000, 900)));
     save(VectorTimestamp.ZERO.with(ME, 1), VectorTimestamp.ZERO, 0);
-    Payload query = Payload.of(Json.bytes(new Query.GetOrder(Samples.orderId("a"), CUSTOMER)));
+    Payload query = Payload.of(Json.bytes(new OrderQuery.GetOrder(Samples.orderId("a"), CUSTOMER)));
     assertThat(data.reader().answer(query).valueTimestamp()).isEqualTo(VectorTimestamp.ZERO);
     assertThat(data.reader().answer(query).answer().toString()).contains("ORDER_UNKNOWN");
     data.database().commit();
@@ -91,9 +91,9 @@ class QueryReaderTest {
   void another_customers_order_is_answered_like_one_that_does_not_exist() {
     place("a", 1, 1_000);
     data.database().commit();
-    Answer foreign = data.answer(new Query.GetOrder(Samples.orderId("a"), "g-bob"));
-    Answer absent = data.answer(new Query.GetOrder(Samples.orderId("b"), CUSTOMER));
-    Answer nonsense = data.answer(new Query.GetOrder("x", CUSTOMER));
+    Answer foreign = data.answer(new OrderQuery.GetOrder(Samples.orderId("a"), "g-bob"));
+    Answer absent = data.answer(new OrderQuery.GetOrder(Samples.orderId("b"), CUSTOMER));
+    Answer nonsense = data.answer(new OrderQuery.GetOrder("x", CUSTOMER));
     assertThat(foreign).isEqualTo(absent).isEqualTo(nonsense).isInstanceOf(Answer.NotFound.class);
   }
 
@@ -110,7 +110,7 @@ class QueryReaderTest {
     List<Long> times = new ArrayList<>();
     String cursor = null;
     do {
-      OrderPage page = data.found(new Query.ListOrders(CUSTOMER, 7, cursor)).page();
+      OrderPage page = data.found(new OrderQuery.ListOrders(CUSTOMER, 7, cursor)).page();
       page.items().forEach(order -> ids.add(order.id()));
       page.items().forEach(order -> times.add(Rfc3339.toMillis(order.placedAt())));
       cursor = page.nextCursor();
@@ -122,7 +122,7 @@ class QueryReaderTest {
   @Test
   void a_cursor_of_another_making_and_a_query_of_no_meaning_are_answered_not_thrown() {
     for (String cursor : List.of("x", "", "AAAA", "=".repeat(400))) {
-      assertThat(data.answer(new Query.ListOrders(CUSTOMER, 7, cursor)))
+      assertThat(data.answer(new OrderQuery.ListOrders(CUSTOMER, 7, cursor)))
           .isInstanceOf(Answer.Invalid.class);
     }
     assertThat(data.reader().answer(Payload.of("{}")).answer().toString()).contains("invalid");
@@ -139,19 +139,19 @@ class QueryReaderTest {
             List.of(new BasketLine("x", 1, List.of())),
             null,
             0);
-    var query = new Query.PrepareOrder(Samples.orderId("a"), CUSTOMER, request, 0, false);
-    Answer.Prepared before = data.found(query);
+    var query = new OrderQuery.PrepareOrder(Samples.orderId("a"), CUSTOMER, request, 0, false);
+    OrderQuery.Prepared before = data.found(query);
     assertThat(before.existing()).isNull();
     assertThat(before.quote().orderable()).isFalse();
     assertThat(before.restaurantName()).isNotEmpty();
     place("a", 1, 1_000);
     data.database().commit();
-    Answer.Prepared after = data.found(query);
+    OrderQuery.Prepared after = data.found(query);
     assertThat(after.existing().id()).isEqualTo(Samples.orderId("a"));
     assertThat(after.existingRequestHash()).isEqualTo(new Hash128(1, 900));
     QuoteRequest unknown = new QuoteRequest("none", Service.COLLECTION, null, List.of(), null, 0);
     String absent = Samples.orderId("b");
-    assertThat(data.answer(new Query.PrepareOrder(absent, CUSTOMER, unknown, 0, false)))
+    assertThat(data.answer(new OrderQuery.PrepareOrder(absent, CUSTOMER, unknown, 0, false)))
         .isInstanceOf(Answer.NotFound.class);
   }
 
@@ -164,12 +164,12 @@ class QueryReaderTest {
     place("a", 1, 1_000);
     data.database().commit();
     String order = Samples.orderId("a");
-    Answer.Prepared quick =
-        data.found(new Query.PrepareOrder(order, CUSTOMER, request, evening, false));
+    OrderQuery.Prepared quick =
+        data.found(new OrderQuery.PrepareOrder(order, CUSTOMER, request, evening, false));
     assertThat(quick.quote().orderable()).isTrue();
     assertThat(quick.existing()).isNull();
-    Answer.Prepared thorough =
-        data.found(new Query.PrepareOrder(order, CUSTOMER, request, evening, true));
+    OrderQuery.Prepared thorough =
+        data.found(new OrderQuery.PrepareOrder(order, CUSTOMER, request, evening, true));
     assertThat(thorough.existing().id()).isEqualTo(order);
   }
 
@@ -192,9 +192,9 @@ class QueryReaderTest {
     try (QueryReader mine = data.database().newReader()) {
       while (true) {
         QueryResult result =
-            mine.answer(Payload.of(Json.bytes(new Query.ListOrders(CUSTOMER, 100, null))));
-        Answer.FoundOrders orders =
-            (Answer.FoundOrders) Json.read(result.answer().bytes(), Answer.class);
+            mine.answer(Payload.of(Json.bytes(new OrderQuery.ListOrders(CUSTOMER, 100, null))));
+        OrderQuery.FoundOrders orders =
+            (OrderQuery.FoundOrders) Json.read(result.answer().bytes(), Answer.class);
         int shown = orders.page().items().size();
         assertThat((long) shown).isEqualTo(result.valueTimestamp().get(ME));
         if (shown == batches) {
@@ -210,7 +210,7 @@ class QueryReaderTest {
     place("a", 1, 1_000);
     save(VectorTimestamp.ZERO.with(ME, 1), VectorTimestamp.ZERO, 1);
     data.database().commit();
-    Payload query = Payload.of(Json.bytes(new Query.ListOrders(CUSTOMER, 100, null)));
+    Payload query = Payload.of(Json.bytes(new OrderQuery.ListOrders(CUSTOMER, 100, null)));
     assertThat(data.reader().answerNext(query).answer().toString()).contains(Samples.orderId("a"));
     place("b", 2, 2_000);
     save(VectorTimestamp.ZERO.with(ME, 2), VectorTimestamp.ZERO, 2);
@@ -233,7 +233,7 @@ class QueryReaderTest {
     assertThatThrownBy(() -> order("a"))
         .isInstanceOfSatisfying(
             DamagedRecordException.class, e -> assertThat(e.table()).isEqualTo("operation"));
-    assertThat(data.answer(new Query.GetOrder(Samples.orderId("b"), CUSTOMER)))
+    assertThat(data.answer(new OrderQuery.GetOrder(Samples.orderId("b"), CUSTOMER)))
         .isInstanceOf(Answer.NotFound.class);
   }
 
@@ -242,8 +242,8 @@ class QueryReaderTest {
     data.reopenWritingEveryCommit();
     place("a", 1, 1_000);
     data.database().commit();
-    Samples.change(directory, "UPDATE operation SET subject = " + Filing.subjectOf("g-bob"));
-    assertThatThrownBy(() -> data.answer(new Query.ListOrders("g-bob", 7, null)))
+    Samples.change(directory, "UPDATE operation SET subject = " + Subjects.of("g-bob"));
+    assertThatThrownBy(() -> data.answer(new OrderQuery.ListOrders("g-bob", 7, null)))
         .isInstanceOf(DamagedRecordException.class);
   }
 
@@ -257,6 +257,6 @@ class QueryReaderTest {
   }
 
   private Order order(String key) {
-    return data.found(new Query.GetOrder(Samples.orderId(key), CUSTOMER)).order();
+    return data.found(new OrderQuery.GetOrder(Samples.orderId(key), CUSTOMER)).order();
   }
 }

@@ -2,16 +2,18 @@ package grapevine.database;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.Actor;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.Query;
-import grapevine.ordering.QuotedLine;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
@@ -78,13 +80,13 @@ final class Samples {
     return Payload.of(Json.bytes(order(key, Service.COLLECTION, placedAtMillis, totalPence, null)));
   }
 
-  static Operation.PlaceOrder order(String key, Service service, long placedAtMillis) {
+  static PlaceOrder order(String key, Service service, long placedAtMillis) {
     return order(key, service, placedAtMillis, 900, null);
   }
 
-  static Operation.PlaceOrder order(
+  static PlaceOrder order(
       String key, Service service, long placedAtMillis, long totalPence, Timing timing) {
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         orderId(key),
         CUSTOMER,
         new Hash128(1, totalPence),
@@ -110,8 +112,7 @@ final class Samples {
 
   static Payload command(String orderKey, Actor by, OrderCommandKind kind, long atMillis) {
     return Payload.of(
-        Json.bytes(
-            new Operation.OrderCommand(orderId(orderKey), CUSTOMER, by, kind, null, atMillis)));
+        Json.bytes(new OrderCommand(orderId(orderKey), CUSTOMER, by, kind, null, atMillis)));
   }
 
   static LogRecord record(MemberId origin, long n, String key, long lamport, Payload operation) {

@@ -4,9 +4,9 @@ import static grapevine.database.TailedDatabase.RECENT_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.Actor;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.answer.UnansweredOrders;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
 import grapevine.protocol.DiskFullException;

@@ -3,7 +3,7 @@ package grapevine.database;
 import static grapevine.database.Samples.ME;
 import static grapevine.database.Samples.OTHER;
 
-import grapevine.ordering.RaiseLevel;
+import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;

@@ -3,14 +3,14 @@ package grapevine.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.BusinessDay;
-import grapevine.ordering.GetTakings;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.Query;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
-import grapevine.ordering.Takings;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.takings.GetTakings;
+import grapevine.ordering.takings.Takings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -134,9 +134,9 @@ class TakingsTest {
     sell("old", Service.DELIVERY, MORNING);
     rows.commit();
     assertThat(readAhead()).as("nobody has looked yet").isZero();
-    rows.found(new Query.ListInbox(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
+    rows.found(new OrderQuery.ListInbox(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
     assertThat(readAhead()).isEqualTo(YEAR);
-    rows.found(new Query.ListInbox(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
+    rows.found(new OrderQuery.ListInbox(OrderRows.RESTAURANT, OWNER, true, 10, null, null, NOW));
     assertThat(readAhead()).as("on the same day").isZero();
     assertThat(takings(DAY, 1).orders()).isEqualTo(1);
   }

@@ -9,22 +9,31 @@ import static grapevine.database.Samples.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
-import grapevine.ordering.Actor;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Author;
-import grapevine.ordering.Message;
-import grapevine.ordering.MessagePage;
-import grapevine.ordering.Notice;
-import grapevine.ordering.NoticePage;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.RestaurantSummary;
-import grapevine.ordering.ReviewPage;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
-import grapevine.ordering.ThreadKind;
-import grapevine.ordering.Threads;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.messages.MarkRead;
+import grapevine.ordering.messages.Message;
+import grapevine.ordering.messages.MessagePage;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.messages.Notice;
+import grapevine.ordering.messages.NoticePage;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.PostNotice;
+import grapevine.ordering.messages.ThreadKind;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSummary;
+import grapevine.ordering.reviews.ListReviews;
+import grapevine.ordering.reviews.ReviewPage;
+import grapevine.ordering.reviews.WriteReview;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -86,10 +95,9 @@ class TalkAnswersTest {
 
   @Test
   void of_two_variants_of_a_message_the_same_one_is_listed_everywhere_and_once() {
-    LogRecord late = record(ME, 1, "k", 9, bytes(new Operation.PostNotice(ANN, "late", 1)));
-    LogRecord early = record(OTHER, 1, "k", 3, bytes(new Operation.PostNotice(ANN, "early", 2)));
-    Samples.execute(
-        data.database(), record(ME, 2, "j", 5, bytes(new Operation.PostNotice(ANN, "j", 3))));
+    LogRecord late = record(ME, 1, "k", 9, bytes(new PostNotice(ANN, "late", 1)));
+    LogRecord early = record(OTHER, 1, "k", 3, bytes(new PostNotice(ANN, "early", 2)));
+    Samples.execute(data.database(), record(ME, 2, "j", 5, bytes(new PostNotice(ANN, "j", 3))));
     Samples.execute(data.database(), late);
     data.commit(early);
     assertThat(notices(10, null).items()).extracting(Notice::text).containsExactly("early", "j");
@@ -98,7 +106,7 @@ class TalkAnswersTest {
   @Test
   void the_board_is_read_page_by_page_back_to_its_first_line() {
     for (int n = 1; n <= 23; n++) {
-      make("k" + n, new Operation.PostNotice(ANN, "line " + n, 99 - n));
+      make("k" + n, new PostNotice(ANN, "line " + n, 99 - n));
     }
     List<String> lines = new ArrayList<>();
     String cursor = null;
@@ -109,20 +117,19 @@ class TalkAnswersTest {
     } while (cursor != null);
     assertThat(lines).hasSize(23).startsWith("line 1", "line 2").endsWith("line 22", "line 23");
     String id = notices(1, null).items().get(0).id();
-    assertThat(data.found(new Query.GetNotice(id)).notice().text()).isEqualTo("line 23");
-    assertThat(data.answer(new Query.GetNotice(id.replace("n-", "m-"))))
+    assertThat(data.found(new MessageQuery.GetNotice(id)).notice().text()).isEqualTo("line 23");
+    assertThat(data.answer(new MessageQuery.GetNotice(id.replace("n-", "m-"))))
         .isInstanceOf(Answer.NotFound.class);
   }
 
   @Test
   void a_cursor_of_another_list_is_refused() {
-    make("k1", new Operation.PostNotice(ANN, "1", 1));
-    make("k2", new Operation.PostNotice(ANN, "2", 1));
+    make("k1", new PostNotice(ANN, "1", 1));
+    make("k2", new PostNotice(ANN, "2", 1));
     String cursor = notices(1, null).nextCursor();
-    assertThat(data.answer(new Query.ListReviews("r1", 1, cursor)))
-        .isInstanceOf(Answer.Invalid.class);
-    assertThat(data.answer(new Query.ListNotices(1, ""))).isInstanceOf(Answer.Invalid.class);
-    assertThat(data.answer(new Query.ListOrders(CUSTOMER, 1, cursor)))
+    assertThat(data.answer(new ListReviews("r1", 1, cursor))).isInstanceOf(Answer.Invalid.class);
+    assertThat(data.answer(new MessageQuery.ListNotices(1, ""))).isInstanceOf(Answer.Invalid.class);
+    assertThat(data.answer(new OrderQuery.ListOrders(CUSTOMER, 1, cursor)))
         .isInstanceOf(Answer.Invalid.class);
   }
 
@@ -131,8 +138,7 @@ class TalkAnswersTest {
     place("a");
     make("m", onOrder(ANN, "Hello", 1));
     Samples.execute(
-        data.database(),
-        Samples.forced(1, "claim", 40, new Operation.ClaimDelivery(orderId("a"), "a-cora")));
+        data.database(), Samples.forced(1, "claim", 40, new ClaimDelivery(orderId("a"), "a-cora")));
     forcedSeen(1);
     Viewer cora = new Viewer("g-cora", "a-cora", Role.COURIER);
     assertThat(part(ANN_ASKS).actors()).containsExactly(Actor.CUSTOMER);
@@ -144,10 +150,10 @@ class TalkAnswersTest {
             new Viewer("g-eve", "a-eve", Role.COURIER),
             new Viewer("g-eve", "a-cora", Role.CUSTOMER),
             new Viewer("g-eve", "a-eve", Role.RESTAURANT))) {
-      assertThat(data.answer(new Query.ListOrderMessages(orderId("a"), stranger, 5, null)))
+      assertThat(data.answer(new MessageQuery.ListOrderMessages(orderId("a"), stranger, 5, null)))
           .isInstanceOf(Answer.NotFound.class);
     }
-    MessagePage seen = messages(new Query.ListOrderMessages(orderId("a"), cora, 5, null));
+    MessagePage seen = messages(new MessageQuery.ListOrderMessages(orderId("a"), cora, 5, null));
     assertThat(seen.items()).extracting(Message::text).containsExactly("Hello");
   }
 
@@ -164,13 +170,14 @@ class TalkAnswersTest {
     assertThat(unread(ANN_ASKS, List.of(ids.get(0), "m-none", "x"))).containsExactly(ids.get(0));
     assertThat(unread(new Viewer("g-eve", "a-eve", Role.CUSTOMER), ids)).isEmpty();
 
-    make("r1", new Operation.MarkRead(Threads.inboxOf("a-ann"), ids.subList(0, 1), 9));
+    make("r1", new MarkRead(Threads.inboxOf("a-ann"), ids.subList(0, 1), 9));
     assertThat(inbox(ANN_ASKS, true, 5).items()).extracting(Message::text).containsExactly("two");
     assertThat(inbox(ANN_ASKS, false, 5).items())
         .extracting(Message::read)
         .containsExactly(true, false);
     assertThat(unread(ANN_ASKS, ids)).containsExactly(ids.get(1));
-    MessagePage conversation = messages(new Query.ListConversation("a-bob", "a-ann", 5, null));
+    MessagePage conversation =
+        messages(new MessageQuery.ListConversation("a-bob", "a-ann", 5, null));
     assertThat(conversation.items())
         .extracting(Message::text)
         .containsExactly("one", "two", "answer");
@@ -181,7 +188,7 @@ class TalkAnswersTest {
   void a_message_that_arrives_later_with_a_lower_stamp_is_still_unread() {
     make("k5", 5, direct(BOB, "a-bob", "a-ann", "read"));
     List<String> ids = inbox(ANN_ASKS, true, 5).items().stream().map(Message::id).toList();
-    make("r1", 6, new Operation.MarkRead(Threads.inboxOf("a-ann"), ids, 9));
+    make("r1", 6, new MarkRead(Threads.inboxOf("a-ann"), ids, 9));
     make("k2", 2, direct(BOB, "a-bob", "a-ann", "late"));
     assertThat(inbox(ANN_ASKS, true, 5).items()).extracting(Message::text).containsExactly("late");
   }
@@ -192,15 +199,13 @@ class TalkAnswersTest {
       make("k" + n, direct(BOB, "a-bob", "a-ann", "t" + n));
       if (n % 2 == 0) {
         List<Message> newest = inbox(ANN_ASKS, true, 1).items();
-        make(
-            "r" + n,
-            new Operation.MarkRead(Threads.inboxOf("a-ann"), List.of(newest.get(0).id()), 9));
+        make("r" + n, new MarkRead(Threads.inboxOf("a-ann"), List.of(newest.get(0).id()), 9));
       }
     }
     List<String> texts = new ArrayList<>();
     String cursor = null;
     do {
-      MessagePage page = messages(new Query.ListMessages(ANN_ASKS, true, 2, cursor));
+      MessagePage page = messages(new MessageQuery.ListMessages(ANN_ASKS, true, 2, cursor));
       texts.addAll(0, page.items().stream().map(Message::text).toList());
       cursor = page.nextCursor();
     } while (cursor != null);
@@ -238,15 +243,15 @@ class TalkAnswersTest {
         .containsExactly(4);
     place("a");
     assertThat(part(ANN_ASKS).review().text()).isEqualTo("they made up for it");
-    assertThat(data.found(new Query.ListReviews("r9", 5, null)).page())
+    assertThat(data.found(new ListReviews("r9", 5, null)).page())
         .isEqualTo(new ReviewPage("r9", null, 0, List.of(), null));
   }
 
   @Test
   void a_restaurant_has_the_catalogues_rating_until_it_has_reviews() {
-    var query = new Query.GetRestaurant("dh1-3le-indian", 0);
+    var query = new RestaurantQuery.GetRestaurant("dh1-3le-indian", 0);
     RestaurantSummary before = data.found(query).restaurant();
-    make("v", new Operation.WriteReview(orderId("a"), before.id(), ANN, 2, null, 1));
+    make("v", new WriteReview(orderId("a"), before.id(), ANN, 2, null, 1));
     RestaurantSummary after = data.found(query).restaurant();
     assertThat(before.rating()).isNull();
     assertThat(after.rating()).isEqualTo(2.0);
@@ -258,7 +263,7 @@ class TalkAnswersTest {
     data.reopenWritingEveryCommit();
     place("a");
     make("k1", direct(BOB, "a-bob", "a-ann", "one"));
-    make("k2", new Operation.PostNotice(ANN, "line", 1));
+    make("k2", new PostNotice(ANN, "line", 1));
     make("k3", review("a", 3, "fine"));
     data.reopen();
     assertThat(inbox(ANN_ASKS, true, 5).items()).extracting(Message::text).containsExactly("one");
@@ -268,12 +273,12 @@ class TalkAnswersTest {
 
   private static Operation onOrder(Author by, String text, long atMillis) {
     String order = orderId("a");
-    return new Operation.PostMessage(
+    return new PostMessage(
         ThreadKind.ORDER, Threads.ofOrder(order), null, order, by, Role.CUSTOMER, text, atMillis);
   }
 
   private static Operation direct(Author by, String from, String to, String text) {
-    return new Operation.PostMessage(
+    return new PostMessage(
         ThreadKind.DIRECT,
         Threads.between(from, to),
         Threads.inboxOf(to),
@@ -285,12 +290,11 @@ class TalkAnswersTest {
   }
 
   private static Operation broadcast(String to, String text) {
-    return new Operation.PostMessage(
-        ThreadKind.BROADCAST, to, to, null, BOB, Role.OPERATOR, text, 1);
+    return new PostMessage(ThreadKind.BROADCAST, to, to, null, BOB, Role.OPERATOR, text, 1);
   }
 
   private static Operation review(String orderKey, int stars, String text) {
-    return new Operation.WriteReview(orderId(orderKey), "r1", ANN, stars, text, 1);
+    return new WriteReview(orderId(orderKey), "r1", ANN, stars, text, 1);
   }
 
   private static Payload bytes(Operation operation) {
@@ -319,36 +323,36 @@ class TalkAnswersTest {
     data.database().commit();
   }
 
-  private Answer.FoundOrderPart part(Viewer viewer) {
-    return data.found(new Query.GetOrderPart(orderId("a"), viewer));
+  private MessageQuery.FoundOrderPart part(Viewer viewer) {
+    return data.found(new MessageQuery.GetOrderPart(orderId("a"), viewer));
   }
 
   private NoticePage notices(int limit, String cursor) {
-    return data.found(new Query.ListNotices(limit, cursor)).page();
+    return data.found(new MessageQuery.ListNotices(limit, cursor)).page();
   }
 
   private ReviewPage reviews(int limit, String cursor) {
-    return data.found(new Query.ListReviews("r1", limit, cursor)).page();
+    return data.found(new ListReviews("r1", limit, cursor)).page();
   }
 
   private MessagePage inbox(Viewer viewer, boolean unread, int limit) {
-    return messages(new Query.ListMessages(viewer, unread, limit, null));
+    return messages(new MessageQuery.ListMessages(viewer, unread, limit, null));
   }
 
-  private MessagePage messages(Query<Answer.FoundMessages> query) {
+  private MessagePage messages(Query<MessageQuery.FoundMessages> query) {
     return data.found(query).page();
   }
 
   private List<String> unread(Viewer viewer, List<String> ids) {
-    return data.found(new Query.FindUnread(viewer, ids)).ids();
+    return data.found(new MessageQuery.FindUnread(viewer, ids)).ids();
   }
 
   private static List<String> textsOfOrder(QueryReader from, int limit) {
     List<String> texts = new ArrayList<>();
     String cursor = null;
     do {
-      Query<?> query = new Query.ListOrderMessages(orderId("a"), ANN_ASKS, limit, cursor);
-      MessagePage page = ((Answer.FoundMessages) answer(from, query)).page();
+      Query<?> query = new MessageQuery.ListOrderMessages(orderId("a"), ANN_ASKS, limit, cursor);
+      MessagePage page = ((MessageQuery.FoundMessages) answer(from, query)).page();
       texts.addAll(0, page.items().stream().map(Message::text).toList());
       cursor = page.nextCursor();
     } while (cursor != null);

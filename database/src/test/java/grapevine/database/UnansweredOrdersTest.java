@@ -2,9 +2,9 @@ package grapevine.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.Service;
-import grapevine.ordering.answer.UnansweredOrders;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package grapevine.database;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.Author;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Menu;
-import grapevine.ordering.Message;
-import grapevine.ordering.Session;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.Session;
 import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.messages.Message;
+import grapevine.ordering.restaurants.Menu;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;

@@ -3,21 +3,24 @@ package grapevine.database;
 import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.Actor;
 import grapevine.ordering.Answer;
-import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.Operation;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.OrderPage;
 import grapevine.ordering.Query;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.Timing;
-import grapevine.ordering.Viewer;
-import grapevine.ordering.answer.WorkAnswers;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.WorkLists;
 import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.Filing;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.OperationKind;
 import grapevine.protocol.LogRecord;
 import java.nio.file.Path;
@@ -115,7 +118,7 @@ class WorkAnswersTest {
     placeForLater("party", 9 * day);
     rows.make(
         "accept",
-        new Operation.OrderCommand(
+        new OrderCommand(
             id("party"),
             CUSTOMER,
             Actor.RESTAURANT,
@@ -138,12 +141,13 @@ class WorkAnswersTest {
 
   private OrderPage open(long atMillis) {
     return page(
-        new Query.ListInbox(OrderRows.RESTAURANT, OPERATOR, true, 10, null, null, atMillis));
+        new OrderQuery.ListInbox(OrderRows.RESTAURANT, OPERATOR, true, 10, null, null, atMillis));
   }
 
   private OrderPage later(long atMillis, int limit, String cursor) {
     return page(
-        new Query.ListInbox(OrderRows.RESTAURANT, OPERATOR, true, limit, cursor, true, atMillis));
+        new OrderQuery.ListInbox(
+            OrderRows.RESTAURANT, OPERATOR, true, limit, cursor, true, atMillis));
   }
 
   private static List<String> ids(OrderPage page) {
@@ -204,7 +208,7 @@ class WorkAnswersTest {
     rows.place("a", Service.DELIVERY, 1_000);
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
     rows.commit();
-    long day = WorkAnswers.OFFERED_MILLIS;
+    long day = WorkLists.OFFERED_MILLIS;
     assertThat(offers(null, 10, null, 2_000 + day).items()).hasSize(1);
     assertThat(offers(null, 10, null, 2_001 + day).items()).isEmpty();
     assertThat(offers(OrderRows.RESTAURANT, 10, null, 1_001 + day).items()).isEmpty();
@@ -241,41 +245,41 @@ class WorkAnswersTest {
     rows.claim("a", "a-bob");
     rows.commit();
     LogRecord told =
-        rows.reader().operation(Fact.callId(ForcedFacts.claimKey(id("a")))).orElseThrow();
-    assertThat(Filing.of(told))
-        .isEqualTo(new Filing(OperationKind.FACT, null, Filing.courierAudience("a-bob"), 1));
+        rows.reader().operation(Fact.callId(OrderFacts.claimKey(id("a")))).orElseThrow();
+    assertThat(IndexEntry.of(told))
+        .isEqualTo(new IndexEntry(OperationKind.FACT, null, Subjects.ofCourier("a-bob"), 1));
     rows.release("a", "a-bob");
     rows.commit();
-    told = rows.reader().operation(Fact.callId(ForcedFacts.claimKey(id("a")))).orElseThrow();
-    assertThat(Filing.of(told)).isEqualTo(new Filing(OperationKind.FACT, null, null, 2));
+    told = rows.reader().operation(Fact.callId(OrderFacts.claimKey(id("a")))).orElseThrow();
+    assertThat(IndexEntry.of(told)).isEqualTo(new IndexEntry(OperationKind.FACT, null, null, 2));
   }
 
   @Test
   void a_cursor_of_no_list_is_refused() {
-    assertThat(rows.answer(new Query.ListOffers(null, 5, "x", 0)))
+    assertThat(rows.answer(new DeliveryQuery.ListOffers(null, 5, "x", 0)))
         .isInstanceOf(Answer.Invalid.class);
   }
 
   private boolean isRefused(Viewer viewer) {
-    Query<?> query = new Query.ListInbox(OrderRows.RESTAURANT, viewer, true, 5, null);
+    Query<?> query = new OrderQuery.ListInbox(OrderRows.RESTAURANT, viewer, true, 5, null);
     return rows.answer(query) instanceof Answer.Invalid refused
         && refused.code().equals("NOT_ALLOWED");
   }
 
   private OrderPage inbox(Viewer viewer, boolean openOnly, int limit, String cursor) {
-    return page(new Query.ListInbox(OrderRows.RESTAURANT, viewer, openOnly, limit, cursor));
+    return page(new OrderQuery.ListInbox(OrderRows.RESTAURANT, viewer, openOnly, limit, cursor));
   }
 
   private OrderPage offers(String restaurantId, int limit, String cursor, long atMillis) {
-    return page(new Query.ListOffers(restaurantId, limit, cursor, atMillis));
+    return page(new DeliveryQuery.ListOffers(restaurantId, limit, cursor, atMillis));
   }
 
   private OrderPage claimed(String courier) {
-    return page(new Query.ListClaimed(courier, 10, null));
+    return page(new DeliveryQuery.ListClaimed(courier, 10, null));
   }
 
   private OrderPage page(Query<?> query) {
-    return ((Answer.FoundOrders) rows.answer(query)).page();
+    return ((OrderQuery.FoundOrders) rows.answer(query)).page();
   }
 
   private static List<String> allIds(Function<String, OrderPage> pages) {

@@ -1,6 +1,6 @@
 package grapevine.faults;
 
-import grapevine.ordering.OrderStatus;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.history.HistoryChecker;
 import grapevine.simulator.history.HistoryEvent;

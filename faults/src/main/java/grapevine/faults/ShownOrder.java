@@ -1,7 +1,7 @@
 package grapevine.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.ordering.OrderStatus;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.history.SeenOrder;
 import java.util.ArrayList;
 import java.util.List;

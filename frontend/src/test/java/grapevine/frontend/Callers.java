@@ -3,7 +3,7 @@ package grapevine.frontend;
 import grapevine.frontend.contract.Caller;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.http.ProblemCode;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

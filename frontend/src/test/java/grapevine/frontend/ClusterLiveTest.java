@@ -9,7 +9,7 @@ import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.Role;
 import java.io.IOException;
 import okhttp3.RequestBody;
 import okhttp3.Response;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.Role;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import okhttp3.RequestBody;

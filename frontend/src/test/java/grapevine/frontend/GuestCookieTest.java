@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.Role;
 import okhttp3.MediaType;
 import okhttp3.RequestBody;
 import org.junit.jupiter.api.Test;

@@ -12,13 +12,13 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.OrderStatus;
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Role;
-import grapevine.ordering.SessionSigner;
 import grapevine.ordering.Subjects;
-import grapevine.ordering.Threads;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SessionSigner;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.CallId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -195,7 +195,7 @@ class InboxEventsTest {
   }
 
   private static long ofClaim(String orderId) {
-    return Subjects.ofFact(ForcedFacts.claimKey(orderId)).high();
+    return Subjects.ofFact(OrderFacts.claimKey(orderId)).high();
   }
 
   private String place() {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -12,7 +12,7 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.http.Access;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.Role;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.QuotedLine;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.orders.QuotedLine;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

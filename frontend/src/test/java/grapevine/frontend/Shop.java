@@ -8,7 +8,7 @@ import grapevine.common.Json;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.Role;
 import java.util.UUID;
 
 /** A restaurant that its owner has opened through the API: at DH1 3LE, and always open. */

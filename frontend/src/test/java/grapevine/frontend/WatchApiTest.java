@@ -10,11 +10,11 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
-import grapevine.ordering.OfferArea;
-import grapevine.ordering.OrderStatus;
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Role;
-import grapevine.ordering.Session;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.places.OfferCell;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -172,7 +172,7 @@ class WatchApiTest {
   @Test
   void an_area_needs_a_postcode_and_level_6() {
     assertThat(frontEnd.get("/v1/deliveries?withinMetres=500", courier).status()).isEqualTo(400);
-    frontEnd.cluster().hasLevel(OfferArea.LEVEL - 1);
+    frontEnd.cluster().hasLevel(OfferCell.LEVEL - 1);
     assertThat(frontEnd.get(path("offers:DH1 3LE:500"), courier).refusal())
         .isEqualTo("503 UPGRADE_UNDER_WAY");
   }

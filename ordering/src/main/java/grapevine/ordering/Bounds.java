@@ -1,6 +1,7 @@
 package grapevine.ordering;
 
 import grapevine.common.FieldRefused;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.text.TypedText;
 import java.time.DateTimeException;
 import java.util.List;
@@ -95,6 +96,8 @@ public final class Bounds {
   /** Addresses suggested for one postcode. */
   public static final int ADDRESSES = 50;
 
+  public static final int TEXTS_LEVEL = 2;
+
   private Bounds() {}
 
   public static String required(String field, String text, int maxChars) {
@@ -113,7 +116,7 @@ public final class Bounds {
   }
 
   /** An unmodifiable copy; null counts as empty. */
-  static <T> List<T> list(String field, List<T> items, int max) {
+  public static <T> List<T> list(String field, List<T> items, int max) {
     if (items == null) {
       return List.of();
     }
@@ -129,7 +132,7 @@ public final class Bounds {
   }
 
   /** Refuses a text that is not a time in RFC 3339. Null is allowed. */
-  static String time(String field, String text) {
+  public static String time(String field, String text) {
     try {
       if (text != null) {
         Rfc3339.toMillis(optional(field, text, ID_CHARS));
@@ -140,7 +143,7 @@ public final class Bounds {
     }
   }
 
-  static long pence(String field, long pence) {
+  public static long pence(String field, long pence) {
     return number(field, pence, 0, PENCE);
   }
 
@@ -157,5 +160,36 @@ public final class Bounds {
    */
   private static IllegalArgumentException refusal(String field, String wrong) {
     return new FieldRefused(field.substring(field.lastIndexOf('.') + 1), field + " " + wrong);
+  }
+
+  public static void present(String field, Object value) {
+    if (value == null) {
+      throw new IllegalArgumentException(field + " is required");
+    }
+  }
+
+  /** The size of a page. */
+  public static void limit(int limit) {
+    if (limit < 1 || limit > Query.MAX_LIMIT) {
+      throw new IllegalArgumentException("limit must be from 1 to " + Query.MAX_LIMIT);
+    }
+  }
+
+  public static void page(int limit, String cursor) {
+    limit(limit);
+    optional("cursor", cursor, CURSOR_CHARS);
+  }
+
+  /**
+   * The feature level that texts of a valid length need (R26). The first release counts an emoji as
+   * two characters. It would refuse what this one accepts, and the states would differ.
+   */
+  public static int levelOf(int charsMax, String... texts) {
+    for (String text : texts) {
+      if (text != null && text.length() > charsMax) {
+        return TEXTS_LEVEL;
+      }
+    }
+    return FeatureLevel.FIRST;
   }
 }

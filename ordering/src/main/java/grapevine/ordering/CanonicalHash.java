@@ -71,4 +71,10 @@ public final class CanonicalHash {
   private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
+
+  public static void requireOrderId(String orderId) {
+    if (parseOrderId(Bounds.required("orderId", orderId, Bounds.ID_CHARS)).isEmpty()) {
+      throw new IllegalArgumentException("orderId is not the id of an order");
+    }
+  }
 }

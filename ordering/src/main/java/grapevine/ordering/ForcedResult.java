@@ -1,10 +1,13 @@
 package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import grapevine.ordering.orders.Quarter;
 
 /** How a forced operation was decided. It is kept for ever, so that retries get the same result. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "result")
 public sealed interface ForcedResult {
+  ForcedResult DONE = new Done();
+
   record Done() implements ForcedResult {}
 
   /** Somebody else has the name. */

@@ -1,5 +1,7 @@
 package grapevine.ordering;
 
+import grapevine.common.Json;
+import grapevine.ordering.cluster.ClusterFacts;
 import java.util.Optional;
 
 /**
@@ -13,4 +15,19 @@ public interface ForcedState {
    * @param fact a JSON object, which replaces the old one
    */
   void put(String key, byte[] fact);
+
+  default <T> Optional<T> find(String key, Class<T> type) {
+    return get(key).map(bytes -> Json.readOwn(bytes, type));
+  }
+
+  default void keep(String key, Record fact) {
+    put(key, Json.bytes(fact));
+  }
+
+  /** The feature level that the cluster has agreed on (R26). */
+  default int level() {
+    return find(ClusterFacts.levelKey(), ClusterFacts.LevelFact.class)
+        .orElse(ClusterFacts.LevelFact.FIRST)
+        .level();
+  }
 }

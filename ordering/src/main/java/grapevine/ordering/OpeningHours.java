@@ -2,6 +2,8 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.takings.BusinessDay;
 import grapevine.ordering.text.TypedHours;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -245,7 +247,7 @@ public record OpeningHours(
     return week.get(day.getDayOfWeek().getValue() - 1);
   }
 
-  int level() {
+  public int level() {
     boolean isFirst = dates.isEmpty() && lastOrdersMinutes == null;
     return isFirst ? FeatureLevel.FIRST : KitchenEdit.PROFILE_LEVEL;
   }

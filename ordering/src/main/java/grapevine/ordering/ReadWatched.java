@@ -7,7 +7,7 @@ import java.util.List;
  * its version, and only once, in however many lists it stands.
  */
 public record ReadWatched(List<Asked> asked, long atMillis)
-    implements Query.OfWork<Answer.FoundWatched> {
+    implements Query<ReadWatched.FoundWatched> {
   /** The feature level from which on replica managers answer this. */
   public static final int LEVEL = 6;
 
@@ -21,6 +21,16 @@ public record ReadWatched(List<Asked> asked, long atMillis)
   public record Asked(Watched thing, List<Long> known) {
     public Asked {
       known = List.copyOf(known);
+    }
+  }
+
+  /**
+   * @param sights of the things that were asked for first, at least one: as many as fit
+   */
+  public record FoundWatched(List<Sight> sights, List<Sight.Body> bodies) implements Answer {
+    public FoundWatched {
+      sights = List.copyOf(sights);
+      bodies = List.copyOf(bodies);
     }
   }
 }

@@ -1,6 +1,10 @@
 package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderRights;
+import grapevine.ordering.places.Position;
 import java.util.List;
 
 /**
@@ -31,7 +35,7 @@ public record Sight(
   public record Parties(String restaurantId, String owner, String customerId, String courier) {
     public boolean admit(Viewer viewer) {
       return customerId == null
-          ? OrderRights.isRunBy(viewer, owner)
+          ? viewer.runs(owner)
           : OrderRights.isSeenBy(viewer, OrderRights.of(viewer, customerId, owner, courier));
     }
   }

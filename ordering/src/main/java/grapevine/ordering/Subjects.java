@@ -1,6 +1,7 @@
 package grapevine.ordering;
 
 import grapevine.common.Hash128;
+import grapevine.ordering.messages.Threads;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.nio.charset.StandardCharsets;
@@ -12,12 +13,16 @@ import java.nio.charset.StandardCharsets;
 public final class Subjects {
   private Subjects() {}
 
+  public static long of(String name) {
+    return Payload.of(name).fingerprint(0);
+  }
+
   public static long ofCustomer(String customerId) {
-    return Payload.of(customerId).fingerprint(0);
+    return of(customerId);
   }
 
   public static long ofRestaurant(String restaurantId) {
-    return ofCustomer("restaurant/" + restaurantId);
+    return of("restaurant/" + restaurantId);
   }
 
   /** The key of an order's events. Two orders can have the same key. */
@@ -27,17 +32,17 @@ public final class Subjects {
 
   /** The key of the deliveries that a courier has claimed. */
   public static long ofCourier(String accountId) {
-    return ofCustomer("courier/" + accountId);
+    return of("courier/" + accountId);
   }
 
   /** The key of the accepted deliveries, for all couriers. */
   public static long ofDeliveries() {
-    return ofCustomer("deliveries");
+    return of("deliveries");
   }
 
   /** The key of the deliveries that one restaurant offers. */
   public static long ofOffers(String restaurantId) {
-    return ofCustomer("offers/" + restaurantId);
+    return of("offers/" + restaurantId);
   }
 
   /** The key of a list's orders for later. They are kept apart, because they show only when due. */
@@ -47,24 +52,24 @@ public final class Subjects {
 
   /** The key of the orders that no restaurant has answered yet. */
   public static long ofUnanswered() {
-    return ofCustomer("unanswered");
+    return of("unanswered");
   }
 
   /** The key of the orders whose reservations have to be adjusted. */
   public static long ofAdjustments() {
-    return ofCustomer("adjustments");
+    return of("adjustments");
   }
 
   /**
    * @param inbox the name of an inbox, from {@link Threads}
    */
   public static long ofInbox(String inbox) {
-    return ofCustomer("inbox/" + inbox);
+    return of("inbox/" + inbox);
   }
 
   /** The key of the marks for messages that the owner of an inbox has read. */
   public static long ofReads(String inbox) {
-    return ofCustomer("reads/" + inbox);
+    return of("reads/" + inbox);
   }
 
   /** The call id of a fact's row, derived from the fact's key. */

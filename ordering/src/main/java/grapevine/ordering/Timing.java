@@ -1,6 +1,9 @@
 package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.orders.Arrival;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.Quarter;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -2,6 +2,10 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.Hash128;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.places.OfferCell;
 import java.util.List;
 
 /**
@@ -21,7 +25,7 @@ public sealed interface Watched {
     public List<Long> keys() {
       Hash128 id = CanonicalHash.parseOrderId(orderId).orElseThrow();
       return List.of(
-          Subjects.ofOrder(id.toCallId()), Subjects.ofFact(ForcedFacts.claimKey(orderId)).high());
+          Subjects.ofOrder(id.toCallId()), Subjects.ofFact(OrderFacts.claimKey(orderId)).high());
     }
   }
 
@@ -39,14 +43,15 @@ public sealed interface Watched {
     }
 
     /** The query for one page of it. A cluster of a lower feature level has no orders for later. */
-    public Query.ListInbox query(Viewer viewer, String cursor, long nowMillis, int level) {
+    public OrderQuery.ListInbox query(Viewer viewer, String cursor, long nowMillis, int level) {
       boolean isOpenOnly = status != Status.ALL;
       if (level < Timing.LEVEL) {
-        return new Query.ListInbox(restaurantId, viewer, isOpenOnly, limit, cursor);
+        return new OrderQuery.ListInbox(restaurantId, viewer, isOpenOnly, limit, cursor);
       }
       Boolean later = status == Status.LATER ? Boolean.TRUE : null;
       Long atMillis = isOpenOnly ? Long.valueOf(nowMillis) : null;
-      return new Query.ListInbox(restaurantId, viewer, isOpenOnly, limit, cursor, later, atMillis);
+      return new OrderQuery.ListInbox(
+          restaurantId, viewer, isOpenOnly, limit, cursor, later, atMillis);
     }
   }
 

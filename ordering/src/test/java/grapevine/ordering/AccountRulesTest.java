@@ -3,9 +3,19 @@ package grapevine.ordering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
-import grapevine.ordering.ForcedFacts.AccountFact;
-import grapevine.ordering.ForcedFacts.OwnedFact;
-import grapevine.ordering.ForcedFacts.OwnerFact;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.AccountFacts.AccountFact;
+import grapevine.ordering.accounts.AccountFacts.OwnedFact;
+import grapevine.ordering.accounts.AccountFacts.OwnerFact;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.DeleteAccount;
+import grapevine.ordering.accounts.EndSession;
+import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.RegisterName;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.UniqueName;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.Optional;
@@ -26,14 +36,14 @@ class AccountRulesTest {
     assertThat(decide(create("a-1", "Ann", null))).isEqualTo(DONE);
     assertThat(decide(create("a-2", "ANN", null))).isEqualTo(new ForcedResult.NameTaken());
     assertThat(account("a-2")).isEmpty();
-    assertThat(decide(new Operation.DeleteAccount("a-1", 9))).isEqualTo(DONE);
+    assertThat(decide(new DeleteAccount("a-1", 9))).isEqualTo(DONE);
     assertThat(decide(create("a-2", "ann", null))).isEqualTo(new ForcedResult.NameTaken());
   }
 
   @Test
   void a_name_that_was_only_registered_is_no_account_and_stays_its_owners() {
     UniqueName name = UniqueName.parse("Ann").orElseThrow();
-    decide(new Operation.RegisterName(NameKind.ACCOUNT, name, "g-ann"));
+    decide(new RegisterName(NameKind.ACCOUNT, name, "g-ann"));
     assertThat(decide(create("a-1", "Ann", "g-ann"))).isEqualTo(new ForcedResult.NameTaken());
   }
 
@@ -64,10 +74,10 @@ class AccountRulesTest {
 
   @Test
   void a_deleted_account_keeps_nothing_to_log_in_with() {
-    assertThat(decide(new Operation.DeleteAccount("a-1", 9))).isEqualTo(GONE);
+    assertThat(decide(new DeleteAccount("a-1", 9))).isEqualTo(GONE);
     decide(create("a-1", "Ann", "g-1"));
-    assertThat(decide(new Operation.DeleteAccount("a-1", 9))).isEqualTo(DONE);
-    assertThat(decide(new Operation.DeleteAccount("a-1", 10))).isEqualTo(DONE);
+    assertThat(decide(new DeleteAccount("a-1", 9))).isEqualTo(DONE);
+    assertThat(decide(new DeleteAccount("a-1", 10))).isEqualTo(DONE);
     AccountFact deleted = account("a-1").orElseThrow();
     assertThat(deleted.deleted()).isTrue();
     assertThat(deleted.passwordHash()).isNull();
@@ -78,55 +88,54 @@ class AccountRulesTest {
   void a_restaurant_has_one_owner_and_an_account_knows_its_restaurants() {
     decide(create("a-1", "Ann", null));
     decide(create("a-2", "Bob", null));
-    assertThat(decide(new Operation.GiveRestaurant("r1", "a-9"))).isEqualTo(GONE);
-    assertThat(decide(new Operation.GiveRestaurant("r1", null))).isEqualTo(DONE);
-    assertThat(decide(new Operation.GiveRestaurant("r2", "a-1"))).isEqualTo(DONE);
-    assertThat(decide(new Operation.GiveRestaurant("r1", "a-1"))).isEqualTo(DONE);
-    assertThat(decide(new Operation.GiveRestaurant("r1", "a-1"))).isEqualTo(DONE);
+    assertThat(decide(new GiveRestaurant("r1", "a-9"))).isEqualTo(GONE);
+    assertThat(decide(new GiveRestaurant("r1", null))).isEqualTo(DONE);
+    assertThat(decide(new GiveRestaurant("r2", "a-1"))).isEqualTo(DONE);
+    assertThat(decide(new GiveRestaurant("r1", "a-1"))).isEqualTo(DONE);
+    assertThat(decide(new GiveRestaurant("r1", "a-1"))).isEqualTo(DONE);
     assertThat(owned("a-1").restaurantIds()).containsExactly("r1", "r2");
 
-    decide(new Operation.GiveRestaurant("r1", "a-2"));
+    decide(new GiveRestaurant("r1", "a-2"));
     assertThat(owned("a-1").restaurantIds()).containsExactly("r2");
     assertThat(owned("a-2").restaurantIds()).containsExactly("r1");
     assertThat(owner("r1")).isEqualTo("a-2");
-    decide(new Operation.GiveRestaurant("r1", null));
+    decide(new GiveRestaurant("r1", null));
     assertThat(owned("a-2").restaurantIds()).isEmpty();
     assertThat(owner("r1")).isNull();
 
-    decide(new Operation.DeleteAccount("a-1", 9));
-    assertThat(decide(new Operation.GiveRestaurant("r3", "a-1"))).isEqualTo(GONE);
+    decide(new DeleteAccount("a-1", 9));
+    assertThat(decide(new GiveRestaurant("r3", "a-1"))).isEqualTo(GONE);
   }
 
   @Test
   void an_account_owns_so_many_restaurants_at_most() {
     decide(create("a-1", "Ann", null));
     for (int i = 0; i < Bounds.OWNED_RESTAURANTS; i++) {
-      decide(new Operation.GiveRestaurant("r" + i, "a-1"));
+      decide(new GiveRestaurant("r" + i, "a-1"));
     }
-    assertThat(decide(new Operation.GiveRestaurant("more", "a-1")))
+    assertThat(decide(new GiveRestaurant("more", "a-1")))
         .isEqualTo(new ForcedResult.NotUnderstood());
-    assertThat(facts).doesNotContainKey(ForcedFacts.ownerKey("more"));
+    assertThat(facts).doesNotContainKey(AccountFacts.ownerKey("more"));
   }
 
   @Test
   void the_end_of_a_session_is_nothing_to_be_forced() {
-    assertThat(decide(new Operation.EndSession("s-1", "a-1", 5)))
-        .isEqualTo(new ForcedResult.NotUnderstood());
+    assertThat(decide(new EndSession("s-1", "a-1", 5))).isEqualTo(new ForcedResult.NotUnderstood());
   }
 
   @Test
   void the_key_of_an_account_says_which_it_is_and_other_keys_say_none() {
     for (String id : new String[] {"a-1", "a/b", "a%2Fb", "%25"}) {
-      assertThat(ForcedFacts.accountOf(ForcedFacts.accountKey(id))).contains(id);
+      assertThat(AccountFacts.accountOf(AccountFacts.accountKey(id))).contains(id);
     }
-    assertThat(ForcedFacts.accountOf(ForcedFacts.nameKey(NameKind.ACCOUNT, "account"))).isEmpty();
-    assertThat(ForcedFacts.accountOf("accountant/x")).isEmpty();
+    assertThat(AccountFacts.accountOf(AccountFacts.nameKey(NameKind.ACCOUNT, "account"))).isEmpty();
+    assertThat(AccountFacts.accountOf("accountant/x")).isEmpty();
   }
 
   @Test
   void what_is_kept_of_a_password_is_never_shown() {
     assertThat(create("a-1", "Ann", null).toString()).doesNotContain("secret");
-    assertThat(Json.text(new Operation.DeleteAccount("a-1", 9)))
+    assertThat(Json.text(new DeleteAccount("a-1", 9)))
         .isEqualTo("{\"op\":\"delete-account\",\"accountId\":\"a-1\",\"atMillis\":9}");
     assertThat(Json.text(create("a-1", "Ann", null)))
         .isEqualTo(
@@ -137,21 +146,20 @@ class AccountRulesTest {
 
   private static Operation create(String id, String name, String guestId) {
     UniqueName unique = UniqueName.parse(name).orElseThrow();
-    return new Operation.CreateAccount(
-        id, unique.shown(), unique.key(), Role.CUSTOMER, HASH, guestId, 5);
+    return new CreateAccount(id, unique.shown(), unique.key(), Role.CUSTOMER, HASH, guestId, 5);
   }
 
   private Optional<AccountFact> account(String id) {
-    return ForcedFacts.find(state(), ForcedFacts.accountKey(id), AccountFact.class);
+    return state().find(AccountFacts.accountKey(id), AccountFact.class);
   }
 
   private OwnedFact owned(String accountId) {
-    return ForcedFacts.find(state(), ForcedFacts.ownedKey(accountId), OwnedFact.class)
-        .orElseThrow();
+    return state().find(AccountFacts.ownedKey(accountId), OwnedFact.class).orElseThrow();
   }
 
   private String owner(String restaurantId) {
-    return ForcedFacts.find(state(), ForcedFacts.ownerKey(restaurantId), OwnerFact.class)
+    return state()
+        .find(AccountFacts.ownerKey(restaurantId), OwnerFact.class)
         .orElseThrow()
         .accountId();
   }

@@ -7,6 +7,27 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.ForcedResult.Done;
 import grapevine.ordering.ForcedResult.NotUnderstood;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.RegisterName;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.cluster.ClusterFacts;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.SetQuarterLimit;
+import grapevine.ordering.restaurants.SetStock;
+import grapevine.ordering.restaurants.StockFacts;
+import grapevine.ordering.vouchers.IssueVoucher;
+import grapevine.ordering.vouchers.VoucherFacts;
+import grapevine.ordering.vouchers.VoucherUse;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.nio.charset.StandardCharsets;
@@ -44,8 +65,7 @@ class ForcedRulesTest {
   void an_account_and_a_restaurant_may_have_one_name() {
     assertThat(facts.decide(register("Ann", "a"))).isEqualTo(DONE);
     UniqueName name = UniqueName.parse("Ann").orElseThrow();
-    assertThat(facts.decide(new Operation.RegisterName(NameKind.RESTAURANT, name, "b")))
-        .isEqualTo(DONE);
+    assertThat(facts.decide(new RegisterName(NameKind.RESTAURANT, name, "b"))).isEqualTo(DONE);
   }
 
   @Test
@@ -53,8 +73,8 @@ class ForcedRulesTest {
     for (int to : new int[] {3, 2, 4}) {
       assertThat(facts.decide(new RaiseLevel(to))).isEqualTo(DONE);
     }
-    assertThat(ForcedFacts.find(facts, ForcedFacts.levelKey(), ForcedFacts.LevelFact.class))
-        .contains(new ForcedFacts.LevelFact(4));
+    assertThat(facts.find(ClusterFacts.levelKey(), ClusterFacts.LevelFact.class))
+        .contains(new ClusterFacts.LevelFact(4));
   }
 
   @Test
@@ -80,16 +100,16 @@ class ForcedRulesTest {
   void one_courier_has_a_delivery_until_that_courier_releases_it() {
     List<Operation> racing = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
-      racing.add(new Operation.ClaimDelivery(orderId("o"), "courier" + i));
+      racing.add(new ClaimDelivery(orderId("o"), "courier" + i));
     }
     eachOrder(
         racing,
         (order, race) -> {
           assertThat(race.results(order)).containsOnlyOnce(DONE).first().isEqualTo(DONE);
-          String winner = ((Operation.ClaimDelivery) order.get(0)).courier();
-          String loser = ((Operation.ClaimDelivery) order.get(1)).courier();
-          Operation foreign = new Operation.ReleaseDelivery(orderId("o"), loser);
-          Operation own = new Operation.ReleaseDelivery(orderId("o"), winner);
+          String winner = ((ClaimDelivery) order.get(0)).courier();
+          String loser = ((ClaimDelivery) order.get(1)).courier();
+          Operation foreign = new ReleaseDelivery(orderId("o"), loser);
+          Operation own = new ReleaseDelivery(orderId("o"), winner);
           assertThat(race.decide(foreign)).isEqualTo(new ForcedResult.ClaimLost(winner));
           assertThat(race.decide(order.get(0))).as("again").isEqualTo(DONE);
           assertThat(race.decide(own)).isEqualTo(DONE);
@@ -108,8 +128,8 @@ class ForcedRulesTest {
     eachOrder(
         orders,
         (order, race) -> {
-          race.decide(new Operation.SetStock("r", "rare", 5));
-          race.decide(new Operation.SetStock("r", "rarer", 3));
+          race.decide(new SetStock("r", "rare", 5));
+          race.decide(new SetStock("r", "rarer", 3));
           List<ForcedResult> results = race.results(order);
           assertThat(results.subList(0, 3)).containsOnly(DONE);
           assertThat(results.subList(3, 8)).containsOnly(new ForcedResult.SoldOut("rarer", 0));
@@ -120,12 +140,12 @@ class ForcedRulesTest {
 
   @Test
   void all_lines_of_one_item_count_together_and_nothing_is_taken_by_a_refused_order() {
-    facts.decide(new Operation.SetStock("r", "a", 9));
-    facts.decide(new Operation.SetStock("r", "b", 3));
+    facts.decide(new SetStock("r", "a", 9));
+    facts.decide(new SetStock("r", "b", 3));
     assertThat(facts.decide(order("k1", null, 0, line("a", 1), line("b", 2), line("b", 2))))
         .isEqualTo(new ForcedResult.SoldOut("b", 3));
     assertThat(facts.left("a")).isEqualTo(9);
-    facts.decide(new Operation.SetStock("r", "b", null));
+    facts.decide(new SetStock("r", "b", null));
     assertThat(facts.decide(order("k2", null, 0, line("b", 99), line("b", 99)))).isEqualTo(DONE);
   }
 
@@ -138,7 +158,7 @@ class ForcedRulesTest {
     eachOrder(
         orders,
         (order, race) -> {
-          race.decide(new Operation.IssueVoucher("Lucky", 300, 2));
+          race.decide(new IssueVoucher("Lucky", 300, 2));
           List<ForcedResult> results = race.results(order);
           assertThat(results.subList(0, 2)).containsOnly(DONE);
           assertThat(results.subList(2, 6)).containsOnly(new ForcedResult.VoucherUsedUp("LUCKY"));
@@ -147,7 +167,7 @@ class ForcedRulesTest {
 
   @Test
   void a_voucher_may_be_limited_for_each_customer() {
-    facts.decide(new Operation.IssueVoucher("LUCKY", 300, 9, 1));
+    facts.decide(new IssueVoucher("LUCKY", 300, 9, 1));
     assertThat(facts.decide(order("k1", "LUCKY", 300, line("a", 1)))).isEqualTo(DONE);
     assertThat(facts.decide(order("k2", "lucky", 300, line("a", 1))))
         .isEqualTo(new ForcedResult.VoucherUsedUp("LUCKY"));
@@ -176,7 +196,7 @@ class ForcedRulesTest {
 
   @Test
   void a_discount_is_what_the_voucher_gives_and_never_more_than_the_food() {
-    facts.decide(new Operation.IssueVoucher("LUCKY", 2_000, 9));
+    facts.decide(new IssueVoucher("LUCKY", 2_000, 9));
     assertThat(facts.decide(order("k1", "LUCKY", 2_000, line("a", 1))))
         .isEqualTo(new ForcedResult.VoucherChanged("LUCKY", 2_000));
     assertThat(facts.decide(order("k2", "LUCKY", 1_000, line("a", 1)))).isEqualTo(DONE);
@@ -184,11 +204,11 @@ class ForcedRulesTest {
 
   @Test
   void a_voucher_is_issued_once() {
-    Operation issue = new Operation.IssueVoucher("LUCKY", 300, 2);
+    Operation issue = new IssueVoucher("LUCKY", 300, 2);
     assertThat(facts.decide(issue)).isEqualTo(DONE);
     assertThat(facts.decide(order("k", "LUCKY", 300, line("a", 1)))).isEqualTo(DONE);
     assertThat(facts.decide(issue)).as("the same again").isEqualTo(DONE);
-    assertThat(facts.decide(new Operation.IssueVoucher("LUCKY", 300, 3)))
+    assertThat(facts.decide(new IssueVoucher("LUCKY", 300, 3)))
         .isEqualTo(new ForcedResult.VoucherTaken("LUCKY"));
     assertThat(facts.decide(order("k2", "LUCKY", 300, line("a", 1)))).isEqualTo(DONE);
     assertThat(facts.decide(order("k3", "LUCKY", 300, line("a", 1))))
@@ -215,8 +235,7 @@ class ForcedRulesTest {
         good.replace("\"customerId\":\"c\"", "\"customerId\":null"),
         good.replace("\"lines\":[", "\"more\":["),
         Json.text(
-            new Operation.OrderCommand(
-                orderId("k"), "c", Actor.CUSTOMER, OrderCommandKind.CANCEL, null, 1)));
+            new OrderCommand(orderId("k"), "c", Actor.CUSTOMER, OrderCommandKind.CANCEL, null, 1)));
     for (String payload : payloads) {
       ForcedRules.Ruling ruling = ForcedRules.decide(callId("k"), Payload.of(payload), facts);
       assertThat(ruling.result()).as(payload).isEqualTo(new NotUnderstood());
@@ -231,26 +250,26 @@ class ForcedRulesTest {
   @Test
   void a_restaurant_has_so_many_limited_items_and_no_more() {
     for (int i = 0; i < Bounds.LIMITED_ITEMS; i++) {
-      facts.decide(new Operation.SetStock("r", "i" + i, 1));
+      facts.decide(new SetStock("r", "i" + i, 1));
     }
-    assertThat(facts.decide(new Operation.SetStock("r", "more", 1))).isNotEqualTo(DONE);
-    assertThat(facts.decide(new Operation.SetStock("r", "i1", 7))).isEqualTo(DONE);
+    assertThat(facts.decide(new SetStock("r", "more", 1))).isNotEqualTo(DONE);
+    assertThat(facts.decide(new SetStock("r", "i1", 7))).isEqualTo(DONE);
   }
 
   /** A damaged fact is no operation that is not understood: nothing may be decided on it. */
   @Test
   void a_fact_that_cannot_be_read_is_an_error() {
-    String key = ForcedFacts.claimKey(orderId("o"));
+    String key = OrderFacts.claimKey(orderId("o"));
     facts.put(key, "{".getBytes(StandardCharsets.UTF_8));
-    Operation claim = new Operation.ClaimDelivery(orderId("o"), "c");
+    Operation claim = new ClaimDelivery(orderId("o"), "c");
     assertThatThrownBy(() -> facts.decide(claim)).isInstanceOf(RuntimeException.class);
   }
 
   @Test
   void keys_of_different_things_differ() {
-    assertThat(ForcedFacts.nameKey(NameKind.ACCOUNT, "a/b"))
-        .isNotEqualTo(ForcedFacts.nameKey(NameKind.ACCOUNT, "a%2Fb"));
-    assertThat(ForcedFacts.stockKey("x")).isNotEqualTo(ForcedFacts.voucherKey("x"));
+    assertThat(AccountFacts.nameKey(NameKind.ACCOUNT, "a/b"))
+        .isNotEqualTo(AccountFacts.nameKey(NameKind.ACCOUNT, "a%2Fb"));
+    assertThat(StockFacts.stockKey("x")).isNotEqualTo(VoucherFacts.voucherKey("x"));
   }
 
   private interface Check {
@@ -271,8 +290,7 @@ class ForcedRulesTest {
   }
 
   private static Operation register(String name, String owner) {
-    return new Operation.RegisterName(
-        NameKind.ACCOUNT, UniqueName.parse(name).orElseThrow(), owner);
+    return new RegisterName(NameKind.ACCOUNT, UniqueName.parse(name).orElseThrow(), owner);
   }
 
   private static QuotedLine line(String itemId, int quantity) {
@@ -292,7 +310,7 @@ class ForcedRulesTest {
       long discountPence,
       VoucherUse use,
       QuotedLine... lines) {
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         orderId(key),
         customerId,
         new Hash128(1, 2),
@@ -317,9 +335,9 @@ class ForcedRulesTest {
   }
 
   private static Operation forLater(String key, long wantedAtMillis) {
-    Operation.PlaceOrder now = (Operation.PlaceOrder) order(key, null, 0, line("chana", 1));
+    PlaceOrder now = (PlaceOrder) order(key, null, 0, line("chana", 1));
     Timing timing = new Timing(20, 0, wantedAtMillis);
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         now.orderId(),
         now.customerId(),
         now.requestHash(),
@@ -377,7 +395,7 @@ class ForcedRulesTest {
     }
 
     Integer left(String itemId) {
-      return ForcedFacts.find(this, ForcedFacts.stockKey("r"), ForcedFacts.StockFact.class)
+      return this.find(StockFacts.stockKey("r"), StockFacts.StockFact.class)
           .orElseThrow()
           .left(itemId);
     }

@@ -5,6 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.Basket;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.Kitchen;
+import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.SetFavourite;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -57,7 +71,7 @@ class KitchenJsonTest {
         "{\"op\":\"set-terms\",\"restaurantId\":\"r\",\"minimumOrderPence\":7,"
             + "\"bands\":[{\"minimumAmountPence\":1,\"feePence\":2}],\"atMillis\":5}");
     assertReadsBack(
-        new Operation.SetFavourite("c", "r", true, 5),
+        new SetFavourite("c", "r", true, 5),
         "{\"op\":\"set-favourite\",\"customerId\":\"c\",\"restaurantId\":\"r\",\"on\":true,"
             + "\"atMillis\":5}");
   }
@@ -160,9 +174,9 @@ class KitchenJsonTest {
     Viewer viewer = Viewer.guest("c");
     for (Query<?> query :
         List.of(
-            new Query.GetKitchen("r", viewer),
-            new Query.ListFavourites("c", 5),
-            new Query.GetBasket("o-1", "c"))) {
+            new RestaurantQuery.GetKitchen("r", viewer),
+            new RestaurantQuery.ListFavourites("c", 5),
+            new OrderQuery.GetBasket("o-1", "c"))) {
       assertThat(Json.read(Json.bytes(query), Query.class)).isEqualTo(query);
     }
     Kitchen kitchen =
@@ -176,7 +190,7 @@ class KitchenJsonTest {
     QuoteRequest request = new QuoteRequest("r", Service.COLLECTION, null, List.of(), null, 0);
     Basket basket = new Basket("o-1", request, List.of(new Basket.Missing("i", "I", null)));
     for (Answer answer :
-        List.of(new Answer.FoundKitchen(kitchen), new Answer.FoundBasket(basket))) {
+        List.of(new RestaurantQuery.FoundKitchen(kitchen), new OrderQuery.FoundBasket(basket))) {
       assertThat(Json.read(Json.bytes(answer), Answer.class)).isEqualTo(answer);
     }
   }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import grapevine.common.Json;
 import grapevine.common.JsonRefused;
+import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.QuoteRequest;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

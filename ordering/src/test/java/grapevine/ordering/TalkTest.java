@@ -5,6 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.messages.MarkRead;
+import grapevine.ordering.messages.Notice;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.PostNotice;
+import grapevine.ordering.messages.ThreadKind;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.reviews.WriteReview;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.Collections;
@@ -21,21 +30,21 @@ class TalkTest {
   @Test
   void operations_are_written_with_their_facts_in_a_fixed_order() {
     assertWritten(
-        new Operation.PostNotice(ANN, "Hello", 5),
+        new PostNotice(ANN, "Hello", 5),
         """
         {"op":"post-notice","by":{"customerId":"g-1","accountId":"a-1","name":"Ann"},"text":"Hello","atMillis":5}""");
     assertWritten(
-        new Operation.PostMessage(
+        new PostMessage(
             ThreadKind.ORDER, Threads.ofOrder("o-1"), null, "o-1", ANN, Role.CUSTOMER, "Hi", 5),
         """
         {"op":"post-message","kind":"ORDER","thread":"order/o-1","inbox":null,"about":"o-1",\
         "by":{"customerId":"g-1","accountId":"a-1","name":"Ann"},"as":"CUSTOMER","text":"Hi","atMillis":5}""");
     assertWritten(
-        new Operation.MarkRead(Threads.inboxOf("a-1"), List.of("m-1"), 5),
+        new MarkRead(Threads.inboxOf("a-1"), List.of("m-1"), 5),
         """
         {"op":"mark-read","inbox":"account/a-1","ids":["m-1"],"atMillis":5}""");
     assertWritten(
-        new Operation.WriteReview(ORDER, "r", ANN, 4, null, 5),
+        new WriteReview(ORDER, "r", ANN, 4, null, 5),
         "{\"op\":\"write-review\",\"orderId\":\""
             + ORDER
             + "\",\"restaurantId\":\"r\",\"by\":{\"customerId\":\"g-1\",\"accountId\":\"a-1\",\"name\":\"Ann\"},"
@@ -44,17 +53,17 @@ class TalkTest {
 
   @Test
   void texts_stars_and_lists_have_bounds() {
-    refused(() -> new Operation.PostNotice(ANN, " ", 5), "text is required");
-    refused(() -> new Operation.PostNotice(ANN, "x".repeat(1001), 5), "text has more than 1000");
-    refused(() -> new Operation.PostNotice(null, "x", 5), "by is required");
-    refused(() -> new Operation.WriteReview(ORDER, "r", ANN, 0, "x", 5), "stars must be");
-    refused(() -> new Operation.WriteReview(ORDER, "r", ANN, 6, "x", 5), "stars must be");
-    refused(() -> new Operation.WriteReview("o-1", "r", ANN, 5, "x", 5), "not the id of an order");
+    refused(() -> new PostNotice(ANN, " ", 5), "text is required");
+    refused(() -> new PostNotice(ANN, "x".repeat(1001), 5), "text has more than 1000");
+    refused(() -> new PostNotice(null, "x", 5), "by is required");
+    refused(() -> new WriteReview(ORDER, "r", ANN, 0, "x", 5), "stars must be");
+    refused(() -> new WriteReview(ORDER, "r", ANN, 6, "x", 5), "stars must be");
+    refused(() -> new WriteReview("o-1", "r", ANN, 5, "x", 5), "not the id of an order");
     refused(
-        () -> new Operation.MarkRead("account/a", Collections.nCopies(101, "m-1"), 5),
+        () -> new MarkRead("account/a", Collections.nCopies(101, "m-1"), 5),
         "ids has more than 100");
     refused(
-        () -> new Operation.PostMessage(ThreadKind.DIRECT, "", null, null, ANN, null, "x", 5),
+        () -> new PostMessage(ThreadKind.DIRECT, "", null, null, ANN, null, "x", 5),
         "kind and as are required");
   }
 
@@ -69,7 +78,7 @@ class TalkTest {
   @Test
   void a_guest_is_shown_as_such_and_nobodys_ids_are_shown() {
     Author guest = new Author("g-2", null, null);
-    Notice notice = Notice.of(HASH, new Operation.PostNotice(guest, "Hello", 0));
+    Notice notice = Notice.of(HASH, new PostNotice(guest, "Hello", 0));
     assertThat(Json.text(notice))
         .isEqualTo(
             "{\"id\":\"n-"
@@ -79,7 +88,7 @@ class TalkTest {
 
   @Test
   void what_is_causal_is_not_understood_when_it_is_forced() {
-    Payload forced = Payload.of(Json.bytes(new Operation.PostNotice(ANN, "Hello", 5)));
+    Payload forced = Payload.of(Json.bytes(new PostNotice(ANN, "Hello", 5)));
     ForcedState nothing =
         new ForcedState() {
           @Override

@@ -3,6 +3,8 @@ package grapevine.ordering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
+import grapevine.ordering.orders.Arrival;
+import grapevine.ordering.orders.OrderStatus;
 import org.junit.jupiter.api.Test;
 
 /** Times of orders: 20 minutes in the kitchen, 10 on the way. */

@@ -5,6 +5,45 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.tls.ProcessIdentity;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.RegisterName;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.RetireProcess;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Quote;
+import grapevine.ordering.orders.QuoteIssue;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.Reserved;
+import grapevine.ordering.orders.Slot;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantPage;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSort;
+import grapevine.ordering.restaurants.RestaurantSummary;
+import grapevine.ordering.restaurants.SetStock;
+import grapevine.ordering.vouchers.GetVoucher;
+import grapevine.ordering.vouchers.IssueVoucher;
+import grapevine.ordering.vouchers.VoucherUse;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,15 +81,14 @@ class VocabularyJsonTest {
   @Test
   void an_order_command_is_written_with_its_role_and_time() {
     assertReadsBack(
-        new Operation.OrderCommand("o-1", "c", Actor.CUSTOMER, OrderCommandKind.CANCEL, null, 5),
+        new OrderCommand("o-1", "c", Actor.CUSTOMER, OrderCommandKind.CANCEL, null, 5),
         Operation.class,
         """
         {"op":"order-command","orderId":"o-1","customerId":"c","by":"CUSTOMER","kind":"CANCEL","reason":null,\
         "atMillis":5}\
         """);
     assertReadsBack(
-        new Operation.OrderCommand(
-            "o-1", "c", Actor.RESTAURANT, OrderCommandKind.DELAY, null, 5, 9L, null),
+        new OrderCommand("o-1", "c", Actor.RESTAURANT, OrderCommandKind.DELAY, null, 5, 9L, null),
         Operation.class,
         """
         {"op":"order-command","orderId":"o-1","customerId":"c","by":"RESTAURANT","kind":"DELAY","reason":null,\
@@ -62,34 +100,33 @@ class VocabularyJsonTest {
   void forced_operations_are_written_with_their_facts_in_a_fixed_order() {
     String order = CanonicalHash.orderId(HASH);
     assertReadsBack(
-        new Operation.RegisterName(
-            NameKind.ACCOUNT, UniqueName.parse(" Ann  Lee").orElseThrow(), "c"),
+        new RegisterName(NameKind.ACCOUNT, UniqueName.parse(" Ann  Lee").orElseThrow(), "c"),
         Operation.class,
         """
         {"op":"register-name","kind":"ACCOUNT","name":"Ann Lee","key":"ann lee","owner":"c"}\
         """);
     assertReadsBack(
-        new Operation.ClaimDelivery(order, "c"),
+        new ClaimDelivery(order, "c"),
         Operation.class,
         "{\"op\":\"claim-delivery\",\"orderId\":\"" + order + "\",\"courier\":\"c\"}");
     assertReadsBack(
-        new Operation.ReleaseDelivery(order, "c"),
+        new ReleaseDelivery(order, "c"),
         Operation.class,
         "{\"op\":\"release-delivery\",\"orderId\":\"" + order + "\",\"courier\":\"c\"}");
     assertReadsBack(
-        new Operation.SetStock("r", "chana", null),
+        new SetStock("r", "chana", null),
         Operation.class,
         """
         {"op":"set-stock","restaurantId":"r","itemId":"chana","portions":null}\
         """);
     assertReadsBack(
-        new Operation.IssueVoucher("LUCKY-7", 300, 10),
+        new IssueVoucher("LUCKY-7", 300, 10),
         Operation.class,
         """
         {"op":"issue-voucher","code":"LUCKY-7","discountPence":300,"limit":10}\
         """);
     assertReadsBack(
-        new Operation.IssueVoucher("LUCKY-7", 300, 10, 1),
+        new IssueVoucher("LUCKY-7", 300, 10, 1),
         Operation.class,
         """
         {"op":"issue-voucher","code":"LUCKY-7","discountPence":300,"limit":10,"each":1}\
@@ -202,25 +239,25 @@ class VocabularyJsonTest {
             0);
     List<Query<?>> queries =
         List.of(
-            new Query.FindRestaurants(
+            new RestaurantQuery.FindRestaurants(
                 POSTCODE, "indian", null, true, RestaurantSort.FEE, 20, null, 7),
-            new Query.GetRestaurant("r", 7),
-            new Query.GetMenu("r", 7),
-            new Query.GetQuote(basket, 7),
-            new Query.PrepareOrder("o-1", "c", basket, 7, true),
-            new Query.GetOrder("o-1", "c"),
-            new Query.GetOrder("o-1", new Viewer("a-1", "a-1", Role.COURIER)),
-            new Query.ListOrders("c", 20, null),
-            new Query.GetName(NameKind.RESTAURANT, "Chana House"),
-            new Query.GetClaim("o-1"),
-            new Query.GetAdjustment("o-1"),
-            new Query.GetStock("r", List.of("chana")),
-            new Query.GetVoucher("LUCKY"),
-            new Query.ListInbox("r", Viewer.guest("c"), true, 20, null),
-            new Query.ListOffers(null, 20, null, 7),
-            new Query.ListClaimed("a-1", 20, null),
-            new Query.ListInbox("r", Viewer.guest("c"), true, 20, null, true, 7L),
-            new Query.ListSlots("r", POSTCODE, 7, 8, 20, 7));
+            new RestaurantQuery.GetRestaurant("r", 7),
+            new RestaurantQuery.GetMenu("r", 7),
+            new OrderQuery.GetQuote(basket, 7),
+            new OrderQuery.PrepareOrder("o-1", "c", basket, 7, true),
+            new OrderQuery.GetOrder("o-1", "c"),
+            new OrderQuery.GetOrder("o-1", new Viewer("a-1", "a-1", Role.COURIER)),
+            new OrderQuery.ListOrders("c", 20, null),
+            new AccountQuery.GetName(NameKind.RESTAURANT, "Chana House"),
+            new DeliveryQuery.GetClaim("o-1"),
+            new OrderQuery.GetAdjustment("o-1"),
+            new RestaurantQuery.GetStock("r", List.of("chana")),
+            new GetVoucher("LUCKY"),
+            new OrderQuery.ListInbox("r", Viewer.guest("c"), true, 20, null),
+            new DeliveryQuery.ListOffers(null, 20, null, 7),
+            new DeliveryQuery.ListClaimed("a-1", 20, null),
+            new OrderQuery.ListInbox("r", Viewer.guest("c"), true, 20, null, true, 7L),
+            new OrderQuery.ListSlots("r", POSTCODE, 7, 8, 20, 7));
     for (Query<?> query : queries) {
       assertThat(Json.read(Json.bytes(query), Query.class)).isEqualTo(query);
       assertThat(Json.text(query)).startsWith("{\"ask\":\"");
@@ -231,16 +268,16 @@ class VocabularyJsonTest {
   void every_answer_reads_back() {
     List<Answer> answers =
         List.of(
-            new Answer.FoundRestaurants(new RestaurantPage(List.of(restaurant()), "next")),
-            new Answer.FoundRestaurant(restaurant(), KitchenJsonTest.PROFILE),
-            new Answer.FoundMenu(menu()),
-            new Answer.Quoted(QUOTE),
-            new Answer.Prepared(order(), HASH, QUOTE, "R"),
-            new Answer.Prepared(null, null, QUOTE, "R"),
-            new Answer.FoundOrder(
+            new RestaurantQuery.FoundRestaurants(new RestaurantPage(List.of(restaurant()), "next")),
+            new RestaurantQuery.FoundRestaurant(restaurant(), KitchenJsonTest.PROFILE),
+            new RestaurantQuery.FoundMenu(menu()),
+            new OrderQuery.Quoted(QUOTE),
+            new OrderQuery.Prepared(order(), HASH, QUOTE, "R"),
+            new OrderQuery.Prepared(null, null, QUOTE, "R"),
+            new OrderQuery.FoundOrder(
                 order(), OrderStatus.PLACED, "c", List.of(Actor.CUSTOMER, Actor.RESTAURANT)),
-            new Answer.FoundOrders(new OrderPage(List.of(order()), null)),
-            new Answer.Prepared(
+            new OrderQuery.FoundOrders(new OrderPage(List.of(order()), null)),
+            new OrderQuery.Prepared(
                 null,
                 null,
                 QUOTE,
@@ -249,15 +286,16 @@ class VocabularyJsonTest {
                 new VoucherUse(100, 1),
                 "LUCKY-7",
                 new Position(54.77, -1.57)),
-            new Answer.FoundName(NameKind.ACCOUNT, "Ann", null),
-            new Answer.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c"),
-            new Answer.FoundAdjustment(
+            new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
+            new DeliveryQuery.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c"),
+            new OrderQuery.FoundAdjustment(
                 new AdjustReservation(
                     "o-1", 1, Reserved.PORTIONS, new TreeMap<>(Map.of("pie", 1L)), false, 2),
                 true),
-            new Answer.FoundStock("r", List.of(new Answer.StockLevel("chana", null))),
-            new Answer.FoundVoucher("LUCKY", false, 300, 10, 1),
-            new Answer.FoundSlots("r", 4, List.of(new Slot("2026-12-24T18:00:00.000Z", 3))),
+            new RestaurantQuery.FoundStock(
+                "r", List.of(new RestaurantQuery.StockLevel("chana", null))),
+            new GetVoucher.FoundVoucher("LUCKY", false, 300, 10, 1),
+            new OrderQuery.FoundSlots("r", 4, List.of(new Slot("2026-12-24T18:00:00.000Z", 3))),
             new Answer.NotFound("ORDER_UNKNOWN", "no such order"),
             new Answer.Invalid("CURSOR_INVALID", "", "not ours"));
     for (Answer answer : answers) {
@@ -272,7 +310,7 @@ class VocabularyJsonTest {
   }
 
   private static Operation placeOrder() {
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         "o-1",
         "c",
         HASH,

@@ -1,7 +1,7 @@
 package grapevine.replica;
 
-import grapevine.ordering.Postcode;
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.Tile;
 import grapevine.replica.opendata.ProviderOptions;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.provider.Coordinates;

@@ -6,7 +6,7 @@ import grapevine.common.tls.CertificateDesk;
 import grapevine.common.tls.CertificateRenewal;
 import grapevine.common.tls.ClusterTls;
 import grapevine.database.ReplicaDatabase;
-import grapevine.ordering.answer.RetiredProcesses;
+import grapevine.ordering.cluster.RetiredProcesses;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaManager;

@@ -5,9 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Order;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.answer.UnansweredOrders;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.Token;
@@ -58,7 +59,7 @@ class ExpiryTest {
 
   private static Order order(TestFrontEnd link, CallId callId) {
     Answer answer = Json.read(link.read(callId, Token.EMPTY).answer().bytes(), Answer.class);
-    assertThat(answer).isInstanceOf(Answer.FoundOrder.class);
-    return ((Answer.FoundOrder) answer).order();
+    assertThat(answer).isInstanceOf(OrderQuery.FoundOrder.class);
+    return ((OrderQuery.FoundOrder) answer).order();
   }
 }

@@ -16,9 +16,10 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Query;
-import grapevine.ordering.QuotedLine;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.Payload;
@@ -91,7 +92,7 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
 
   QueryReply read(CallId callId, Token prev) {
     String orderId = CanonicalHash.orderId(new Hash128(callId.high(), callId.low()));
-    Payload query = Payload.of(Json.bytes(new Query.GetOrder(orderId, CUSTOMER)));
+    Payload query = Payload.of(Json.bytes(new OrderQuery.GetOrder(orderId, CUSTOMER)));
     return (QueryReply)
         call(new ReplicaCall.QueryCall(calls.incrementAndGet(), prev, query, DEADLINE_TICKS));
   }
@@ -154,7 +155,7 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   }
 
   static boolean isFound(QueryReply reply) {
-    return Json.read(reply.answer().bytes(), Answer.class) instanceof Answer.FoundOrder;
+    return Json.read(reply.answer().bytes(), Answer.class) instanceof OrderQuery.FoundOrder;
   }
 
   void report(LinkMessage.FrontEndReport report) {
@@ -227,7 +228,7 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   }
 
   private static Operation order(CallId callId, long placedAtMillis) {
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         CanonicalHash.orderId(new Hash128(callId.high(), callId.low())),
         CUSTOMER,
         new Hash128(1, 2),

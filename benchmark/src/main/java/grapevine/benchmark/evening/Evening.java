@@ -3,7 +3,7 @@ package grapevine.benchmark.evening;
 import com.sun.management.OperatingSystemMXBean;
 import grapevine.benchmark.evening.Calls.Answer;
 import grapevine.benchmark.evening.Country.Meal;
-import grapevine.ordering.OrderStatus;
+import grapevine.ordering.orders.OrderStatus;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;

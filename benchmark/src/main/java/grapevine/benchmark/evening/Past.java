@@ -7,21 +7,27 @@ import grapevine.benchmark.evening.Country.Restaurant;
 import grapevine.benchmark.report.Figures;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.Actor;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.DeliveryTerms;
-import grapevine.ordering.KitchenEdit;
-import grapevine.ordering.OfferArea;
+import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.PasswordHash;
-import grapevine.ordering.Position;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.QuotedLine;
-import grapevine.ordering.RestaurantProfile;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.places.OfferCell;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantProfile;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -102,15 +108,14 @@ final class Past {
     String name = account.name();
     write(
         Country.hash(name),
-        new Operation.CreateAccount(
-            account.id(), name, name, account.role(), none, null, atMillis));
+        new CreateAccount(account.id(), name, name, account.role(), none, null, atMillis));
   }
 
   private void open(Restaurant restaurant, long atMillis) throws IOException {
     String id = restaurant.id();
     signUp(restaurant.owner(), atMillis);
     List<DeliveryTerms.Band> bands = List.of(new DeliveryTerms.Band(0, Country.DELIVERY_FEE_PENCE));
-    write(Country.hash(id + "owner"), new Operation.GiveRestaurant(id, restaurant.owner().id()));
+    write(Country.hash(id + "owner"), new GiveRestaurant(id, restaurant.owner().id()));
     write(Country.hash(id), new KitchenEdit.SetProfile(id, restaurant.profile(), atMillis));
     write(Country.hash(id + "menu"), new KitchenEdit.SetMenu(id, restaurant.menu(), atMillis));
     write(
@@ -127,9 +132,9 @@ final class Past {
       Operation operation =
           switch (step) {
             case PLACE -> place(id, guest, meal, atMillis);
-            case CLAIM -> new Operation.ClaimDelivery(id, meal.courier().account().id());
+            case CLAIM -> new ClaimDelivery(id, meal.courier().account().id());
             default ->
-                new Operation.OrderCommand(
+                new OrderCommand(
                     id, guest, step.by, OrderCommandKind.valueOf(step.name()), null, atMillis);
           };
       write(CanonicalHash.callId(guest, step.word), operation);
@@ -140,7 +145,7 @@ final class Past {
   private Operation place(String id, String guest, Meal meal, long atMillis) {
     RestaurantProfile profile = meal.restaurant().profile();
     long subtotal = meal.lines().stream().mapToLong(QuotedLine::linePence).sum();
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         id,
         guest,
         Country.hash(id),
@@ -161,12 +166,11 @@ final class Past {
         null,
         null,
         new Timing(profile.preparationMinutes(), TRAVEL_MINUTES, null),
-        level < OfferArea.LEVEL ? null : new Position(profile.latitude(), profile.longitude()));
+        level < OfferCell.LEVEL ? null : new Position(profile.latitude(), profile.longitude()));
   }
 
   private void write(Hash128 callId, Operation operation) throws IOException {
-    boolean isForced =
-        operation instanceof Operation.OfAccounts || operation instanceof Operation.ClaimDelivery;
+    boolean isForced = operation instanceof ForcedOperation && !(operation instanceof PlaceOrder);
     byte[] json = Json.bytes(operation);
     out.writeByte(isForced ? 'F' : 'C');
     out.writeLong(callId.high());

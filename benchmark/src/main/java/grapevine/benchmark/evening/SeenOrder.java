@@ -1,6 +1,6 @@
 package grapevine.benchmark.evening;
 
-import grapevine.ordering.OrderStatus;
+import grapevine.ordering.orders.OrderStatus;
 import java.util.ArrayList;
 import java.util.List;
 

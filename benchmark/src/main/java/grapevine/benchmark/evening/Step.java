@@ -1,7 +1,7 @@
 package grapevine.benchmark.evening;
 
-import grapevine.ordering.Actor;
-import grapevine.ordering.OrderStatus;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderStatus;
 import java.util.List;
 import java.util.Locale;
 

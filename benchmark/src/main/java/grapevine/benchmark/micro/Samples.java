@@ -2,11 +2,11 @@ package grapevine.benchmark.micro;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.DeliverTo;
-import grapevine.ordering.Operation;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.QuotedLine;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.places.Postcode;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.Gossip;
@@ -78,7 +78,7 @@ final class Samples {
             new QuotedLine("garlic-bread", "Garlic bread", 1, 450, 450, List.of()));
     return Payload.of(
         Json.bytes(
-            new Operation.PlaceOrder(
+            new PlaceOrder(
                 hash.base32(),
                 "g-" + hash.hex(),
                 hash,

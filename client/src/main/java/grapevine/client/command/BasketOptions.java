@@ -1,10 +1,10 @@
 package grapevine.client.command;
 
 import grapevine.client.text.WantedTime;
-import grapevine.ordering.BasketLine;
-import grapevine.ordering.DeliverTo;
-import grapevine.ordering.OrderRequest;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.OrderRequest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.ordering.DeliverTo;
+import grapevine.ordering.orders.DeliverTo;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

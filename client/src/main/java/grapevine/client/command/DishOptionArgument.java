@@ -3,7 +3,7 @@ package grapevine.client.command;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.ordering.DishDetails;
+import grapevine.ordering.restaurants.DishDetails;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;

@@ -1,6 +1,6 @@
 package grapevine.client.command;
 
-import grapevine.ordering.BasketLine;
+import grapevine.ordering.orders.BasketLine;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

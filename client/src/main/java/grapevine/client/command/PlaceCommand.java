@@ -5,7 +5,7 @@ import grapevine.client.api.GrapevineApi;
 import grapevine.client.api.OrderBody;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.Screen;
-import grapevine.ordering.OrderRequest;
+import grapevine.ordering.orders.OrderRequest;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -8,7 +8,7 @@ import grapevine.client.text.Printable;
 import grapevine.client.text.Screen;
 import grapevine.client.text.Table;
 import grapevine.client.text.Table.Column;
-import grapevine.ordering.OrderNumber;
+import grapevine.ordering.orders.OrderNumber;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package grapevine.client.dialogue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.text.Printable;
-import grapevine.ordering.BasketLine;
+import grapevine.ordering.orders.BasketLine;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import grapevine.api.internal.Answer;
 import grapevine.api.internal.RequestFailed;
-import grapevine.ordering.OrderRequest;
+import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.LiveStream;
 import grapevine.api.internal.Watch;
-import grapevine.ordering.OrderRequest;
+import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.ClientMain;
 import grapevine.common.Json;
 import grapevine.frontend.FrontEndMain;
-import grapevine.ordering.OrderRequest;
+import grapevine.ordering.orders.OrderRequest;
 import grapevine.replica.ReplicaMain;
 import java.io.File;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package grapevine.client.endtoend;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.ordering.DishDetails;
+import grapevine.ordering.restaurants.DishDetails;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

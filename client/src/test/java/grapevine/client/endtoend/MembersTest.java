@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.ClientFixture;
-import grapevine.ordering.OrderRequest;
+import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

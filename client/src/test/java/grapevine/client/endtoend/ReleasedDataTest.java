@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
-import grapevine.ordering.answer.RetiredProcesses;
+import grapevine.ordering.cluster.RetiredProcesses;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;

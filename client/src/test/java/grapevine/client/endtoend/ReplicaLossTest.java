@@ -2,7 +2,7 @@ package grapevine.client.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.OrderRequest;
+import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package grapevine.client.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import grapevine.ordering.BasketLine;
-import grapevine.ordering.OrderRequest;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

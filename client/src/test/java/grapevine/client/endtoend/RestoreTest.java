@@ -10,7 +10,7 @@ import grapevine.client.api.BackupFile;
 import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.tls.ClusterTls;
 import grapevine.database.NewCluster;
-import grapevine.ordering.OrderRequest;
+import grapevine.ordering.orders.OrderRequest;
 import grapevine.protocol.MemberId;
 import java.net.URI;
 import java.nio.file.Path;

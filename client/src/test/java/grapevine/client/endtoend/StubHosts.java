@@ -1,6 +1,6 @@
 package grapevine.client.endtoend;
 
-import grapevine.ordering.ProviderMode;
+import grapevine.ordering.places.ProviderMode;
 import grapevine.replica.provider.Example;
 import grapevine.replica.provider.ProviderSettings;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.Answer;
 import grapevine.api.internal.RequestFailed;
-import grapevine.ordering.OrderRequest;
+import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

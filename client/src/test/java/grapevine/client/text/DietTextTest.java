@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.ordering.DishDetails;
+import grapevine.ordering.restaurants.DishDetails;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -6,9 +6,9 @@ import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
-import grapevine.ordering.Session;
-import grapevine.ordering.SessionSigner;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.SessionSigner;
+import grapevine.ordering.accounts.Viewer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -53,7 +53,8 @@ final class Authenticator {
    *     after login, so that a retry is still recognised
    * @param session empty for a guest
    */
-  record Customer(String namespace, Viewer viewer, Optional<Session> session, Origin origin) {
+  public record Customer(
+      String namespace, Viewer viewer, Optional<Session> session, Origin origin) {
     static Customer guest(String id, Origin origin) {
       return new Customer(id, Viewer.guest(id), Optional.empty(), origin);
     }
@@ -63,7 +64,7 @@ final class Authenticator {
     }
 
     /** The id that the caller's own orders belong to. */
-    String id() {
+    public String id() {
       return viewer.customerId();
     }
   }

@@ -4,10 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A map of limited size. When it is full, it drops the oldest entry. Not thread-safe. */
-final class BoundedTable<V> {
+public final class BoundedTable<V> {
   private final Map<String, V> entries;
 
-  BoundedTable(int max) {
+  public BoundedTable(int max) {
     entries =
         new LinkedHashMap<>() {
           private static final long serialVersionUID = 1;
@@ -20,17 +20,17 @@ final class BoundedTable<V> {
   }
 
   /** The value, or null. */
-  V get(String key) {
+  public V get(String key) {
     return entries.get(key);
   }
 
   /** Adds or replaces an entry, which becomes the newest. */
-  void put(String key, V value) {
+  public void put(String key, V value) {
     entries.remove(key);
     entries.put(key, value);
   }
 
-  void remove(String key) {
+  public void remove(String key) {
     entries.remove(key);
   }
 }

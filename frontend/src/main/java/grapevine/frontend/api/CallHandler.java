@@ -8,7 +8,7 @@ import grapevine.frontend.http.Failures;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
-import grapevine.ordering.Session;
+import grapevine.ordering.accounts.Session;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * session and the causal token are checked. After it, the reply gets the guest identity and the new
  * token, whether the request succeeded or was refused.
  */
-final class CallHandler {
+public final class CallHandler {
   private final FrontEndLoop loop;
   private final Authenticator authenticator;
   private final SessionChecks sessions;
@@ -42,33 +42,33 @@ final class CallHandler {
   }
 
   /** The highest F, the length of the forced sequence, that any client has seen here. */
-  long forcedSeen() {
+  public long forcedSeen() {
     return forcedSeen.get();
   }
 
-  CompletableFuture<Reply> answer(
+  public CompletableFuture<Reply> answer(
       ApiRequest request, Function<ClusterCall, CompletableFuture<Reply>> work) {
     return answer(request, authenticator.identify(request), work);
   }
 
   /** Adds the sender's guest id to a reply, as a header and as a cookie. */
-  Reply renewGuest(Reply reply, ApiRequest request) {
+  public Reply renewGuest(Reply reply, ApiRequest request) {
     return authenticator.renew(reply, request);
   }
 
   /** Which sessions are known to have ended. */
-  SessionChecks sessions() {
+  public SessionChecks sessions() {
     return sessions;
   }
 
   /** Used by login; ignores any existing session. */
-  CompletableFuture<Reply> answerGuest(
+  public CompletableFuture<Reply> answerGuest(
       ApiRequest request, Function<ClusterCall, CompletableFuture<Reply>> work) {
     return answer(request, authenticator.identifyGuest(request), work);
   }
 
   /** For a write that may be a customer's first: a new guest id is derived from the key. */
-  CompletableFuture<Reply> answerFirst(
+  public CompletableFuture<Reply> answerFirst(
       ApiRequest request,
       IdempotencyKey key,
       Function<ClusterCall, CompletableFuture<Reply>> work) {

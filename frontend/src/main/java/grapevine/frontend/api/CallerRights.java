@@ -2,17 +2,17 @@ package grapevine.frontend.api;
 
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.Role;
 
 /**
  * Checks that the caller has an account or a role. The answer is 401 if nobody is logged in, and
  * 403 if the account may not do this.
  */
-final class CallerRights {
+public final class CallerRights {
   private CallerRights() {}
 
   /** Requires a login and returns the account's id. */
-  static String requireAccount(ClusterCall call) {
+  public static String requireAccount(ClusterCall call) {
     String accountId = call.customer().viewer().accountId();
     if (accountId == null) {
       throw Problem.of(ProblemCode.LOGIN_REQUIRED).refused();
@@ -21,12 +21,12 @@ final class CallerRights {
   }
 
   /** Requires an account with this role and returns its id. */
-  static String require(ClusterCall call, Role role, String otherwise) {
+  public static String require(ClusterCall call, Role role, String otherwise) {
     require(call, call.customer().viewer().is(role), otherwise);
     return call.customer().viewer().accountId();
   }
 
-  static void require(ClusterCall call, boolean isAllowed, String otherwise) {
+  public static void require(ClusterCall call, boolean isAllowed, String otherwise) {
     if (!isAllowed) {
       boolean isGuest = call.customer().viewer().accountId() == null;
       ProblemCode code = isGuest ? ProblemCode.LOGIN_REQUIRED : ProblemCode.NOT_ALLOWED;

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * sends it with each request (R4). Several tokens are merged. If there is a header, the cookie is
  * ignored.
  */
-final class CausalTokens {
+public final class CausalTokens {
   static final String NAME = "Causal-Token";
   private static final String LAST_EVENT = "Last-Event-ID";
   private static final int TOKENS_MAX = 8;
@@ -32,7 +32,7 @@ final class CausalTokens {
     this.nowMillis = nowMillis;
   }
 
-  Optional<Token> of(ApiRequest request) {
+  public Optional<Token> of(ApiRequest request) {
     List<String> texts = texts(request);
     if (texts.size() > TOKENS_MAX) {
       throw refusal(ProblemCode.TOKEN_INVALID, "Send at most " + TOKENS_MAX + " tokens.");

@@ -35,7 +35,7 @@ import java.util.function.Function;
  * uses the causal token of the step before, so it sees that step's result. Only one step runs at a
  * time, so there are no locks.
  */
-final class ClusterCall {
+public final class ClusterCall {
   /** A new cluster takes about six seconds. */
   private static final int RISE_SECONDS_MAX = 8;
 
@@ -63,30 +63,30 @@ final class ClusterCall {
   }
 
   /** An answer, and the number of disks that hold everything it shows. */
-  record Seen<A extends Answer>(A answer, int durability) {}
+  public record Seen<A extends Answer>(A answer, int durability) {}
 
   /**
    * The result of a forced update.
    *
    * @param known whether it was decided before this call, so this is perhaps a retry
    */
-  record Ruled(ForcedResult result, boolean known, int durability) {}
+  public record Ruled(ForcedResult result, boolean known, int durability) {}
 
   /** A separate call for the same sender. Neither call depends on the other. */
-  ClusterCall aside() {
+  public ClusterCall aside() {
     return new ClusterCall(request, customer, Optional.empty(), loop, forcedSeen);
   }
 
-  ApiRequest request() {
+  public ApiRequest request() {
     return request;
   }
 
-  Customer customer() {
+  public Customer customer() {
     return customer;
   }
 
   /** The call id for this idempotency key. It is the same for every retry. */
-  Hash128 callId(IdempotencyKey key) {
+  public Hash128 callId(IdempotencyKey key) {
     return CanonicalHash.callId(customer.namespace(), key.text());
   }
 
@@ -95,17 +95,17 @@ final class ClusterCall {
   }
 
   /** What the client has seen, including the steps of this call. */
-  Optional<Token> token() {
+  public Optional<Token> token() {
     return token;
   }
 
   /** Asks the cluster. Refuses the request if nothing is found or the query is invalid. */
-  <A extends Answer> CompletableFuture<Seen<A>> ask(Query<A> query) {
+  public <A extends Answer> CompletableFuture<Seen<A>> ask(Query<A> query) {
     return askOpen(query).thenApply(seen -> understood(query, seen));
   }
 
   /** Like {@link #ask}, but gives the body that clients get. */
-  <A extends Answer> CompletableFuture<byte[]> ask(Query<A> query, KnownBodies<A> bodies) {
+  public <A extends Answer> CompletableFuture<byte[]> ask(Query<A> query, KnownBodies<A> bodies) {
     return loop.query(token, Payload.of(Json.bytes(query)))
         .thenApply(
             completion -> {
@@ -122,7 +122,7 @@ final class ClusterCall {
    *
    * @param otherwise makes the body from any other answer, or refuses
    */
-  CompletableFuture<byte[]> askUnread(
+  public CompletableFuture<byte[]> askUnread(
       Query<?> query, WrappedBody wrapped, Function<Seen<Answer>, CompletableFuture<?>> otherwise) {
     return loop.query(token, Payload.of(Json.bytes(query)))
         .thenCompose(
@@ -138,20 +138,21 @@ final class ClusterCall {
   }
 
   /** Like {@link #ask}, but gives every answer as it came, also {@link Answer.NotFound}. */
-  CompletableFuture<Seen<Answer>> askOpen(Query<?> query) {
+  public CompletableFuture<Seen<Answer>> askOpen(Query<?> query) {
     return loop.query(token, Payload.of(Json.bytes(query)))
         .thenApply(completion -> seen(learnt(completion)));
   }
 
   /** Like {@link #askOpen}, after a pause. For answers that soon can be others. */
-  CompletableFuture<Seen<Answer>> askLater(Query<?> query, long pauseMillis) {
+  public CompletableFuture<Seen<Answer>> askLater(Query<?> query, long pauseMillis) {
     return new CompletableFuture<Void>()
         .completeOnTimeout(null, pauseMillis, TimeUnit.MILLISECONDS)
         .thenComposeAsync(paused -> askOpen(query));
   }
 
   /** Makes a causal update. */
-  CompletableFuture<Acknowledged> update(Hash128 callId, Hash128 requestHash, Operation operation) {
+  public CompletableFuture<Acknowledged> update(
+      Hash128 callId, Hash128 requestHash, Operation operation) {
     if (operation.level() > level()) {
       return whenReadable(operation).thenCompose(ready -> update(callId, requestHash, operation));
     }
@@ -164,7 +165,7 @@ final class ClusterCall {
   }
 
   /** Like {@link #ask}, but empty if nothing is found. */
-  <A extends Answer> CompletableFuture<Optional<Seen<A>>> askIfKnown(Query<A> query) {
+  public <A extends Answer> CompletableFuture<Optional<Seen<A>>> askIfKnown(Query<A> query) {
     return askOpen(query)
         .thenApply(
             seen ->
@@ -177,7 +178,7 @@ final class ClusterCall {
    * Reads what this call has just written. If that fails, the client is told that the outcome is
    * unknown: the write did happen, so any other error would be wrong.
    */
-  <A extends Answer> CompletableFuture<Seen<A>> readBack(Query<A> query) {
+  public <A extends Answer> CompletableFuture<Seen<A>> readBack(Query<A> query) {
     return ask(query)
         .exceptionallyCompose(
             failure ->
@@ -187,7 +188,7 @@ final class ClusterCall {
   /**
    * Makes a forced update, which gets its place in the forced sequence. A refusal is also a result.
    */
-  CompletableFuture<Ruled> force(Hash128 callId, Hash128 requestHash, Operation operation) {
+  public CompletableFuture<Ruled> force(Hash128 callId, Hash128 requestHash, Operation operation) {
     if (operation.level() > level()) {
       return whenReadable(operation).thenCompose(ready -> force(callId, requestHash, operation));
     }
@@ -200,17 +201,17 @@ final class ClusterCall {
   }
 
   /** The feature level that the cluster has agreed on, as far as this front end knows. */
-  int level() {
+  public int level() {
     return loop.level().agreed();
   }
 
   /** Whether this front end hears all replica managers. */
-  CompletableFuture<Boolean> isEverybodyHeard() {
+  public CompletableFuture<Boolean> isEverybodyHeard() {
     return loop.view().thenApply(view -> view.replicas().stream().allMatch(ClusterView::isHeard));
   }
 
   /** Called when an answer shows that the cluster has agreed on this feature level. */
-  void learnLevel(int level) {
+  public void learnLevel(int level) {
     loop.level().learn(level);
   }
 
@@ -218,12 +219,12 @@ final class ClusterCall {
    * Completes when all processes can read the operation (R26). A new cluster agrees on its level in
    * its first seconds, so this waits. During an upgrade it refuses the request.
    */
-  CompletableFuture<Void> whenReadable(Operation operation) {
+  public CompletableFuture<Void> whenReadable(Operation operation) {
     return whenOn(operation.level());
   }
 
   /** The same for a query, or part of one, that needs this feature level. */
-  CompletableFuture<Void> whenOn(int wanted) {
+  public CompletableFuture<Void> whenOn(int wanted) {
     if (wanted <= level()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -251,7 +252,7 @@ final class ClusterCall {
 
   /** Refuses the request unless this is the answer that the query is declared to get. */
   @SuppressWarnings("unchecked") // The cluster gives every query its own kind of answer.
-  static <A extends Answer> Seen<A> understood(Query<A> query, Seen<Answer> seen) {
+  public static <A extends Answer> Seen<A> understood(Query<A> query, Seen<Answer> seen) {
     Answer answer = seen.answer();
     if (answer instanceof Answer.NotFound missing) {
       throw Problem.of(codeOr(missing.code(), ProblemCode.NOT_FOUND), missing.detail()).refused();

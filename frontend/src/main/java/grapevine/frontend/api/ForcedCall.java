@@ -8,14 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** The last step of a request that needs a forced update. */
-final class ForcedCall {
+public final class ForcedCall {
   private ForcedCall() {}
 
   /**
    * @param body the parsed body; a retry must have an equal one
    * @param done the reply if the update succeeded
    */
-  static CompletableFuture<Reply> decide(
+  public static CompletableFuture<Reply> decide(
       ClusterCall call,
       IdempotencyKey key,
       Object body,

@@ -5,10 +5,10 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.ForcedResult;
 
 /** Turns the failed results of forced updates into problems. */
-final class ForcedRefusals {
+public final class ForcedRefusals {
   private ForcedRefusals() {}
 
-  static void requireDone(ForcedResult result) {
+  public static void requireDone(ForcedResult result) {
     if (!(result instanceof ForcedResult.Done)) {
       throw problem(result).refused();
     }

@@ -9,11 +9,11 @@ import java.util.UUID;
 /**
  * The client's key for one write. The same key from the same customer is a retry of the same write.
  */
-record IdempotencyKey(String text) {
+public record IdempotencyKey(String text) {
   private static final String HEADER = "Idempotency-Key";
   private static final int CHARS_MAX = 128;
 
-  static IdempotencyKey of(ApiRequest request) {
+  public static IdempotencyKey of(ApiRequest request) {
     List<String> lines = request.headerLines(HEADER);
     if (lines.isEmpty()) {
       throw Problem.of(ProblemCode.IDEMPOTENCY_KEY_REQUIRED).refused();
@@ -25,14 +25,14 @@ record IdempotencyKey(String text) {
   }
 
   /** For writes that are harmless to repeat. Without a key, every request counts as a new write. */
-  static IdempotencyKey ofOrFresh(ApiRequest request) {
+  public static IdempotencyKey ofOrFresh(ApiRequest request) {
     return request.headerLines(HEADER).isEmpty()
         ? new IdempotencyKey(UUID.randomUUID().toString())
         : of(request);
   }
 
   /** The key of another update that the same request makes. It cannot be a client's own key. */
-  IdempotencyKey step(String name) {
+  public IdempotencyKey step(String name) {
     return new IdempotencyKey(text + " " + name);
   }
 

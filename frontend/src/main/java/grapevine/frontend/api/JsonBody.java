@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
  * Reads request bodies. A body must be declared as JSON, be valid UTF-8, perhaps with a byte order
  * mark, and have no fields that the type lacks. Its strings are cleaned.
  */
-final class JsonBody {
+public final class JsonBody {
   private static final String USUAL_MEDIA_TYPE = "application/json";
   private static final Pattern MEDIA_TYPE =
       Pattern.compile("application/json\\s*(;\\s*charset\\s*=\\s*\"?utf-8\"?\\s*)?;?");
 
   private JsonBody() {}
 
-  static <T> T read(ApiRequest request, Class<T> type) {
+  public static <T> T read(ApiRequest request, Class<T> type) {
     if (!isDeclaredAsJson(request.header("Content-Type").orElse(""))) {
       throw Problem.of(ProblemCode.UNSUPPORTED_MEDIA_TYPE).refused();
     }
@@ -34,7 +34,7 @@ final class JsonBody {
   }
 
   /** For requests whose body is optional. */
-  static <T> T readOr(ApiRequest request, Class<T> type, T absent) {
+  public static <T> T readOr(ApiRequest request, Class<T> type, T absent) {
     return request.body().length == 0 ? absent : read(request, type);
   }
 

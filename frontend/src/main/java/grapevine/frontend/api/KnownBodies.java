@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Remembers the bodies that were made from answers of the cluster. Making one takes long, and the
  * same answer always gives the same body. Thread-safe.
  */
-final class KnownBodies<A extends Answer> {
+public final class KnownBodies<A extends Answer> {
   static final int BODIES_MAX = 4_096;
 
   /** Longer answers and bodies are rare, and not kept. */
@@ -26,7 +26,7 @@ final class KnownBodies<A extends Answer> {
   /**
    * @param shown what clients see. It must depend on nothing but the answer and its durability
    */
-  KnownBodies(Function<Seen<A>, Object> shown) {
+  public KnownBodies(Function<Seen<A>, Object> shown) {
     this.shown = shown;
   }
 

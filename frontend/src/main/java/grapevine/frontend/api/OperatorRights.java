@@ -3,9 +3,8 @@ package grapevine.frontend.api;
 import grapevine.common.security.ClusterKey;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
-import grapevine.ordering.OrderRights;
-import grapevine.ordering.Query;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Role;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * credential, which creates the first operator. The credential has its own header, because {@code
  * Authorization} carries the session.
  */
-final class OperatorRights {
+public final class OperatorRights {
   static final String HEADER = "Grapevine-Credential";
 
   private final ClusterKey key;
@@ -23,7 +22,7 @@ final class OperatorRights {
     this.key = key;
   }
 
-  void require(ClusterCall call) {
+  public void require(ClusterCall call) {
     CallerRights.require(
         call,
         isOperator(call),
@@ -33,30 +32,30 @@ final class OperatorRights {
   }
 
   /** Requires an operator or the owner of the restaurant. */
-  CompletableFuture<Void> requireToRun(ClusterCall call, String restaurantId) {
+  public CompletableFuture<Void> requireToRun(ClusterCall call, String restaurantId) {
     if (isOperator(call)) {
       return CompletableFuture.completedFuture(null);
     }
     CallerRights.requireAccount(call);
-    return call.ask(new Query.GetOwner(restaurantId))
+    return call.ask(new AccountQuery.GetOwner(restaurantId))
         .thenAccept(
             seen -> {
               String owner = seen.answer().accountId();
               CallerRights.require(
                   call,
-                  OrderRights.isRunBy(call.customer().viewer(), owner),
+                  call.customer().viewer().runs(owner),
                   "Only the restaurant's owner and operators can do this. Log in as one of them.");
             });
   }
 
-  boolean isOperator(ClusterCall call) {
+  public boolean isOperator(ClusterCall call) {
     return hasCredential(call) || call.customer().viewer().is(Role.OPERATOR);
   }
 
   /**
    * Whether the request has the credential. A wrong one is refused, so that mistakes are noticed.
    */
-  boolean hasCredential(ClusterCall call) {
+  public boolean hasCredential(ClusterCall call) {
     Optional<String> credential = call.request().header(HEADER);
     if (credential.isPresent() && !key.isLinkCredential(credential.get().strip())) {
       throw Problem.of(

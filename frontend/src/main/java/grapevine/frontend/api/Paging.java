@@ -4,14 +4,14 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.ordering.Query;
 
 /** The parameters that every list has. Cursors are opaque here; the replica managers check them. */
-final class Paging {
+public final class Paging {
   private Paging() {}
 
-  static int limit(QueryParameters parameters) {
+  public static int limit(QueryParameters parameters) {
     return parameters.number("limit", Query.DEFAULT_LIMIT, 1, Query.MAX_LIMIT);
   }
 
-  static String cursor(QueryParameters parameters) {
+  public static String cursor(QueryParameters parameters) {
     return parameters.text("cursor").orElse(null);
   }
 }

@@ -2,9 +2,8 @@ package grapevine.frontend.api;
 
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
-import grapevine.ordering.Answer;
-import grapevine.ordering.Query;
-import grapevine.ordering.Session;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Session;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
@@ -13,7 +12,7 @@ import java.util.function.LongSupplier;
  * deleted. The cluster is asked again after a few seconds. Sessions that ended at this front end
  * are refused here at once. Thread-safe.
  */
-final class SessionChecks {
+public final class SessionChecks {
   static final long AGE_MILLIS_MAX = 5_000;
   static final int ENTRIES_MAX = 10_000;
 
@@ -41,11 +40,11 @@ final class SessionChecks {
         return CompletableFuture.completedFuture(null);
       }
     }
-    return call.ask(new Query.GetSession(session.id(), session.accountId()))
+    return call.ask(new AccountQuery.GetSession(session.id(), session.accountId()))
         .thenAccept(seen -> store(seen.answer(), session, now));
   }
 
-  private synchronized void store(Answer.FoundSession found, Session session, long now) {
+  private synchronized void store(AccountQuery.FoundSession found, Session session, long now) {
     if (found.ended() || found.role() != session.role()) {
       validAt.remove(session.id());
       throw refusal();
@@ -56,7 +55,7 @@ final class SessionChecks {
   /**
    * @param id the id of a session or an account
    */
-  synchronized void ended(String id) {
+  public synchronized void ended(String id) {
     validAt.remove(id);
     ended.put(id, true);
   }

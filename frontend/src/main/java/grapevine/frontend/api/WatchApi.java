@@ -1,6 +1,9 @@
 package grapevine.frontend.api;
 
 import grapevine.frontend.api.Authenticator.Customer;
+import grapevine.frontend.api.deliveries.WorkApi;
+import grapevine.frontend.api.orders.OrderApi;
+import grapevine.frontend.api.restaurants.RestaurantApi;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Failures;
 import grapevine.frontend.http.Problem;

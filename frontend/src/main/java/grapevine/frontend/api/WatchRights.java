@@ -1,14 +1,19 @@
 package grapevine.frontend.api;
 
+import grapevine.frontend.api.deliveries.Deliveries;
+import grapevine.frontend.api.deliveries.WorkApi;
 import grapevine.frontend.http.QueryParameters;
-import grapevine.ordering.OfferArea;
-import grapevine.ordering.OrderPage;
 import grapevine.ordering.Query;
-import grapevine.ordering.Role;
 import grapevine.ordering.Subjects;
-import grapevine.ordering.Threads;
-import grapevine.ordering.Viewer;
 import grapevine.ordering.Watched;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +30,7 @@ final class WatchRights {
   }
 
   CompletableFuture<Watched> order(ClusterCall call, String orderId) {
-    return call.ask(new Query.GetOrder(orderId, call.customer().viewer()))
+    return call.ask(new OrderQuery.GetOrder(orderId, call.customer().viewer()))
         .thenApply(seen -> new Watched.OneOrder(seen.answer().order().id()));
   }
 
@@ -33,7 +38,7 @@ final class WatchRights {
     CallerRights.requireAccount(call);
     // Without a time, so that thousands of kitchens do not all have their past takings added up.
     return call.ask(
-            new Query.ListInbox(board.restaurantId(), call.customer().viewer(), true, 1, null))
+            new OrderQuery.ListInbox(board.restaurantId(), call.customer().viewer(), true, 1, null))
         .thenApply(seen -> board);
   }
 
@@ -50,15 +55,15 @@ final class WatchRights {
 
   CompletableFuture<Watched> claimed(ClusterCall call, int limit) {
     String courier = Deliveries.requireCourier(call);
-    return call.ask(new Query.ListClaimed(courier, 1, null))
+    return call.ask(new DeliveryQuery.ListClaimed(courier, 1, null))
         .thenApply(seen -> new Watched.Claimed(courier, limit));
   }
 
   CompletableFuture<Watched> messages(ClusterCall call, boolean isUnread, int limit) {
     CallerRights.requireAccount(call);
     Viewer viewer = call.customer().viewer();
-    Query<?> inbox = new Query.ListMessages(viewer, isUnread, limit, null);
-    return call.ask(new Query.ListOrders(viewer.customerId(), Query.MAX_LIMIT, null))
+    Query<?> inbox = new MessageQuery.ListMessages(viewer, isUnread, limit, null);
+    return call.ask(new OrderQuery.ListOrders(viewer.customerId(), Query.MAX_LIMIT, null))
         .thenApply(
             ordered -> new Watched.AnswerTo(inbox, inboxes(viewer, ordered.answer().page())));
   }

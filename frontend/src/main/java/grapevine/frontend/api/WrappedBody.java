@@ -8,13 +8,13 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** Takes the body out of an answer that has nothing else, without reading its JSON. */
-final class WrappedBody {
+public final class WrappedBody {
   private final byte[] head;
 
   /**
    * @param type an answer with one component
    */
-  WrappedBody(Class<? extends Answer> type) {
+  public WrappedBody(Class<? extends Answer> type) {
     String field = type.getRecordComponents()[0].getName();
     this.head =
         ("{\"a\":\"" + SealedNames.of(type) + "\",\"" + field + "\":")

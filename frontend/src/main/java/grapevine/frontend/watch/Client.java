@@ -1,7 +1,7 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.Session;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.protocol.Token;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package grapevine.frontend.watch;
 
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.OfferArea;
+import grapevine.ordering.deliveries.OfferArea;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,15 +2,18 @@ package grapevine.frontend.watch;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderPage;
 import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Role;
 import grapevine.ordering.Sight;
 import grapevine.ordering.Timing;
-import grapevine.ordering.Viewer;
 import grapevine.ordering.Watched;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Completion;
 import grapevine.protocol.FrontEndEffect.Refusal;
@@ -97,7 +100,7 @@ final class Reads {
 
   private static List<Seen> batch(Completion completion) {
     Answered answered = answered(completion);
-    Answer.FoundWatched found = (Answer.FoundWatched) answerIn(answered);
+    ReadWatched.FoundWatched found = (ReadWatched.FoundWatched) answerIn(answered);
     Map<Long, Sight.Body> bodies = new HashMap<>();
     found.bodies().forEach(body -> bodies.put(body.version(), body));
     return found.sights().stream()
@@ -110,13 +113,14 @@ final class Reads {
         .thenCompose(
             answered -> {
               Answer answer = answerIn(answered);
-              if (answer instanceof Answer.FoundOrder found) {
+              if (answer instanceof OrderQuery.FoundOrder found) {
                 Order order = found.order();
                 OrderPage page = new OrderPage(List.of(order), null);
                 return parties(order.restaurantId(), found.customerId(), order.courier(), answered)
                     .thenApply(parties -> seen(page, parties, answered));
               }
-              if (answer instanceof Answer.FoundOrders found && thing instanceof Watched.Board of) {
+              if (answer instanceof OrderQuery.FoundOrders found
+                  && thing instanceof Watched.Board of) {
                 // Below level 3 there are no orders for later, and the query asks for the open
                 // ones.
                 boolean isNone =
@@ -126,7 +130,7 @@ final class Reads {
                     .thenApply(parties -> seen(page, parties, answered));
               }
               return CompletableFuture.completedFuture(
-                  answer instanceof Answer.FoundOrders found
+                  answer instanceof OrderQuery.FoundOrders found
                       ? seen(found.page(), null, answered)
                       : new Seen(Sight.of(answer), Map.of(), answered.token(), 0));
             });
@@ -135,7 +139,7 @@ final class Reads {
   private Query<?> queryFor(Watched thing) {
     long now = nowMillis.getAsLong();
     if (thing instanceof Watched.OneOrder one) {
-      return new Query.GetOrder(one.orderId(), ANYBODY);
+      return new OrderQuery.GetOrder(one.orderId(), ANYBODY);
     }
     if (thing instanceof Watched.Board board) {
       int limit = Math.min(board.limit(), Query.MAX_LIMIT);
@@ -143,17 +147,18 @@ final class Reads {
           .query(ANYBODY, null, now, level.getAsInt());
     }
     if (thing instanceof Watched.Offers offers) {
-      return new Query.ListOffers(null, offers.limit(), null, now);
+      return new DeliveryQuery.ListOffers(null, offers.limit(), null, now);
     }
     return thing instanceof Watched.Claimed claimed
-        ? new Query.ListClaimed(claimed.courier(), Math.min(claimed.limit(), Query.MAX_LIMIT), null)
+        ? new DeliveryQuery.ListClaimed(
+            claimed.courier(), Math.min(claimed.limit(), Query.MAX_LIMIT), null)
         : ((Watched.AnswerTo) thing).query();
   }
 
   private CompletableFuture<Sight.Parties> parties(
       String restaurantId, String customerId, String courier, Answered after) {
-    return ask(new Query.GetOwner(restaurantId), Optional.of(after.token()))
-        .thenApply(answered -> ((Answer.FoundOwner) answerIn(answered)).accountId())
+    return ask(new AccountQuery.GetOwner(restaurantId), Optional.of(after.token()))
+        .thenApply(answered -> ((AccountQuery.FoundOwner) answerIn(answered)).accountId())
         .thenApply(owner -> new Sight.Parties(restaurantId, owner, customerId, courier));
   }
 

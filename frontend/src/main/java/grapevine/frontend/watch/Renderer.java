@@ -1,6 +1,6 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.Order;
+import grapevine.ordering.orders.Order;
 
 /** Makes the JSON of an order as clients get it. */
 public interface Renderer {

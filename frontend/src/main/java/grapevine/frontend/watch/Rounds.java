@@ -1,10 +1,10 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ReadWatched;
 import grapevine.ordering.Sight;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Watched;
+import grapevine.ordering.accounts.AccountFacts;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
@@ -189,7 +189,7 @@ final class Rounds {
   private void listen(Subscription subscription, List<Item> items, Sight.Parties parties) {
     List<Long> keys = new ArrayList<>(subscription.thing().keys());
     if (parties != null) {
-      keys.add(Subjects.ofFact(ForcedFacts.ownerKey(parties.restaurantId())).high());
+      keys.add(Subjects.ofFact(AccountFacts.ownerKey(parties.restaurantId())).high());
     }
     if (!reads.isBatched()) {
       items.forEach(item -> keys.addAll(new Watched.OneOrder(item.id()).keys()));

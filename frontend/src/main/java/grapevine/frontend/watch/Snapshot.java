@@ -2,8 +2,9 @@ package grapevine.frontend.watch;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Position;
 import grapevine.ordering.Sight;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.places.Position;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +79,7 @@ final class Snapshot {
 
   /** The JSON of the list's first page, as GET returns it. */
   byte[] page() {
-    if (page == null && answer instanceof Answer.FoundMessages messages) {
+    if (page == null && answer instanceof MessageQuery.FoundMessages messages) {
       page = Json.bytes(messages.page());
     } else if (page == null) {
       page =

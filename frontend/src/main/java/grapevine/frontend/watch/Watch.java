@@ -1,11 +1,12 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.OfferArea;
 import grapevine.ordering.Query;
-import grapevine.ordering.Session;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Watched;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.deliveries.OfferArea;
 import java.util.List;
 
 /**
@@ -49,8 +50,8 @@ public record Watch(Form form, String name, List<Watched> things, OfferArea area
     List<Long> keys =
         List.of(
             Session.endCallId(session.id()).high(),
-            Subjects.ofFact(ForcedFacts.accountKey(session.accountId())).high());
-    Query<?> query = new Query.GetSession(session.id(), session.accountId());
+            Subjects.ofFact(AccountFacts.accountKey(session.accountId())).high());
+    Query<?> query = new AccountQuery.GetSession(session.id(), session.accountId());
     return new Watch(Form.SESSION, "", List.of(new Watched.AnswerTo(query, keys)), null);
   }
 }

@@ -1,8 +1,8 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.Answer;
-import grapevine.ordering.Viewer;
 import grapevine.ordering.Watched;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ final class Watcher {
       return true;
     }
     Snapshot now = first.snapshot();
-    if (now.answer() instanceof Answer.FoundSession session) {
+    if (now.answer() instanceof AccountQuery.FoundSession session) {
       return !session.ended() && session.role() == viewer.role();
     }
     return now.parties() == null ? !isOneOrder() : now.parties().admit(viewer);

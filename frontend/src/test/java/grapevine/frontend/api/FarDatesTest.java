@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.RunningFrontEnd;
-import grapevine.ordering.Role;
+import grapevine.ordering.accounts.Role;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -10,31 +10,39 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.tls.ClusterTls;
 import grapevine.frontend.cluster.ReplicaCluster;
-import grapevine.ordering.Actor;
-import grapevine.ordering.Answer;
-import grapevine.ordering.Attribution;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.KitchenEdit;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.OrderStatus;
-import grapevine.ordering.PasswordHash;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.ProviderFact;
-import grapevine.ordering.Query;
-import grapevine.ordering.RaiseLevel;
-import grapevine.ordering.Role;
-import grapevine.ordering.Session;
-import grapevine.ordering.UniqueName;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.EndSession;
+import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.messages.MarkRead;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.PostNotice;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.places.Attribution;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.state.OperationKind;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -255,13 +263,13 @@ public final class FakeCluster implements ReplicaCluster {
 
   private void moveAtOnce(String orderId, OrderStatus status) {
     Viewer operator = new Viewer("operator", "operator", Role.OPERATOR);
-    Answer.FoundOrder order =
-        (Answer.FoundOrder) state.answer(new Query.GetOrder(orderId, operator));
+    OrderQuery.FoundOrder order =
+        (OrderQuery.FoundOrder) state.answer(new OrderQuery.GetOrder(orderId, operator));
     OrderStatus reached = order.exactStatus();
     for (OrderMove move : DELIVERY) {
       if (move.from().contains(reached) && move.to().compareTo(status) <= 0) {
         state.make(
-            new Operation.OrderCommand(
+            new OrderCommand(
                 orderId,
                 order.customerId(),
                 move.actor(),
@@ -284,7 +292,7 @@ public final class FakeCluster implements ReplicaCluster {
   /** Ends an order that nobody has answered, as a replica manager would. */
   public void expire(String orderId, String customerId) {
     state.make(
-        new Operation.OrderCommand(
+        new OrderCommand(
             orderId,
             customerId,
             Actor.SYSTEM,
@@ -298,14 +306,14 @@ public final class FakeCluster implements ReplicaCluster {
     Hash128 callId = Session.endCallId(session.id());
     state.make(
         new CallId(callId.high(), callId.low()),
-        new Operation.EndSession(session.id(), session.accountId(), nowMillis.getAsLong()));
+        new EndSession(session.id(), session.accountId(), nowMillis.getAsLong()));
   }
 
   /** Creates the session's account, unless it exists. */
   public void signUp(Session session) {
     UniqueName name = UniqueName.parse(session.name()).orElseThrow();
     force(
-        new Operation.CreateAccount(
+        new CreateAccount(
             session.accountId(),
             name.shown(),
             name.key(),
@@ -317,12 +325,12 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** Makes an existing account the restaurant's owner. */
   public void give(String restaurantId, String accountId) {
-    force(new Operation.GiveRestaurant(restaurantId, accountId));
+    force(new GiveRestaurant(restaurantId, accountId));
   }
 
   /** Lets a courier claim a delivery. */
   public void claim(String orderId, String accountId) {
-    force(new Operation.ClaimDelivery(orderId, accountId));
+    force(new ClaimDelivery(orderId, accountId));
   }
 
   /** Lets the replica managers agree on the highest level, as after an upgrade. */
@@ -353,16 +361,11 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** The number of notices, messages, read marks and reviews. */
   public int talkCount() {
-    return state.count(
-        EnumSet.of(
-            OperationKind.NOTICE,
-            OperationKind.MESSAGE,
-            OperationKind.MESSAGES_READ,
-            OperationKind.REVIEW));
+    return state.count(Set.of(PostNotice.KIND, PostMessage.KIND, MarkRead.KIND, WriteReview.KIND));
   }
 
   public int orderCount() {
-    return state.count(EnumSet.of(OperationKind.ORDER));
+    return state.count(Set.of(OperationKind.ORDER));
   }
 
   /** Lets all replica managers send their status, as real ones do regularly. */

@@ -4,12 +4,13 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Operation;
-import grapevine.ordering.ProviderFact.PostcodeResolved;
-import grapevine.ordering.ProviderMode;
 import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryAnswering;
 import grapevine.ordering.answer.RestaurantMemory;
 import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.places.ProviderFact.PostcodeResolved;
+import grapevine.ordering.places.ProviderMode;
 import grapevine.ordering.state.ChangeListener;
 import grapevine.ordering.state.ChangedKeys;
 import grapevine.ordering.state.CommittedState;
@@ -157,7 +158,9 @@ final class SharedState {
 
   synchronized int count(Set<OperationKind> kinds) {
     return Math.toIntExact(
-        value.recent().all().stream().filter(row -> kinds.contains(row.filing().kind())).count());
+        value.recent().all().stream()
+            .filter(row -> kinds.contains(row.indexEntry().kind()))
+            .count());
   }
 
   /**
@@ -183,7 +186,7 @@ final class SharedState {
   }
 
   private void hearProvider() {
-    boolean isWanted = told != null && count(Set.of(OperationKind.POSTCODE_WANTED)) > 0;
+    boolean isWanted = told != null && count(Set.of(ProviderFact.PostcodeWanted.KIND)) > 0;
     if (isWanted && ++queriesSinceWanted == PATIENCE) {
       make(told);
     }

@@ -1,14 +1,14 @@
 package grapevine.frontend.fake;
 
-import grapevine.ordering.DeliveryTerms;
-import grapevine.ordering.DishDetails;
-import grapevine.ordering.Menu;
 import grapevine.ordering.OpeningHours;
-import grapevine.ordering.Position;
-import grapevine.ordering.Postcode;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.catalogue.Restaurant;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.Restaurant;
 import java.util.List;
 
 /** One postcode and one restaurant, which is always open and has one dish. */

@@ -3,16 +3,16 @@ package grapevine.frontend.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
-import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.ListOffersNear;
-import grapevine.ordering.OfferArea;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.OrderPage;
-import grapevine.ordering.Position;
 import grapevine.ordering.Query;
 import grapevine.ordering.Watched;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.places.Position;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
@@ -210,15 +210,18 @@ class RoundsTest {
 
     long now = Town.NOW + 10_000;
     OrderPage near =
-        town.ask(new ListOffersNear(AREA, Watch.OFFERS_MAX, null, now), Answer.FoundOffers.class)
+        town.ask(
+                new DeliveryQuery.ListOffersNear(AREA, Watch.OFFERS_MAX, null, now),
+                DeliveryQuery.FoundOffers.class)
             .page();
     for (Screen screen : screens) {
       assertThat(screen.ids("near")).isEqualTo(near.items().stream().map(Order::id).toList());
       assertThat(screen.hasMore("near")).isEqualTo(near.nextCursor() != null);
       assertThat(Json.text(screen.list("board")))
-          .isEqualTo(all(cursor -> new Query.ListInbox("r1", Town.OPERATOR, true, 100, cursor)));
+          .isEqualTo(
+              all(cursor -> new OrderQuery.ListInbox("r1", Town.OPERATOR, true, 100, cursor)));
       assertThat(Json.text(screen.list("own")))
-          .isEqualTo(all(cursor -> new Query.ListClaimed("bob", 100, cursor)));
+          .isEqualTo(all(cursor -> new DeliveryQuery.ListClaimed("bob", 100, cursor)));
     }
   }
 
@@ -231,19 +234,20 @@ class RoundsTest {
     List<String> shown = new ArrayList<>();
     String cursor = null;
     do {
-      ListOffersNear query = new ListOffersNear(AREA, 3, cursor, Town.NOW);
-      OrderPage page = town.ask(query, Answer.FoundOffers.class).page();
+      DeliveryQuery.ListOffersNear query =
+          new DeliveryQuery.ListOffersNear(AREA, 3, cursor, Town.NOW);
+      OrderPage page = town.ask(query, DeliveryQuery.FoundOffers.class).page();
       page.items().forEach(order -> shown.add(order.id()));
       cursor = page.nextCursor();
     } while (cursor != null);
     assertThat(shown).isEqualTo(nearestFirst);
   }
 
-  private String all(Function<String, Query<Answer.FoundOrders>> pages) {
+  private String all(Function<String, Query<OrderQuery.FoundOrders>> pages) {
     List<Order> all = new ArrayList<>();
     String cursor = null;
     do {
-      OrderPage page = town.ask(pages.apply(cursor), Answer.FoundOrders.class).page();
+      OrderPage page = town.ask(pages.apply(cursor), OrderQuery.FoundOrders.class).page();
       all.addAll(page.items());
       cursor = page.nextCursor();
     } while (cursor != null);

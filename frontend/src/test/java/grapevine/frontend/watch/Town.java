@@ -5,18 +5,20 @@ import grapevine.common.Json;
 import grapevine.common.link.LinkMessage;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.Position;
 import grapevine.ordering.Query;
-import grapevine.ordering.QuotedLine;
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.RowsInMemory;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.places.Position;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
@@ -139,7 +141,7 @@ final class Town implements LiveStream.Host {
     QuotedLine line = new QuotedLine("i1", "Soup", 1, 500, 500, List.of());
     execute(
         hash,
-        new Operation.PlaceOrder(
+        new PlaceOrder(
             id,
             "g-ann",
             hash,
@@ -167,8 +169,7 @@ final class Town implements LiveStream.Host {
   void move(String orderId, OrderMove move) {
     execute(
         CanonicalHash.callId("a-any", "k" + made),
-        new Operation.OrderCommand(
-            orderId, "g-ann", move.actor(), move.command(), null, NOW + made));
+        new OrderCommand(orderId, "g-ann", move.actor(), move.command(), null, NOW + made));
   }
 
   /**
@@ -178,8 +179,8 @@ final class Town implements LiveStream.Host {
     executed = executed.withForced(executed.forced() + 1);
     Update update = new Update(new CallId(0, 0), Token.EMPTY, 1, 0, Payload.EMPTY);
     rows.putFact(
-        ForcedFacts.claimKey(orderId),
-        Json.bytes(new ForcedFacts.ClaimFact(courier)),
+        OrderFacts.claimKey(orderId),
+        Json.bytes(new OrderFacts.ClaimFact(courier)),
         new LogRecord(new Dot(MemberId.FORCED, executed.forced()), update));
     announce();
   }

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * Remembers what most queries need and hardly ever changes: who owns a restaurant, an account's
  * role, and where a postcode is. Thread-safe.
  */
-final class FactMemory {
+public final class FactMemory {
   private static final int BYTES_MAX = 12 << 20;
   private static final int ENTRY_BYTES = 300;
 
@@ -36,7 +36,7 @@ final class FactMemory {
    * @param rows the key of the rows that can change it
    */
   @SuppressWarnings("unchecked") // A name always has the same type.
-  <T> Optional<T> get(
+  public <T> Optional<T> get(
       String name, LongSupplier rows, CommittedState state, Remembered.Reading<Optional<T>> reading)
       throws CommittedState.Outdated {
     Known known = facts.get(name);

@@ -1,30 +1,38 @@
 package grapevine.ordering.answer;
 
 import grapevine.common.Json;
-import grapevine.ordering.Account;
 import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.ForcedFacts.AccountFact;
-import grapevine.ordering.ForcedFacts.ClaimFact;
 import grapevine.ordering.ForcedFacts.DecisionFact;
-import grapevine.ordering.ForcedFacts.NameFact;
-import grapevine.ordering.ForcedFacts.OwnerFact;
-import grapevine.ordering.ForcedFacts.QuarterLimitFact;
-import grapevine.ordering.ForcedFacts.QuartersFact;
-import grapevine.ordering.ForcedFacts.StockFact;
-import grapevine.ordering.ForcedFacts.UsesFact;
-import grapevine.ordering.ForcedFacts.VoucherFact;
-import grapevine.ordering.NameKind;
-import grapevine.ordering.Quarter;
-import grapevine.ordering.QuoteRequest;
-import grapevine.ordering.UniqueName;
-import grapevine.ordering.VoucherCode;
-import grapevine.ordering.VoucherUse;
-import grapevine.ordering.catalogue.Limits;
-import grapevine.ordering.catalogue.Quarters;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.AccountFacts.AccountFact;
+import grapevine.ordering.accounts.AccountFacts.NameFact;
+import grapevine.ordering.accounts.AccountFacts.OwnerFact;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.Limits;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderFacts.ClaimFact;
+import grapevine.ordering.orders.OrderFacts.QuarterLimitFact;
+import grapevine.ordering.orders.OrderFacts.QuartersFact;
+import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.Quarters;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.StockFacts;
+import grapevine.ordering.restaurants.StockFacts.StockFact;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.vouchers.GetVoucher;
+import grapevine.ordering.vouchers.VoucherCode;
+import grapevine.ordering.vouchers.VoucherFacts;
+import grapevine.ordering.vouchers.VoucherFacts.UsesFact;
+import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
+import grapevine.ordering.vouchers.VoucherUse;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +42,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Reads the facts that forced updates have left, from one committed state. */
-final class FactReader {
+public final class FactReader {
   /** The longest preparation and way that an order can have. */
   private static final long TODAY_MILLIS_MAX = TimeUnit.HOURS.toMillis(8);
 
@@ -46,54 +54,54 @@ final class FactReader {
     this.memory = memory;
   }
 
-  Answer name(NameKind kind, String name) throws CommittedState.Outdated {
+  public Answer name(NameKind kind, String name) throws CommittedState.Outdated {
     Optional<UniqueName> unique = UniqueName.parse(name);
     if (unique.isEmpty()) {
       return new Answer.Invalid("FIELD_INVALID", "/name", "no name can be written like this");
     }
     Optional<NameFact> fact = named(kind, unique.get());
-    return new Answer.FoundName(
+    return new AccountQuery.FoundName(
         kind,
         fact.map(NameFact::name).orElse(unique.get().shown()),
         fact.map(NameFact::owner).orElse(null));
   }
 
   /** The owner of the name as it is spelled, or else of one that reads alike. */
-  Optional<NameFact> named(NameKind kind, UniqueName name) throws CommittedState.Outdated {
-    Optional<NameFact> exact = find(ForcedFacts.nameKey(kind, name.key()), NameFact.class);
+  public Optional<NameFact> named(NameKind kind, UniqueName name) throws CommittedState.Outdated {
+    Optional<NameFact> exact = find(AccountFacts.nameKey(kind, name.key()), NameFact.class);
     return exact.isPresent() || name.alike().equals(name.key())
         ? exact
-        : find(ForcedFacts.nameKey(kind, name.alike()), NameFact.class);
+        : find(AccountFacts.nameKey(kind, name.alike()), NameFact.class);
   }
 
   /** The courier who has claimed the delivery. Empty if nobody has. */
-  Optional<String> courierOf(String orderId) throws CommittedState.Outdated {
+  public Optional<String> courierOf(String orderId) throws CommittedState.Outdated {
     return claimOf(orderId).map(Claim::courier);
   }
 
   /**
    * @param forced the number of the command that decided it
    */
-  record Claim(String courier, long forced) {}
+  public record Claim(String courier, long forced) {}
 
   /** Empty if nobody has the delivery. */
-  Optional<Claim> claimOf(String orderId) throws CommittedState.Outdated {
-    String key = ForcedFacts.claimKey(orderId);
+  public Optional<Claim> claimOf(String orderId) throws CommittedState.Outdated {
+    String key = OrderFacts.claimKey(orderId);
     return row(key)
         .flatMap(
             row ->
                 Optional.ofNullable(Json.readOwn(Fact.valueIn(row, key), ClaimFact.class).courier())
-                    .map(courier -> new Claim(courier, row.filing().atMillis())));
+                    .map(courier -> new Claim(courier, row.indexEntry().atMillis())));
   }
 
   /** Empty while the restaurant belongs to nobody. */
-  Optional<String> ownerOf(String restaurantId) throws CommittedState.Outdated {
-    return remembered(ForcedFacts.ownerKey(restaurantId), OwnerFact.class)
+  public Optional<String> ownerOf(String restaurantId) throws CommittedState.Outdated {
+    return remembered(AccountFacts.ownerKey(restaurantId), OwnerFact.class)
         .map(OwnerFact::accountId);
   }
 
-  Optional<Account> account(String accountId) throws CommittedState.Outdated {
-    return remembered(ForcedFacts.accountKey(accountId), AccountFact.class)
+  public Optional<Account> account(String accountId) throws CommittedState.Outdated {
+    return remembered(AccountFacts.accountKey(accountId), AccountFact.class)
         .map(fact -> fact.toAccount(accountId));
   }
 
@@ -101,22 +109,22 @@ final class FactReader {
     return memory.get(key, () -> Fact.callId(key).high(), committed, () -> find(key, type));
   }
 
-  Answer stock(String restaurantId, List<String> itemIds) throws CommittedState.Outdated {
+  public Answer stock(String restaurantId, List<String> itemIds) throws CommittedState.Outdated {
     StockFact stock = stockOf(restaurantId);
-    List<Answer.StockLevel> levels = new ArrayList<>();
+    List<RestaurantQuery.StockLevel> levels = new ArrayList<>();
     for (String itemId : itemIds.isEmpty() ? stock.portions().keySet() : itemIds) {
-      levels.add(new Answer.StockLevel(itemId, stock.left(itemId)));
+      levels.add(new RestaurantQuery.StockLevel(itemId, stock.left(itemId)));
     }
-    return new Answer.FoundStock(restaurantId, levels);
+    return new RestaurantQuery.FoundStock(restaurantId, levels);
   }
 
-  Answer voucher(String typed) throws CommittedState.Outdated {
+  public Answer voucher(String typed) throws CommittedState.Outdated {
     Optional<VoucherFact> issued = issued(typed);
     if (issued.isEmpty()) {
       return new Answer.NotFound("VOUCHER_UNKNOWN", "no voucher has this code; check its spelling");
     }
     VoucherFact voucher = issued.get();
-    return new Answer.FoundVoucher(
+    return new GetVoucher.FoundVoucher(
         VoucherCode.parse(typed).orElseThrow(),
         false,
         voucher.discountPence(),
@@ -124,15 +132,8 @@ final class FactReader {
         voucher.used());
   }
 
-  boolean isDecided(CallId callId) throws CommittedState.Outdated {
+  public boolean isDecided(CallId callId) throws CommittedState.Outdated {
     return find(ForcedFacts.decisionKey(callId), DecisionFact.class).isPresent();
-  }
-
-  /** The limits for a menu of this restaurant. */
-  Limits limits(String restaurantId) throws CommittedState.Outdated {
-    return isAnyDecided()
-        ? new Limits(stockOf(restaurantId), null, false, Quarters.UNLIMITED)
-        : Limits.NONE;
   }
 
   /**
@@ -141,7 +142,8 @@ final class FactReader {
    * @param builtIn how often its voucher may be used, if it is a built-in voucher with a limit
    * @param customerId the customer who has the basket; null if not known
    */
-  Limits limits(QuoteRequest basket, Optional<VoucherUse> builtIn, String customerId, long atMillis)
+  public Limits limits(
+      QuoteRequest basket, Optional<VoucherUse> builtIn, String customerId, long atMillis)
       throws CommittedState.Outdated {
     if (!isAnyDecided()) {
       return Limits.NONE;
@@ -157,10 +159,10 @@ final class FactReader {
   }
 
   /** The limit of a restaurant, and the orders for all days that begin between these times. */
-  Quarters quarters(String restaurantId, long fromMillis, long untilMillis)
+  public Quarters quarters(String restaurantId, long fromMillis, long untilMillis)
       throws CommittedState.Outdated {
     Optional<Integer> perQuarter =
-        find(ForcedFacts.quarterLimitKey(restaurantId), QuarterLimitFact.class)
+        find(OrderFacts.quarterLimitKey(restaurantId), QuarterLimitFact.class)
             .map(QuarterLimitFact::perQuarter);
     if (perQuarter.isEmpty()) {
       return Quarters.UNLIMITED;
@@ -169,7 +171,7 @@ final class FactReader {
     for (long day = Quarter.dayOf(fromMillis); day <= Quarter.dayOf(untilMillis); day++) {
       taken.put(
           day,
-          find(ForcedFacts.quartersKey(restaurantId, day), QuartersFact.class)
+          find(OrderFacts.quartersKey(restaurantId, day), QuartersFact.class)
               .orElse(QuartersFact.NONE));
     }
     return new Quarters(perQuarter.get(), taken);
@@ -178,20 +180,20 @@ final class FactReader {
   private boolean isUsedUp(String typed, VoucherUse use, VoucherFact issued, String customerId)
       throws CommittedState.Outdated {
     String code = VoucherCode.parse(typed).orElseThrow();
-    int inAll = issued == null ? uses(ForcedFacts.usesKey(code)) : issued.used();
+    int inAll = issued == null ? uses(VoucherFacts.usesKey(code)) : issued.used();
     boolean isCounted = use.each() != null && customerId != null;
-    return use.isUsedUp(inAll, isCounted ? uses(ForcedFacts.usesKey(code, customerId)) : 0);
+    return use.isUsedUp(inAll, isCounted ? uses(VoucherFacts.usesKey(code, customerId)) : 0);
   }
 
   private int uses(String key) throws CommittedState.Outdated {
     return find(key, UsesFact.class).map(UsesFact::uses).orElse(0);
   }
 
-  private StockFact stockOf(String restaurantId) throws CommittedState.Outdated {
-    return find(ForcedFacts.stockKey(restaurantId), StockFact.class).orElse(StockFact.NONE);
+  public StockFact stockOf(String restaurantId) throws CommittedState.Outdated {
+    return find(StockFacts.stockKey(restaurantId), StockFact.class).orElse(StockFact.NONE);
   }
 
-  boolean isIssued(String code) throws CommittedState.Outdated {
+  public boolean isIssued(String code) throws CommittedState.Outdated {
     return issued(code).isPresent();
   }
 
@@ -199,11 +201,11 @@ final class FactReader {
     Optional<String> code = VoucherCode.parse(typed);
     return code.isEmpty()
         ? Optional.empty()
-        : find(ForcedFacts.voucherKey(code.get()), VoucherFact.class);
+        : find(VoucherFacts.voucherKey(code.get()), VoucherFact.class);
   }
 
-  <T> Optional<T> find(String key, Class<T> type) throws CommittedState.Outdated {
-    return row(key).map(row -> Json.readOwn(Fact.valueIn(row, key), type));
+  public <T> Optional<T> find(String key, Class<T> type) throws CommittedState.Outdated {
+    return isAnyDecided() ? committed.fact(key, type) : Optional.empty();
   }
 
   private Optional<OperationRow> row(String key) throws CommittedState.Outdated {
@@ -213,5 +215,9 @@ final class FactReader {
   /** Saves look-ups: there are no facts before the first forced update. */
   private boolean isAnyDecided() {
     return committed.timestamps().value().forced() > 0;
+  }
+
+  public boolean isRunBy(Viewer viewer, String restaurantId) throws CommittedState.Outdated {
+    return viewer.runs(ownerOf(restaurantId).orElse(null));
   }
 }

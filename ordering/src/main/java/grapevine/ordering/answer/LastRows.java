@@ -1,5 +1,6 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.places.ProviderFact;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -11,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * row that it executes, and publishes a view only afterwards. So readers know of every row in their
  * view. Thread-safe.
  */
-final class LastRows {
+public final class LastRows {
   /** Keys that share a slot only make the memories forget more than they must. */
   private static final int SLOTS = 1 << 16;
 
@@ -25,14 +26,14 @@ final class LastRows {
     if (last == null) {
       last = new AtomicLongArray(SLOTS);
     }
-    OperationKind kind = row.filing().kind();
+    OperationKind kind = row.indexEntry().kind();
     boolean isOfSubject =
-        kind == OperationKind.ORDER_EVENT || kind == OperationKind.POSTCODE_RESOLVED;
-    last.set(slot(isOfSubject ? row.filing().subject() : row.callId().high()), row.sequence());
+        kind == OperationKind.ORDER_EVENT || kind == ProviderFact.PostcodeResolved.KIND;
+    last.set(slot(isOfSubject ? row.indexEntry().subject() : row.callId().high()), row.sequence());
   }
 
   /** Whether no row of these keys lies between the state that was read and this one. */
-  boolean areSame(List<Long> keys, long readAtSequence, CommittedState state) {
+  public boolean areSame(List<Long> keys, long readAtSequence, CommittedState state) {
     AtomicLongArray executed = last;
     long upTo = Math.min(readAtSequence, state.sequence());
     for (int i = 0; executed != null && i < keys.size(); i++) {

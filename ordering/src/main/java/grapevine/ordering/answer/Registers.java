@@ -1,13 +1,13 @@
 package grapevine.ordering.answer;
 
-import grapevine.ordering.KitchenEdit;
 import grapevine.ordering.Operation;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantKeys;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.FiledUnder;
-import grapevine.ordering.state.KitchenFiling;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * Reads registers. The newest row of a register by (lamport, call id) counts. The index lists it
  * first.
  */
-final class Registers {
+public final class Registers {
   /**
    * How many rows are read to find a register's newest one. Some can belong to other registers with
    * the same fingerprint.
@@ -30,7 +30,7 @@ final class Registers {
 
   private final CommittedState committed;
 
-  Registers(CommittedState committed) {
+  public Registers(CommittedState committed) {
     this.committed = committed;
   }
 
@@ -38,18 +38,18 @@ final class Registers {
    * @param isAsked whether a row belongs to this register, and not to another with the same
    *     fingerprint
    */
-  <T extends Operation> Optional<T> newest(
+  public <T extends Operation> Optional<T> newest(
       Class<T> type, long register, OperationKind kind, Predicate<T> isAsked)
       throws CommittedState.Outdated {
     return newestRow(type, register, kind, isAsked).map(Written::value);
   }
 
   /** A register's value and the row that has it. */
-  record Written<T>(T value, OperationRow row) {
+  public record Written<T>(T value, OperationRow row) {
     /** Whether this was written after another register. */
-    boolean isNewerThan(Written<?> other) {
-      long lamport = row.filing().atMillis();
-      long others = other.row.filing().atMillis();
+    public boolean isNewerThan(Written<?> other) {
+      long lamport = row.indexEntry().atMillis();
+      long others = other.row.indexEntry().atMillis();
       return lamport == others ? row.callId().compareTo(other.row.callId()) > 0 : lamport > others;
     }
   }
@@ -58,13 +58,13 @@ final class Registers {
    * The newest value of each register of a restaurant, by the dish that it is about. Empty if there
    * are more than {@link #ALL_ROWS} rows. Then the registers have to be read one by one.
    */
-  <T extends KitchenEdit> Optional<Map<String, Written<T>>> allOf(
+  public <T extends KitchenEdit> Optional<Map<String, Written<T>>> allOf(
       Class<T> type, String restaurantId, OperationKind kind, Function<T, String> dish)
       throws CommittedState.Outdated {
     List<OperationRow> rows =
         committed.newest(
-            FiledUnder.AUDIENCE,
-            KitchenFiling.editsOf(restaurantId),
+            RowIndex.AUDIENCE,
+            RestaurantKeys.editsOf(restaurantId),
             kind,
             ListCursor.START,
             ALL_ROWS);
@@ -80,10 +80,10 @@ final class Registers {
     return Optional.of(newest);
   }
 
-  <T extends Operation> Optional<Written<T>> newestRow(
+  public <T extends Operation> Optional<Written<T>> newestRow(
       Class<T> type, long register, OperationKind kind, Predicate<T> isAsked)
       throws CommittedState.Outdated {
-    return committed.newest(FiledUnder.SUBJECT, register, kind, ListCursor.START, NEWEST).stream()
+    return committed.newest(RowIndex.SUBJECT, register, kind, ListCursor.START, NEWEST).stream()
         .flatMap(row -> row.as(type).map(value -> new Written<>(value, row)).stream())
         .filter(written -> isAsked.test(written.value))
         .findFirst();

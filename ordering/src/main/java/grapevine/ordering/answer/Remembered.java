@@ -15,40 +15,40 @@ import java.util.function.ToLongFunction;
 final class Remembered<T> {
   private final Function<String, Read<T>> kept;
   private final BiConsumer<String, Read<T>> keep;
-  private final Function<String, List<Long>> filedUnder;
+  private final Function<String, List<Long>> indexedUnder;
   private final ToLongFunction<Long> lastRow;
 
   /**
    * @param byRestaurant an empty map for any number of threads; it may forget entries
-   * @param filedUnder the keys of all rows that can change a restaurant's value
+   * @param indexedUnder the keys of all rows that can change a restaurant's value
    * @param lastRow the sequence number of the last row of a key; 0 if there is none since the start
    */
   Remembered(
       Map<String, Read<T>> byRestaurant,
-      Function<String, List<Long>> filedUnder,
+      Function<String, List<Long>> indexedUnder,
       ToLongFunction<Long> lastRow) {
-    this(byRestaurant::get, byRestaurant::put, filedUnder, lastRow);
+    this(byRestaurant::get, byRestaurant::put, indexedUnder, lastRow);
   }
 
   /** The same with another store than a map. */
   Remembered(
       Function<String, Read<T>> kept,
       BiConsumer<String, Read<T>> keep,
-      Function<String, List<Long>> filedUnder,
+      Function<String, List<Long>> indexedUnder,
       ToLongFunction<Long> lastRow) {
     this.kept = kept;
     this.keep = keep;
-    this.filedUnder = filedUnder;
+    this.indexedUnder = indexedUnder;
     this.lastRow = lastRow;
   }
 
   /**
-   * @param filedUnder kept because it takes longer to derive than to look up all its last rows
+   * @param indexedUnder kept because it takes longer to derive than to look up all its last rows
    * @param last the sequence number of the last row that could change the value, when it was read
    */
-  record Read<T>(List<Long> filedUnder, long last, T value) {}
+  record Read<T>(List<Long> indexedUnder, long last, T value) {}
 
-  interface Reading<T> {
+  public interface Reading<T> {
     T read() throws CommittedState.Outdated;
   }
 
@@ -56,7 +56,7 @@ final class Remembered<T> {
   Optional<T> get(String restaurantId, CommittedState committed, Reading<Optional<T>> reading)
       throws CommittedState.Outdated {
     Read<T> known = kept.apply(restaurantId);
-    List<Long> keys = known == null ? filedUnder.apply(restaurantId) : known.filedUnder;
+    List<Long> keys = known == null ? indexedUnder.apply(restaurantId) : known.indexedUnder;
     long last = 0;
     for (Long key : keys) {
       last = Math.max(last, lastRow.applyAsLong(key));

@@ -1,21 +1,25 @@
 package grapevine.ordering.answer;
 
 import grapevine.common.LastUsed;
-import grapevine.ordering.answer.KitchenReader.Run;
 import grapevine.ordering.answer.Remembered.Read;
 import grapevine.ordering.answer.Remembered.Reading;
 import grapevine.ordering.catalogue.Catalogue;
-import grapevine.ordering.catalogue.Neighbourhood;
-import grapevine.ordering.catalogue.Rating;
-import grapevine.ordering.catalogue.RestaurantCard;
+import grapevine.ordering.orders.OrderMemory;
+import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.KitchenReader.Run;
+import grapevine.ordering.restaurants.Neighbourhood;
+import grapevine.ordering.restaurants.ProfiledRestaurants;
+import grapevine.ordering.restaurants.RestaurantCard;
+import grapevine.ordering.restaurants.RestaurantKeys;
+import grapevine.ordering.restaurants.UnreadCards;
+import grapevine.ordering.reviews.Rating;
+import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.KitchenFiling;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.ProviderFiling;
-import grapevine.ordering.state.TalkFiling;
+import grapevine.ordering.takings.TakingsMemory;
 import grapevine.ordering.text.Lexicon;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,17 +34,17 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class RestaurantMemory {
   private static final Set<OperationKind> KINDS =
-      EnumSet.of(
-          OperationKind.REVIEW,
-          OperationKind.DISH_ADDED,
-          OperationKind.DISH_EDITED,
-          OperationKind.DISH_SWITCHED,
-          OperationKind.HOURS,
-          OperationKind.PAUSE,
-          OperationKind.TERMS,
-          OperationKind.LISTED,
-          OperationKind.MENU,
-          OperationKind.RESTAURANT_FOUND);
+      Set.of(
+          WriteReview.KIND,
+          KitchenEdit.AddDish.KIND,
+          KitchenEdit.EditDish.KIND,
+          KitchenEdit.SwitchDish.KIND,
+          KitchenEdit.SetHours.KIND,
+          KitchenEdit.SetPause.KIND,
+          KitchenEdit.SetTerms.KIND,
+          KitchenEdit.SetListed.KIND,
+          KitchenEdit.SetMenu.KIND,
+          ProviderFact.RestaurantFound.KIND);
 
   /** A dish takes up to 1 KB. */
   private static final int DISHES_MAX = 100_000;
@@ -68,7 +72,7 @@ public final class RestaurantMemory {
       new LastUsed.Weighed<>(NEARBY_IDS_MAX, read -> 100 + read.value().size());
   private final Remembered<List<String>> nearby =
       new Remembered<>(
-          nearbyRead::get, nearbyRead::put, any -> List.of(KitchenFiling.profiles()), this::last);
+          nearbyRead::get, nearbyRead::put, any -> List.of(RestaurantKeys.profiles()), this::last);
 
   private final Map<String, Read<RestaurantCard>> cardsRead = new ConcurrentHashMap<>();
   private final Remembered<RestaurantCard> cards =
@@ -76,7 +80,7 @@ public final class RestaurantMemory {
 
   private final Remembered<Rating> ratings =
       new Remembered<>(
-          new ConcurrentHashMap<>(), id -> List.of(TalkFiling.reviewsOf(id)), this::last);
+          new ConcurrentHashMap<>(), id -> List.of(WriteReview.audienceOf(id)), this::last);
 
   private final ProfiledRestaurants profiled = new ProfiledRestaurants();
 
@@ -91,13 +95,13 @@ public final class RestaurantMemory {
   public void executed(OperationRow row) {
     takings.executed(row);
     lastRows.executed(row);
-    if (row.filing().kind() == OperationKind.PROFILE) {
-      changed.put(row.filing().subject(), row.sequence());
-      changed.put(row.filing().audience(), row.sequence());
+    if (row.indexEntry().kind() == KitchenEdit.SetProfile.KIND) {
+      changed.put(row.indexEntry().subject(), row.sequence());
+      changed.put(row.indexEntry().audience(), row.sequence());
       profiled.add(row).ifPresent(id -> unread.add(id, row.sequence()));
-    } else if (KINDS.contains(row.filing().kind()) && row.filing().audience() != null) {
-      changed.put(row.filing().audience(), row.sequence());
-      unread.changed(row.filing().audience(), row.sequence());
+    } else if (KINDS.contains(row.indexEntry().kind()) && row.indexEntry().audience() != null) {
+      changed.put(row.indexEntry().audience(), row.sequence());
+      unread.changed(row.indexEntry().audience(), row.sequence());
     }
   }
 
@@ -107,7 +111,7 @@ public final class RestaurantMemory {
   }
 
   /** Returns and forgets a restaurant whose card must be read. Empty if there is none. */
-  Optional<String> nextUnread(CommittedState committed) throws CommittedState.Outdated {
+  public Optional<String> nextUnread(CommittedState committed) throws CommittedState.Outdated {
     if (!profiled.isRead()) {
       profiled.ids(committed).forEach(id -> unread.add(id, 0));
     }
@@ -115,12 +119,13 @@ public final class RestaurantMemory {
   }
 
   /** A restaurant with its menu. */
-  Optional<Run> run(String restaurantId, CommittedState committed, Reading<Optional<Run>> reading)
+  public Optional<Run> run(
+      String restaurantId, CommittedState committed, Reading<Optional<Run>> reading)
       throws CommittedState.Outdated {
     return runs.get(restaurantId, committed, reading);
   }
 
-  Optional<RestaurantCard> card(
+  public Optional<RestaurantCard> card(
       String restaurantId,
       CommittedState committed,
       Catalogue catalogue,
@@ -133,14 +138,15 @@ public final class RestaurantMemory {
   }
 
   /** The restaurants that have a profile, or will have one in a newer state. */
-  ProfiledRestaurants profiled() {
+  public ProfiledRestaurants profiled() {
     return profiled;
   }
 
   /**
    * The ids of those with a profile that may deliver to a neighbourhood, until a profile changes.
    */
-  List<String> nearby(Neighbourhood where, CommittedState committed, Reading<List<String>> reading)
+  public List<String> nearby(
+      Neighbourhood where, CommittedState committed, Reading<List<String>> reading)
       throws CommittedState.Outdated {
     return nearby.get(where.toString(), committed, () -> Optional.of(reading.read())).orElseThrow();
   }
@@ -157,7 +163,7 @@ public final class RestaurantMemory {
     return orders;
   }
 
-  Rating rating(String restaurantId, CommittedState committed, Reading<Rating> reading)
+  public Rating rating(String restaurantId, CommittedState committed, Reading<Rating> reading)
       throws CommittedState.Outdated {
     return ratings.get(restaurantId, committed, () -> Optional.of(reading.read())).orElseThrow();
   }
@@ -167,7 +173,7 @@ public final class RestaurantMemory {
     if (lexicon.size() >= wordsMax) {
       Lexicon fresh = new Lexicon();
       cardsRead.replaceAll(
-          (id, read) -> new Read<>(read.filedUnder(), read.last(), read.value().in(fresh)));
+          (id, read) -> new Read<>(read.indexedUnder(), read.last(), read.value().in(fresh)));
       lexicon = fresh;
       wordsMax = Math.max(WORDS_MAX, 2 * fresh.size());
     }
@@ -182,10 +188,10 @@ public final class RestaurantMemory {
 
   private static List<Long> edits(String restaurantId) {
     return List.of(
-        KitchenFiling.editsOf(restaurantId),
-        KitchenFiling.dishesOf(restaurantId),
-        KitchenFiling.register(OperationKind.PROFILE, restaurantId),
-        ProviderFiling.register(OperationKind.RESTAURANT_FOUND, restaurantId));
+        RestaurantKeys.editsOf(restaurantId),
+        RestaurantKeys.dishesOf(restaurantId),
+        KitchenEdit.SetProfile.KIND.register(restaurantId),
+        ProviderFact.RestaurantFound.KIND.register(restaurantId));
   }
 
   private static int dishes(Read<Run> read) {

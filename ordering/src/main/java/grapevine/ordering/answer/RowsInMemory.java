@@ -1,10 +1,11 @@
 package grapevine.ordering.answer;
 
 import grapevine.common.Json;
-import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.ForcedFacts.LevelFact;
-import grapevine.ordering.ProviderMode;
 import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.cluster.ClusterFacts;
+import grapevine.ordering.cluster.ClusterFacts.LevelFact;
+import grapevine.ordering.orders.UnansweredOrders;
+import grapevine.ordering.places.ProviderMode;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OpenWork;
@@ -81,7 +82,7 @@ public final class RowsInMemory {
   }
 
   private int level() {
-    String key = ForcedFacts.levelKey();
+    String key = ClusterFacts.levelKey();
     return rows.newest(Fact.callId(key))
         .map(row -> Json.readOwn(Fact.valueIn(row, key), LevelFact.class))
         .orElse(LevelFact.FIRST)

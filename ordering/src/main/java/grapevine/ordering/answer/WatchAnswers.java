@@ -2,15 +2,18 @@ package grapevine.ordering.answer;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.OfferCell;
-import grapevine.ordering.Order;
-import grapevine.ordering.Position;
 import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
 import grapevine.ordering.Sight;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Watched;
-import grapevine.ordering.answer.OrderReader.Found;
+import grapevine.ordering.deliveries.AreaAnswers;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.orders.WorkLists;
+import grapevine.ordering.places.OfferCell;
+import grapevine.ordering.places.Position;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
@@ -58,7 +61,7 @@ final class WatchAnswers {
       bytes += VERSION_BYTES * sight.versions().size();
       sights.add(sight);
     }
-    return new Answer.FoundWatched(sights, List.copyOf(bodies.values()));
+    return new ReadWatched.FoundWatched(sights, List.copyOf(bodies.values()));
   }
 
   private Sight sight(ReadWatched.Asked asked, long now) throws CommittedState.Outdated {

@@ -2,11 +2,15 @@ package grapevine.ordering.catalogue;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.Position;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.ProviderFact.RestaurantFound;
-import grapevine.ordering.VoucherUse;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.PostcodesFile;
+import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.text.SearchWords;
+import grapevine.ordering.vouchers.Voucher;
+import grapevine.ordering.vouchers.VoucherUse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,7 +27,7 @@ import java.util.TreeMap;
  * thread may read them.
  */
 public final class Catalogue {
-  static final String SOURCE = "catalogue";
+  public static final String SOURCE = "catalogue";
 
   private final Map<Postcode, Position> postcodes = new TreeMap<>();
   private final Map<Postcode, String> addresses = new TreeMap<>();
@@ -170,12 +174,12 @@ public final class Catalogue {
     return known != null ? known : reaching(place.position());
   }
 
-  Optional<Position> position(Postcode postcode) {
+  public Optional<Position> position(Postcode postcode) {
     return Optional.ofNullable(postcodes.get(postcode));
   }
 
   /** The middle of the known postcodes of an outcode. Empty if there are none. */
-  Optional<Position> middle(String outcode) {
+  public Optional<Position> middle(String outcode) {
     return Optional.ofNullable(middles.get(outcode));
   }
 
@@ -189,7 +193,7 @@ public final class Catalogue {
     return code == null ? Optional.empty() : voucher(code).flatMap(Voucher::use);
   }
 
-  Optional<Voucher> voucher(String code) {
+  public Optional<Voucher> voucher(String code) {
     return Optional.ofNullable(vouchers.get(code.strip().toUpperCase(Locale.ROOT)));
   }
 
@@ -211,7 +215,7 @@ public final class Catalogue {
    * Our word for a cuisine that somebody searches for: "Burgers" is burger. Real restaurants get
    * their made-up menus by {@link #cuisine} instead, because a menu must not change with a release.
    */
-  String soughtCuisine(String word) {
+  public String soughtCuisine(String word) {
     return soughtCuisines.getOrDefault(SearchWords.of(word).key(), cuisine(word));
   }
 

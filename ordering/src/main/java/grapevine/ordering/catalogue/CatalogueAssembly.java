@@ -1,14 +1,16 @@
 package grapevine.ordering.catalogue;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.DeliveryTerms;
-import grapevine.ordering.Menu;
 import grapevine.ordering.OpeningHours;
-import grapevine.ordering.Position;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.ProviderFact.RestaurantFound;
-import grapevine.ordering.Sizes;
-import grapevine.ordering.Slug;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.PostcodesFile;
+import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.Sizes;
+import grapevine.ordering.restaurants.Slug;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

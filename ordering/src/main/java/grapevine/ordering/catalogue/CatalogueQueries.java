@@ -1,13 +1,24 @@
 package grapevine.ordering.catalogue;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.Query;
-import grapevine.ordering.Quote;
-import grapevine.ordering.QuoteRequest;
-import grapevine.ordering.RestaurantSummary;
 import grapevine.ordering.Service;
-import grapevine.ordering.Slot;
+import grapevine.ordering.orders.Limits;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.Pricing;
+import grapevine.ordering.orders.Quarters;
+import grapevine.ordering.orders.Quote;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.orders.Slot;
+import grapevine.ordering.orders.TimeCheck;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.PostcodeChain;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.RestaurantCard;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSearch;
+import grapevine.ordering.restaurants.RestaurantSummary;
+import grapevine.ordering.reviews.Rating;
 import grapevine.ordering.text.TypedPostcode;
 import java.util.Collection;
 import java.util.List;
@@ -72,7 +83,7 @@ public final class CatalogueQueries {
    * @param candidates the restaurants as their owners run them now
    */
   public <E extends Exception> Answer answer(
-      Query.FindRestaurants query,
+      RestaurantQuery.FindRestaurants query,
       Place place,
       Collection<RestaurantCard> candidates,
       Rating.Reader<E> ratings,
@@ -126,9 +137,12 @@ public final class CatalogueQueries {
     return pricing.quote(restaurant, request, place, limits, atMillis);
   }
 
-  /** The quarters of an hour for which the restaurant takes orders; see {@link Query.ListSlots}. */
+  /**
+   * The quarters of an hour for which the restaurant takes orders; see {@link
+   * OrderQuery.ListSlots}.
+   */
   public static List<Slot> slots(
-      Restaurant restaurant, Query.ListSlots query, Optional<Place> place, Quarters quarters) {
+      Restaurant restaurant, OrderQuery.ListSlots query, Optional<Place> place, Quarters quarters) {
     boolean isServed =
         query.postcode() == null
             ? restaurant.offers(Service.COLLECTION)

@@ -1,7 +1,8 @@
 package grapevine.ordering.catalogue;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import grapevine.ordering.DeliveryTerms;
+import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.vouchers.Voucher;
 import java.util.LinkedHashMap;
 import java.util.List;
 

@@ -28,8 +28,8 @@ public final class ChangedKeys {
       return;
     }
     keys.add(row.callId().high());
-    for (FiledUnder index : FiledUnder.values()) {
-      Long key = index.of(row.filing());
+    for (RowIndex index : RowIndex.values()) {
+      Long key = index.of(row.indexEntry());
       if (key != null) {
         keys.add(key);
       }

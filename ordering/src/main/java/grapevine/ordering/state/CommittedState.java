@@ -1,6 +1,8 @@
 package grapevine.ordering.state;
 
 import grapevine.common.Json;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.places.ProviderOperations;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import java.util.Optional;
 public final class CommittedState {
   /** Newest first, as {@link WrittenRows#newest} orders them. */
   private static final Comparator<OperationRow> NEWEST_FIRST =
-      Comparator.comparingLong((OperationRow row) -> row.filing().atMillis())
+      Comparator.comparingLong((OperationRow row) -> row.indexEntry().atMillis())
           .thenComparing(OperationRow::callId)
           .reversed();
 
@@ -56,20 +58,20 @@ public final class CommittedState {
   public List<OperationRow> orderAndEvents(CallId order) throws Outdated {
     List<OperationRow> rows = new ArrayList<>();
     view.recent().find(order, view.sequence()).ifPresent(rows::add);
-    rows.addAll(recent(FiledUnder.SUBJECT, Filing.subjectOf(order), OperationKind.ORDER_EVENT));
+    rows.addAll(recent(RowIndex.SUBJECT, Subjects.ofOrder(order), OperationKind.ORDER_EVENT));
     addUnreplaced(tables().orderAndEvents(order), rows);
     return rows;
   }
 
   public List<OperationRow> ofSubject(long subject, OperationKind kind) throws Outdated {
-    List<OperationRow> rows = new ArrayList<>(recent(FiledUnder.SUBJECT, subject, kind));
+    List<OperationRow> rows = new ArrayList<>(recent(RowIndex.SUBJECT, subject, kind));
     addUnreplaced(tables().ofSubject(subject, kind), rows);
     return rows;
   }
 
   /** The newest {@code limit} rows that come after {@code after}. */
   public List<OperationRow> newest(
-      FiledUnder index, long key, OperationKind kind, ListCursor after, int limit) throws Outdated {
+      RowIndex index, long key, OperationKind kind, ListCursor after, int limit) throws Outdated {
     List<OperationRow> rows = new ArrayList<>();
     for (OperationRow row : recent(index, key, kind)) {
       if (after.isBefore(row)) {
@@ -85,7 +87,7 @@ public final class CommittedState {
   }
 
   /** Whether any row is filed under this key, or was until another row replaced it. */
-  public boolean isAny(FiledUnder index, long key) throws Outdated {
+  public boolean isAny(RowIndex index, long key) throws Outdated {
     return view.recent().isAny(index, key, view.sequence()) || tables().isAny(index, key);
   }
 
@@ -126,7 +128,7 @@ public final class CommittedState {
     if (upTo > view.written()) {
       for (OperationRow row : view.recent().all()) {
         boolean isAsked =
-            ProviderFiling.WANTED.contains(row.filing().kind())
+            ProviderOperations.WANTED.contains(row.indexEntry().kind())
                 && row.sequence() > Math.max(after, view.written())
                 && row.sequence() <= upTo;
         if (isAsked) {
@@ -137,8 +139,8 @@ public final class CommittedState {
     return wanted;
   }
 
-  private List<OperationRow> recent(FiledUnder index, long key, OperationKind kind) {
-    return view.recent().filedUnder(index, key, kind, view.sequence());
+  private List<OperationRow> recent(RowIndex index, long key, OperationKind kind) {
+    return view.recent().indexedUnder(index, key, kind, view.sequence());
   }
 
   private void addUnreplaced(List<OperationRow> written, List<OperationRow> rows) {

@@ -35,7 +35,7 @@ public record Fact(String op, String key, JsonNode value) {
     return new OperationRow(
         sequence,
         callId(key),
-        Filing.ofFact(by.dot().n(), key, json.path("courier").textValue()),
+        IndexEntry.ofFact(by.dot().n(), key, json.path("courier").textValue()),
         by.update().lamport(),
         by.update().requestHash(),
         Payload.of(Json.bytes(fact)),
@@ -45,7 +45,7 @@ public record Fact(String op, String key, JsonNode value) {
   /** The value in the row that was found under the key's call id. */
   public static byte[] valueIn(OperationRow row, String key) {
     Fact fact =
-        row.filing().kind() == OperationKind.FACT
+        row.indexEntry().kind() == OperationKind.FACT
             ? Json.readOwn(row.body().bytes(), Fact.class)
             : null;
     if (fact == null || !fact.key.equals(key)) {

@@ -29,13 +29,13 @@ public record ListCursor(long atMillis, CallId callId) {
 
   /** Whether the row comes after this position in a list that starts with the newest row. */
   boolean isBefore(OperationRow row) {
-    int byTime = Long.compare(row.filing().atMillis(), atMillis);
+    int byTime = Long.compare(row.indexEntry().atMillis(), atMillis);
     return (byTime != 0 ? byTime : row.callId().compareTo(callId)) < 0;
   }
 
   /** The position right after this row. */
   public static ListCursor at(OperationRow row) {
-    return new ListCursor(row.filing().atMillis(), row.callId());
+    return new ListCursor(row.indexEntry().atMillis(), row.callId());
   }
 
   public String encode() {

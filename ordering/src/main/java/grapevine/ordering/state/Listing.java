@@ -2,7 +2,7 @@ package grapevine.ordering.state;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Position;
+import grapevine.ordering.places.Position;
 import grapevine.protocol.CallId;
 
 /**

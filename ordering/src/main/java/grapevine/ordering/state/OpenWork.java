@@ -3,7 +3,10 @@ package grapevine.ordering.state;
 import grapevine.common.Hash128;
 import grapevine.common.LastUsed;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.orders.OrderChange;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderProgress;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +50,7 @@ public final class OpenWork {
   public static List<CallId> factsOf(CallId order) {
     String orderId = CanonicalHash.orderId(Hash128.of(order));
     return List.of(
-        Fact.callId(ForcedFacts.claimKey(orderId)),
-        Fact.callId(ForcedFacts.reservationKey(orderId)));
+        Fact.callId(OrderFacts.claimKey(orderId)), Fact.callId(OrderFacts.reservationKey(orderId)));
   }
 
   /**
@@ -56,7 +58,7 @@ public final class OpenWork {
    * @param replaced the row that had its call id before
    */
   public void executed(OperationRow row, Optional<OperationRow> replaced, RecentRows recent) {
-    boolean isVariant = replaced.isPresent() && row.filing().kind() != OperationKind.FACT;
+    boolean isVariant = replaced.isPresent() && row.indexEntry().kind() != OperationKind.FACT;
     if (isVariant) {
       // R10: the smaller variant takes back what the other one did, which may have been to finish
       // an order. A join cannot be undone, so the orders of both are read again.
@@ -64,7 +66,7 @@ public final class OpenWork {
       orderOf(replaced.get()).ifPresent(orders::add);
       orderOf(row).ifPresent(orders::add);
       orders.forEach(order -> readAgain(order, row.sequence(), recent));
-    } else if (row.filing().kind() != OperationKind.ORDER) {
+    } else if (row.indexEntry().kind() != OperationKind.ORDER) {
       OrderChange.of(row).ifPresent(change -> advance(change, recent));
     } else if (hasOrphans) {
       readAgain(row.callId(), row.sequence(), recent);
@@ -74,7 +76,7 @@ public final class OpenWork {
   }
 
   private static Optional<CallId> orderOf(OperationRow row) {
-    return row.filing().kind() == OperationKind.ORDER
+    return row.indexEntry().kind() == OperationKind.ORDER
         ? Optional.of(row.callId())
         : OrderChange.of(row).map(OrderChange::order);
   }
@@ -104,8 +106,8 @@ public final class OpenWork {
   private Optional<OrderProgress> read(CallId order, long upTo, RecentRows recent) {
     List<CallId> facts = factsOf(order);
     List<OperationRow> rows =
-        recent.filedUnder(
-            FiledUnder.SUBJECT, Filing.subjectOf(order), OperationKind.ORDER_EVENT, upTo);
+        recent.indexedUnder(
+            RowIndex.SUBJECT, Subjects.ofOrder(order), OperationKind.ORDER_EVENT, upTo);
     recent.find(order, upTo).ifPresent(rows::add);
     facts.forEach(fact -> recent.find(fact, upTo).ifPresent(rows::add));
     for (OperationRow written : disk.rowsOfOrder(order, facts)) {
@@ -129,7 +131,7 @@ public final class OpenWork {
     }
     now.forEach(listing -> note(new RecentListings.Change(sequence, listing, true), recent));
     // A finished order stands in no list of open work, but in the list of all of its restaurant.
-    after.map(progress -> progress.placed().filing().audience()).ifPresent(listener::accept);
+    after.map(progress -> progress.placed().indexEntry().audience()).ifPresent(listener::accept);
   }
 
   private void note(RecentListings.Change change, RecentRows recent) {

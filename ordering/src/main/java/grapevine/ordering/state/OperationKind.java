@@ -1,47 +1,30 @@
 package grapevine.ordering.state;
 
-/** The kind of an executed operation, by which queries find its row. The numbers are on disk. */
-public enum OperationKind {
-  ORDER(0, "order"),
-  ORDER_EVENT(1, "order_event"),
+import grapevine.ordering.Subjects;
+import java.util.Locale;
+
+/**
+ * The kind of an executed operation, by which queries find its row. There is one object for each
+ * kind. The operations declare them, apart from those here.
+ */
+public final class OperationKind {
+  public static final OperationKind ORDER = new OperationKind(0, "order");
+  public static final OperationKind ORDER_EVENT = new OperationKind(1, "order_event");
+
   /**
    * An operation that no index lists: the end of a session, which is found by its call id, or one
    * that this release does not know. It is kept, so that all digests are equal.
    */
-  IGNORED(2, "ignored"),
-  /** A fact that forced updates have left: see {@link Fact}. */
-  FACT(3, "fact"),
-  NOTICE(10, "notice"),
-  MESSAGE(11, "message"),
-  MESSAGES_READ(12, "messages_read"),
-  REVIEW(13, "review"),
-  DISH_ADDED(20, "dish_added"),
-  DISH_EDITED(21, "dish_edited"),
-  DISH_SWITCHED(22, "dish_switched"),
-  HOURS(23, "hours"),
-  PAUSE(24, "pause"),
-  TERMS(25, "terms"),
-  FAVOURITE(26, "favourite"),
-  PROFILE(27, "profile"),
-  LISTED(28, "listed"),
-  MENU(29, "menu"),
-  AREA_WANTED(30, "area_wanted"),
-  POSTCODE_WANTED(31, "postcode_wanted"),
-  AREA_LOADED(32, "area_loaded"),
-  RESTAURANT_FOUND(33, "restaurant_found"),
-  POSTCODE_RESOLVED(34, "postcode_resolved"),
-  PROVIDER_SILENCED(35, "provider_silenced"),
-  RATINGS_WANTED(36, "ratings_wanted"),
-  RATINGS_LOADED(37, "ratings_loaded");
+  public static final OperationKind IGNORED = new OperationKind(2, "ignored");
 
-  private static final OperationKind[] KINDS = values();
+  /** A fact that forced updates have left: see {@link Fact}. */
+  public static final OperationKind FACT = new OperationKind(3, "fact");
 
   private final int number;
-
-  /** Part of every digest, so it must never change. */
   private final String label;
 
-  OperationKind(int number, String label) {
+  /** The number is on disks, and the label is part of every digest. Neither may ever change. */
+  public OperationKind(int number, String label) {
     this.number = number;
     this.label = label;
   }
@@ -50,17 +33,17 @@ public enum OperationKind {
     return number;
   }
 
-  String label() {
+  public String label() {
     return label;
   }
 
-  /** Returns {@link #IGNORED} for an unknown number. */
-  public static OperationKind of(long number) {
-    for (OperationKind kind : KINDS) {
-      if (kind.number == number) {
-        return kind;
-      }
-    }
-    return IGNORED;
+  /** The key of this kind's register for one thing, such as the hours of a restaurant. */
+  public long register(String name) {
+    return Subjects.of(label + "/" + name);
+  }
+
+  @Override
+  public String toString() {
+    return label.toUpperCase(Locale.ROOT);
   }
 }

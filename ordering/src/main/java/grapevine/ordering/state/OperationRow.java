@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public record OperationRow(
     long sequence,
     CallId callId,
-    Filing filing,
+    IndexEntry indexEntry,
     long lamport,
     long requestHash,
     Payload body,
@@ -41,7 +41,7 @@ public record OperationRow(
     return new OperationRow(
         sequence,
         record.callId(),
-        Filing.of(record),
+        IndexEntry.of(record),
         record.update().lamport(),
         record.update().requestHash(),
         body,
@@ -62,7 +62,7 @@ public record OperationRow(
 
   /** The same row with another sequence number. */
   OperationRow at(long newSequence) {
-    return new OperationRow(newSequence, callId, filing, lamport, requestHash, body, dot);
+    return new OperationRow(newSequence, callId, indexEntry, lamport, requestHash, body, dot);
   }
 
   /** The row as a record, to send to a peer. What it depended on was executed long ago. */
@@ -90,7 +90,7 @@ public record OperationRow(
    */
   public long hash() {
     MessageDigest sha256 = Sha256.newDigest();
-    sha256.update(filing.kind().label().getBytes(StandardCharsets.UTF_8));
+    sha256.update(indexEntry.kind().label().getBytes(StandardCharsets.UTF_8));
     sha256.update(
         ByteBuffer.allocate(3 * Long.BYTES)
             .putLong(callId.high())

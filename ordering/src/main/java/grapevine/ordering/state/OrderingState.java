@@ -4,9 +4,10 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedFacts.DecisionFact;
-import grapevine.ordering.ForcedFacts.LevelFact;
 import grapevine.ordering.ForcedRules;
 import grapevine.ordering.Operation;
+import grapevine.ordering.cluster.ClusterFacts;
+import grapevine.ordering.cluster.ClusterFacts.LevelFact;
 import grapevine.protocol.CallId;
 import grapevine.protocol.ExecutedOperations;
 import grapevine.protocol.ExecutedOperations.Execution;
@@ -54,7 +55,7 @@ public final class OrderingState implements Value, ExecutedOperations {
     this.sequence = sequence;
     this.digest = digest;
     this.level =
-        fact(ForcedFacts.levelKey()).map(OrderingState::levelIn).orElse(FeatureLevel.FIRST);
+        fact(ClusterFacts.levelKey()).map(OrderingState::levelIn).orElse(FeatureLevel.FIRST);
   }
 
   /** The feature level that the cluster has agreed on (R26). */
@@ -70,7 +71,7 @@ public final class OrderingState implements Value, ExecutedOperations {
   @Override
   public void apply(LogRecord record) {
     OperationRow row = OperationRow.of(sequence + 1, record);
-    if (row.filing().kind() == OperationKind.IGNORED && !isKnown(record)) {
+    if (row.indexEntry().kind() == OperationKind.IGNORED && !isKnown(record)) {
       LOG.warn("operation {} has no effect: this release does not know it", record.callId());
     }
     put(row, Optional.empty());
@@ -143,7 +144,7 @@ public final class OrderingState implements Value, ExecutedOperations {
     Optional<OperationRow> before = row(Fact.callId(key));
     before.ifPresent(replaced -> digest -= replaced.hash());
     put(Fact.row(sequence + 1, key, value, by), before);
-    if (key.equals(ForcedFacts.levelKey())) {
+    if (key.equals(ClusterFacts.levelKey())) {
       level = levelIn(value);
     }
   }

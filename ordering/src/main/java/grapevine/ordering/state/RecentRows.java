@@ -35,7 +35,7 @@ public final class RecentRows {
   private record Filed(OperationRow row, Filed next) {}
 
   private final ConcurrentHashMap<CallId, Version> byCall;
-  private final Map<FiledUnder, ConcurrentHashMap<Long, Filed>> filed;
+  private final Map<RowIndex, ConcurrentHashMap<Long, Filed>> filed;
   private final RecentListings listings;
 
   /** The rows before these, while they are being written to the tables; otherwise null. */
@@ -47,7 +47,7 @@ public final class RecentRows {
 
   private RecentRows(
       ConcurrentHashMap<CallId, Version> byCall,
-      Map<FiledUnder, ConcurrentHashMap<Long, Filed>> filed,
+      Map<RowIndex, ConcurrentHashMap<Long, Filed>> filed,
       RecentListings listings,
       RecentRows older) {
     this.byCall = byCall;
@@ -66,9 +66,9 @@ public final class RecentRows {
     return new RecentRows(byCall, filed, listings.withoutOlder(), null);
   }
 
-  private static Map<FiledUnder, ConcurrentHashMap<Long, Filed>> newIndexes() {
-    Map<FiledUnder, ConcurrentHashMap<Long, Filed>> indexes = new EnumMap<>(FiledUnder.class);
-    for (FiledUnder index : FiledUnder.values()) {
+  private static Map<RowIndex, ConcurrentHashMap<Long, Filed>> newIndexes() {
+    Map<RowIndex, ConcurrentHashMap<Long, Filed>> indexes = new EnumMap<>(RowIndex.class);
+    for (RowIndex index : RowIndex.values()) {
       indexes.put(index, new ConcurrentHashMap<>());
     }
     return indexes;
@@ -77,8 +77,8 @@ public final class RecentRows {
   /** Adds a row. It replaces the row with the same call id, if there is one. */
   public void put(OperationRow row) {
     byCall.put(row.callId(), new Version(row, byCall.get(row.callId())));
-    for (FiledUnder index : FiledUnder.values()) {
-      Long key = index.of(row.filing());
+    for (RowIndex index : RowIndex.values()) {
+      Long key = index.of(row.indexEntry());
       if (key != null) {
         filed.get(index).put(key, new Filed(row, filed.get(index).get(key)));
       }
@@ -98,13 +98,13 @@ public final class RecentRows {
     return find(callId, Long.MAX_VALUE);
   }
 
-  List<OperationRow> filedUnder(FiledUnder index, long key, OperationKind kind, long upTo) {
+  List<OperationRow> indexedUnder(RowIndex index, long key, OperationKind kind, long upTo) {
     List<OperationRow> rows = new ArrayList<>();
     for (RecentRows part = this; part != null; part = part.older) {
       for (Filed each = part.filed.get(index).get(key); each != null; each = each.next) {
         OperationRow row = each.row;
         boolean isCurrent =
-            row.filing().kind() == kind
+            row.indexEntry().kind() == kind
                 && row.sequence() <= upTo
                 && find(row.callId(), upTo).orElseThrow().sequence() == row.sequence();
         if (isCurrent) {
@@ -115,7 +115,7 @@ public final class RecentRows {
     return rows;
   }
 
-  boolean isAny(FiledUnder index, long key, long upTo) {
+  boolean isAny(RowIndex index, long key, long upTo) {
     for (Filed each = filed.get(index).get(key); each != null; each = each.next) {
       if (each.row.sequence() <= upTo) {
         return true;

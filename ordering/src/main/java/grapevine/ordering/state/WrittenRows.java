@@ -20,9 +20,9 @@ public interface WrittenRows {
 
   /** The rows that come after {@code after}, the newest first. */
   List<OperationRow> newest(
-      FiledUnder index, long key, OperationKind kind, ListCursor after, long limit);
+      RowIndex index, long key, OperationKind kind, ListCursor after, long limit);
 
-  boolean isAny(FiledUnder index, long key);
+  boolean isAny(RowIndex index, long key);
 
   /** The first orders in this part of a list of open work. */
   List<Listing> listed(ListRange range, long limit);
@@ -56,12 +56,12 @@ public interface WrittenRows {
 
     @Override
     public List<OperationRow> newest(
-        FiledUnder index, long key, OperationKind kind, ListCursor after, long limit) {
+        RowIndex index, long key, OperationKind kind, ListCursor after, long limit) {
       return List.of();
     }
 
     @Override
-    public boolean isAny(FiledUnder index, long key) {
+    public boolean isAny(RowIndex index, long key) {
       return false;
     }
 

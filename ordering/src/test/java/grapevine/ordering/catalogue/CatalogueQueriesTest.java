@@ -3,13 +3,16 @@ package grapevine.ordering.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.ProviderMode;
-import grapevine.ordering.Query;
-import grapevine.ordering.RestaurantPage;
-import grapevine.ordering.RestaurantSort;
-import grapevine.ordering.RestaurantSummary;
 import grapevine.ordering.catalogue.CatalogueQueries.Shown;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.restaurants.RestaurantCard;
+import grapevine.ordering.restaurants.RestaurantPage;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSort;
+import grapevine.ordering.restaurants.RestaurantSummary;
+import grapevine.ordering.reviews.Rating;
 import grapevine.ordering.text.Lexicon;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,7 +81,7 @@ class CatalogueQueriesTest {
     assertThat(find(null, null, false, RestaurantSort.DISTANCE, 3, "!!"))
         .isInstanceOf(Answer.Invalid.class);
     assertThat(find(null, null, false, RestaurantSort.DISTANCE, 5, cursor))
-        .isInstanceOf(Answer.FoundRestaurants.class);
+        .isInstanceOf(RestaurantQuery.FoundRestaurants.class);
   }
 
   @Test
@@ -124,8 +127,8 @@ class CatalogueQueriesTest {
 
   @Test
   void at_night_only_the_open_ones_are_shown_when_asked() {
-    Query.FindRestaurants query =
-        new Query.FindRestaurants(
+    RestaurantQuery.FindRestaurants query =
+        new RestaurantQuery.FindRestaurants(
             DURHAM, null, null, true, RestaurantSort.DISTANCE, 100, null, NIGHT);
     assertThat(page(answer(query, id -> Rating.NONE)).items())
         .isNotEmpty()
@@ -134,8 +137,8 @@ class CatalogueQueriesTest {
 
   @Test
   void the_best_rated_comes_first_and_who_has_no_review_last() {
-    Query.FindRestaurants query =
-        new Query.FindRestaurants(
+    RestaurantQuery.FindRestaurants query =
+        new RestaurantQuery.FindRestaurants(
             DURHAM, null, null, false, RestaurantSort.RATING, 4, null, EVENING);
     Map<String, Rating> rated =
         Map.of(
@@ -151,7 +154,8 @@ class CatalogueQueriesTest {
         .containsExactly(4.5, 3.5, 3.5, null);
   }
 
-  private Answer answer(Query.FindRestaurants query, Rating.Reader<RuntimeException> ratings) {
+  private Answer answer(
+      RestaurantQuery.FindRestaurants query, Rating.Reader<RuntimeException> ratings) {
     Place place =
         queries
             .places()
@@ -183,12 +187,13 @@ class CatalogueQueriesTest {
   private Answer find(
       String cuisine, String q, boolean openNow, RestaurantSort sort, int limit, String cursor) {
     return answer(
-        new Query.FindRestaurants(DURHAM, cuisine, q, openNow, sort, limit, cursor, EVENING),
+        new RestaurantQuery.FindRestaurants(
+            DURHAM, cuisine, q, openNow, sort, limit, cursor, EVENING),
         id -> Rating.NONE);
   }
 
   private static RestaurantPage page(Answer answer) {
-    assertThat(answer).isInstanceOf(Answer.FoundRestaurants.class);
-    return ((Answer.FoundRestaurants) answer).page();
+    assertThat(answer).isInstanceOf(RestaurantQuery.FoundRestaurants.class);
+    return ((RestaurantQuery.FoundRestaurants) answer).page();
   }
 }

@@ -2,13 +2,15 @@ package grapevine.ordering.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.DishDetails;
-import grapevine.ordering.KitchenDish;
-import grapevine.ordering.Menu;
-import grapevine.ordering.Position;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.ProviderFact.RestaurantFound;
-import grapevine.ordering.Sizes;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.Sizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

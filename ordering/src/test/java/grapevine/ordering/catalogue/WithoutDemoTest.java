@@ -2,8 +2,8 @@ package grapevine.ordering.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.Position;
-import grapevine.ordering.Postcode;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
 import org.junit.jupiter.api.Test;
 
 /** A cluster for real business knows where postcodes are, and shows nothing invented. */

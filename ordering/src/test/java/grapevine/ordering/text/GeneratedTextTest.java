@@ -3,7 +3,7 @@ package grapevine.ordering.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.fuzz.Fuzz;
-import grapevine.ordering.Slug;
+import grapevine.ordering.restaurants.Slug;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package grapevine.ordering.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.UniqueName;
+import grapevine.ordering.accounts.UniqueName;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

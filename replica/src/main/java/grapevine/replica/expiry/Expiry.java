@@ -1,6 +1,6 @@
 package grapevine.replica.expiry;
 
-import grapevine.ordering.answer.UnansweredOrders;
+import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Update;
 import grapevine.replica.input.CoreView;

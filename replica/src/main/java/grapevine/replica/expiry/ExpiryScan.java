@@ -2,8 +2,8 @@ package grapevine.replica.expiry;
 
 import grapevine.common.Rendezvous;
 import grapevine.database.DamagedRecordException;
-import grapevine.ordering.answer.UnansweredOrders;
-import grapevine.ordering.answer.UnansweredOrders.Unanswered;
+import grapevine.ordering.orders.UnansweredOrders;
+import grapevine.ordering.orders.UnansweredOrders.Unanswered;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
 import grapevine.protocol.CallId;

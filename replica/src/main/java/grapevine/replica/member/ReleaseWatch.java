@@ -6,7 +6,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.LevelRise;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.tls.ClusterTls;
-import grapevine.ordering.RaiseLevel;
+import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.protocol.Member;
 import grapevine.protocol.ReplicaReport;
 import grapevine.replica.input.Arrival;

@@ -2,8 +2,8 @@ package grapevine.replica.member;
 
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
-import grapevine.ordering.RetireProcess;
-import grapevine.ordering.answer.RetiredProcesses;
+import grapevine.ordering.cluster.RetireProcess;
+import grapevine.ordering.cluster.RetiredProcesses;
 import grapevine.replica.input.Arrival;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.IncomingLinks;

@@ -1,6 +1,6 @@
 package grapevine.replica.opendata;
 
-import grapevine.ordering.ProviderMode;
+import grapevine.ordering.places.ProviderMode;
 import grapevine.replica.provider.ProviderHealth;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;

@@ -1,6 +1,6 @@
 package grapevine.replica.opendata;
 
-import grapevine.ordering.ProviderMode;
+import grapevine.ordering.places.ProviderMode;
 import grapevine.replica.provider.ProviderSettings;
 import java.util.Optional;
 import picocli.CommandLine.Option;

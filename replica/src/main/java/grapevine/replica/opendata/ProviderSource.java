@@ -1,8 +1,8 @@
 package grapevine.replica.opendata;
 
-import grapevine.ordering.ProviderFact;
-import grapevine.ordering.ProviderFact.Want;
-import grapevine.ordering.answer.ProviderWants;
+import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.places.ProviderFact.Want;
+import grapevine.ordering.places.ProviderWants;
 import java.util.List;
 
 /** A source of open data. Tests use a stub. */

@@ -1,11 +1,11 @@
 package grapevine.replica.opendata;
 
 import grapevine.common.Json;
-import grapevine.ordering.ProviderFact;
-import grapevine.ordering.ProviderFact.ProviderSilenced;
-import grapevine.ordering.ProviderFact.RestaurantFound;
-import grapevine.ordering.ProviderFact.Want;
-import grapevine.ordering.answer.ProviderWants;
+import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.places.ProviderFact.ProviderSilenced;
+import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.places.ProviderFact.Want;
+import grapevine.ordering.places.ProviderWants;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;

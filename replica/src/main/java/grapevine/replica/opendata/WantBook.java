@@ -1,7 +1,7 @@
 package grapevine.replica.opendata;
 
 import grapevine.common.Rendezvous;
-import grapevine.ordering.ProviderFact.Want;
+import grapevine.ordering.places.ProviderFact.Want;
 import grapevine.protocol.MemberId;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

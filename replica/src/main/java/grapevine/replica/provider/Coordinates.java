@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.Tile;
 import java.util.Optional;
 
 /** A place on Earth in degrees (WGS 84), rounded to six decimals (11 cm). */

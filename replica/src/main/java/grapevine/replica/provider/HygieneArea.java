@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.Tile;
 import java.util.List;
 
 /**

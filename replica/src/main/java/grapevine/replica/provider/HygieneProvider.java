@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.Tile;
 
 /**
  * Hygiene ratings. Each request blocks for up to eight seconds. An area needs several requests, a

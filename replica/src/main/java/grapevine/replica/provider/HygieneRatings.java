@@ -2,8 +2,8 @@ package grapevine.replica.provider;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.HygieneRating;
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.HygieneRating;
+import grapevine.ordering.places.Tile;
 import grapevine.replica.provider.ProviderResult.Absence;
 import grapevine.replica.provider.ProviderResult.Failed;
 import grapevine.replica.provider.ProviderResult.Found;

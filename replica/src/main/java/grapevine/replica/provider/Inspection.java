@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.HygieneRating;
+import grapevine.ordering.places.HygieneRating;
 
 /**
  * What an inspector found at a business.

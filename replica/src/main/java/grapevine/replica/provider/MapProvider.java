@@ -1,7 +1,7 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.Postcode;
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.Tile;
 
 /**
  * OpenStreetMap. Calls block for up to 30 seconds. Only one call is possible at a time, and calls

@@ -2,7 +2,7 @@ package grapevine.replica.provider;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Postcode;
+import grapevine.ordering.places.Postcode;
 import grapevine.replica.provider.FoundRestaurant.Offer;
 import grapevine.replica.provider.PostcodeAddresses.Address;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package grapevine.replica.provider;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.Tile;
 import grapevine.replica.provider.ProviderResult.Absence;
 import grapevine.replica.provider.ProviderResult.Found;
 import grapevine.replica.provider.ProviderResult.NotThere;

@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.Postcode;
+import grapevine.ordering.places.Postcode;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.Postcode;
+import grapevine.ordering.places.Postcode;
 
 /**
  * Finds the place of a postcode. Blocks for up to two seconds, so never call it on the core's

@@ -1,7 +1,7 @@
 package grapevine.replica.provider;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.ordering.Postcode;
+import grapevine.ordering.places.Postcode;
 import grapevine.replica.provider.ProviderResult.Absence;
 import grapevine.replica.provider.ProviderResult.Found;
 import grapevine.replica.provider.ProviderResult.NotThere;

@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.Attribution;
+import grapevine.ordering.places.Attribution;
 
 /** The external APIs, and the attribution that must be shown beside their data. */
 public enum ProviderId {

@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.ProviderMode;
+import grapevine.ordering.places.ProviderMode;
 import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.ProviderMode;
+import grapevine.ordering.places.ProviderMode;
 import java.time.Clock;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.HygieneRating;
+import grapevine.ordering.places.HygieneRating;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

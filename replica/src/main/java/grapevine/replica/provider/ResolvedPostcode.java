@@ -1,6 +1,6 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.Postcode;
+import grapevine.ordering.places.Postcode;
 
 /**
  * Where a postcode is.

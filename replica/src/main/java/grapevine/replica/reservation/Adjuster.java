@@ -1,7 +1,7 @@
 package grapevine.replica.reservation;
 
-import grapevine.ordering.AdjustReservation;
-import grapevine.ordering.answer.Adjustments;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.Adjustments;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.OwnUpdates;

@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.database.ReplicaDatabase;
-import grapevine.ordering.Actor;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.OrderStatus;
-import grapevine.ordering.QuotedLine;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
-import grapevine.ordering.answer.UnansweredOrders;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
@@ -144,8 +146,7 @@ class ExpiryScanTest {
     assertThat(other.callId()).isEqualTo(one.callId());
     assertThat(other.requestHash()).isEqualTo(one.requestHash());
     assertThat(other.operation()).isEqualTo(one.operation());
-    Operation.OrderCommand command =
-        (Operation.OrderCommand) Json.read(one.operation().bytes(), Operation.class);
+    OrderCommand command = (OrderCommand) Json.read(one.operation().bytes(), Operation.class);
     assertThat(command.by()).isEqualTo(Actor.SYSTEM);
     assertThat(command.target()).isEqualTo(OrderStatus.EXPIRED);
     assertThat(command.atMillis()).isEqualTo(NOW + AGE);
@@ -196,7 +197,7 @@ class ExpiryScanTest {
     QuotedLine line = new QuotedLine("i1", "Soup", 1, 500, 500, List.of());
     execute(
         hash,
-        new Operation.PlaceOrder(
+        new PlaceOrder(
             orderId,
             "g-ann",
             hash,
@@ -224,7 +225,7 @@ class ExpiryScanTest {
   private void answer(String orderId, OrderCommandKind kind) {
     execute(
         CanonicalHash.callId("a-owner", orderId),
-        new Operation.OrderCommand(orderId, "g-ann", Actor.RESTAURANT, kind, null, NOW + 1));
+        new OrderCommand(orderId, "g-ann", Actor.RESTAURANT, kind, null, NOW + 1));
   }
 
   private void execute(Hash128 hash, Operation operation) {

@@ -6,18 +6,19 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.ProviderFact;
-import grapevine.ordering.ProviderFact.AreaLoaded;
-import grapevine.ordering.ProviderFact.AreaWanted;
-import grapevine.ordering.ProviderFact.RestaurantFound;
-import grapevine.ordering.ProviderFact.Want;
-import grapevine.ordering.ProviderMode;
 import grapevine.ordering.Query;
-import grapevine.ordering.RestaurantSort;
-import grapevine.ordering.RestaurantSummary;
-import grapevine.ordering.Tile;
-import grapevine.ordering.answer.ProviderWants;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.places.ProviderFact.AreaLoaded;
+import grapevine.ordering.places.ProviderFact.AreaWanted;
+import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.places.ProviderFact.Want;
+import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.ProviderWants;
+import grapevine.ordering.places.Tile;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSort;
+import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.Payload;
@@ -230,7 +231,7 @@ class ProviderWorkerTest {
 
   private Answer find(TestFrontEnd link) {
     Query<?> query =
-        new Query.FindRestaurants(
+        new RestaurantQuery.FindRestaurants(
             DURHAM,
             null,
             null,
@@ -249,6 +250,6 @@ class ProviderWorkerTest {
 
   private static List<RestaurantSummary> shown(Answer answer) {
     Answer found = answer instanceof Answer.Awaiting awaiting ? awaiting.answer() : answer;
-    return ((Answer.FoundRestaurants) found).page().items();
+    return ((RestaurantQuery.FoundRestaurants) found).page().items();
   }
 }

@@ -3,9 +3,9 @@ package grapevine.replica.opendata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Rendezvous;
-import grapevine.ordering.ProviderFact.AreaWanted;
-import grapevine.ordering.ProviderFact.Want;
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.ProviderFact.AreaWanted;
+import grapevine.ordering.places.ProviderFact.Want;
+import grapevine.ordering.places.Tile;
 import grapevine.protocol.MemberId;
 import java.util.List;
 import org.junit.jupiter.api.Test;

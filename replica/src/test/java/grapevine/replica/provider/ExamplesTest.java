@@ -4,9 +4,9 @@ import static grapevine.replica.provider.TestProviders.START;
 import static grapevine.replica.provider.TestProviders.TILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.HygieneRating;
-import grapevine.ordering.Postcode;
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.HygieneRating;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.Tile;
 import grapevine.replica.provider.FoundRestaurant.Offer;
 import grapevine.replica.provider.ProviderResult.Absence;
 import grapevine.replica.provider.ProviderResult.Failed;

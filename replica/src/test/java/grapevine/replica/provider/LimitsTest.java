@@ -6,8 +6,8 @@ import static grapevine.replica.provider.ProviderId.POSTCODES_IO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import grapevine.ordering.Postcode;
-import grapevine.ordering.ProviderMode;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.ProviderMode;
 import grapevine.replica.provider.ProviderHealth.State;
 import grapevine.replica.provider.ProviderResult.Absence;
 import grapevine.replica.provider.ProviderResult.Failed;

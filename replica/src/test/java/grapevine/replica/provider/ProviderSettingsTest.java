@@ -3,7 +3,7 @@ package grapevine.replica.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.ProviderMode;
+import grapevine.ordering.places.ProviderMode;
 import java.net.URI;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package grapevine.replica.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.HygieneRating;
+import grapevine.ordering.places.HygieneRating;
 import grapevine.replica.provider.FoundRestaurant.Offer;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package grapevine.replica.provider;
 
-import grapevine.ordering.Postcode;
-import grapevine.ordering.ProviderMode;
-import grapevine.ordering.Tile;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.places.Tile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,6 +1,12 @@
 package grapevine.simulator.check;
 
 import grapevine.ordering.Operation;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.ShortenOrder;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
@@ -61,11 +67,12 @@ final class ExecutedOrders {
 
   /** Whether the operation can change a list. */
   static boolean isOfAnOrder(Operation operation) {
-    return operation instanceof Operation.PlaceOrder
-        || operation instanceof Operation.OrderCommand
-        || operation instanceof Operation.OfOrders
-        || operation instanceof Operation.ClaimDelivery
-        || operation instanceof Operation.ReleaseDelivery;
+    return operation instanceof PlaceOrder
+        || operation instanceof OrderCommand
+        || operation instanceof ShortenOrder
+        || operation instanceof AdjustReservation
+        || operation instanceof ClaimDelivery
+        || operation instanceof ReleaseDelivery;
   }
 
   /** R10: of two variants of a call id the smaller one is kept. */
@@ -86,10 +93,10 @@ final class ExecutedOrders {
     if (!decided.add(record.callId())) {
       return;
     }
-    if (operation instanceof Operation.ClaimDelivery claim) {
+    if (operation instanceof ClaimDelivery claim) {
       claims.putIfAbsent(claim.orderId(), new Claim(claim.courier(), record.dot().n()));
       scan(claim.orderId());
-    } else if (operation instanceof Operation.ReleaseDelivery release) {
+    } else if (operation instanceof ReleaseDelivery release) {
       claims.remove(release.orderId());
       scan(release.orderId());
     } else {
@@ -104,7 +111,7 @@ final class ExecutedOrders {
       if (!row.operation().orderId().equals(orderId)) {
         continue;
       }
-      if (row.operation() instanceof Operation.PlaceOrder) {
+      if (row.operation() instanceof PlaceOrder) {
         placed = row;
       } else {
         events.add(row);

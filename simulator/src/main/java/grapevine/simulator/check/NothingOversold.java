@@ -1,10 +1,11 @@
 package grapevine.simulator.check;
 
 import grapevine.common.Json;
-import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Reserved;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Reserved;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -36,7 +37,7 @@ public final class NothingOversold implements Probe {
     public static final Amount NONE = new Amount(0, 0, 0);
 
     /** What an order has while it has this much of its reservation. */
-    public static Amount of(Operation.PlaceOrder order, Reserved reserved) {
+    public static Amount of(PlaceOrder order, Reserved reserved) {
       int portions = order.lines().get(0).quantity();
       return switch (reserved) {
         case NOTHING -> NONE;
@@ -61,7 +62,7 @@ public final class NothingOversold implements Probe {
     }
   }
 
-  private record Held(Operation.PlaceOrder order, int turn, Reserved reserved) {
+  private record Held(PlaceOrder order, int turn, Reserved reserved) {
     Amount neededFor(Reserved wanted) {
       return Amount.of(order, wanted).minus(Amount.of(order, reserved));
     }
@@ -86,8 +87,7 @@ public final class NothingOversold implements Probe {
     }
     Operation operation = Json.readOwn(record.update().operation().bytes(), Operation.class);
     long forced = record.dot().n();
-    if (operation instanceof Operation.PlaceOrder order
-        && order.restaurantId().equals(restaurantId)) {
+    if (operation instanceof PlaceOrder order && order.restaurantId().equals(restaurantId)) {
       change(forced, new Held(order, 0, Reserved.NOTHING), Reserved.ALL, true, decision);
     } else if (operation instanceof AdjustReservation adjust) {
       Held held = orders.get(adjust.orderId());

@@ -1,9 +1,9 @@
 package grapevine.simulator.check;
 
 import grapevine.common.Json;
-import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
+import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;

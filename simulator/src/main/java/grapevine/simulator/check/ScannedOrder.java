@@ -1,14 +1,17 @@
 package grapevine.simulator.check;
 
-import grapevine.ordering.AdjustReservation;
-import grapevine.ordering.OfferCell;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.OrderStatus;
-import grapevine.ordering.Position;
 import grapevine.ordering.Service;
-import grapevine.ordering.ShortenOrder;
 import grapevine.ordering.Subjects;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.places.OfferCell;
+import grapevine.ordering.places.Position;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
@@ -41,14 +44,14 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
    */
   record Entry(String listName, long list, ListCursor place, Position pickUp, long content) {}
 
-  public Operation.PlaceOrder facts() {
-    return (Operation.PlaceOrder) placed.operation;
+  public PlaceOrder facts() {
+    return (PlaceOrder) placed.operation;
   }
 
   public OrderStatus status() {
     OrderStatus status = OrderStatus.PLACED;
     for (Row event : events) {
-      if (event.operation instanceof Operation.OrderCommand command) {
+      if (event.operation instanceof OrderCommand command) {
         status = status.join(command.target());
       } else if (event.operation instanceof AdjustReservation) {
         status = status.join(AdjustReservation.CANCELLED);
@@ -105,11 +108,11 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
 
   /** The keys of all lists in which this operation could make an order stand, rightly or not. */
   static List<Long> listsOf(Operation operation) {
-    if (operation instanceof Operation.ClaimDelivery claimed) {
+    if (operation instanceof ClaimDelivery claimed) {
       return List.of(Subjects.ofCourier(claimed.courier()));
     }
     List<Long> lists = new ArrayList<>();
-    if (operation instanceof Operation.PlaceOrder order) {
+    if (operation instanceof PlaceOrder order) {
       lists.add(Subjects.ofUnanswered());
       for (long list :
           List.of(
@@ -132,7 +135,7 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
   private long offeredAtMillis() {
     List<Long> times = new ArrayList<>();
     for (Row event : events) {
-      if (event.operation instanceof Operation.OrderCommand command
+      if (event.operation instanceof OrderCommand command
           && command.kind() == OrderCommandKind.ACCEPT) {
         times.add(command.dueAtMillis() == null ? command.atMillis() : command.dueAtMillis());
       }

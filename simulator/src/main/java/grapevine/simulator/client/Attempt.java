@@ -2,10 +2,10 @@ package grapevine.simulator.client;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.OrderStatus;
-import grapevine.ordering.Query;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Refusal;
@@ -76,11 +76,11 @@ final class Attempt {
   }
 
   static Payload question(Write.KnownOrder order) {
-    return Payload.of(Json.bytes(new Query.GetOrder(order.orderId(), order.owner())));
+    return Payload.of(Json.bytes(new OrderQuery.GetOrder(order.orderId(), order.owner())));
   }
 
   static Optional<SeenOrder> answered(Payload answer, Ledger ledger) {
-    return Json.read(answer.bytes(), Answer.class) instanceof Answer.FoundOrder found
+    return Json.read(answer.bytes(), Answer.class) instanceof OrderQuery.FoundOrder found
         ? Optional.of(ledger.seen(found.order()))
         : Optional.empty();
   }

@@ -2,13 +2,16 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Author;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Notice;
-import grapevine.ordering.NoticePage;
-import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.ReviewPage;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.messages.Notice;
+import grapevine.ordering.messages.NoticePage;
+import grapevine.ordering.messages.PostNotice;
+import grapevine.ordering.reviews.ListReviews;
+import grapevine.ordering.reviews.ReviewPage;
+import grapevine.ordering.reviews.WriteReview;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.TokenHolder.Request;
 import java.util.List;
@@ -56,7 +59,7 @@ final class Board {
     Hash128 hash = CanonicalHash.callId(by.name, text);
     String id = Notice.idOf(hash);
     by.update(
-        new Request(hash, atMillis -> new Operation.PostNotice(author(by), text, atMillis)),
+        new Request(hash, atMillis -> new PostNotice(author(by), text, atMillis)),
         isDone -> {
           if (isDone) {
             acknowledged.add(id);
@@ -85,11 +88,11 @@ final class Board {
   }
 
   private static Query<?> notices() {
-    return new Query.ListNotices(Query.MAX_LIMIT, null);
+    return new MessageQuery.ListNotices(Query.MAX_LIMIT, null);
   }
 
   private static TreeSet<String> requireOnce(Answer answer) {
-    NoticePage page = ((Answer.FoundNotices) answer).page();
+    NoticePage page = ((MessageQuery.FoundNotices) answer).page();
     TreeSet<String> shown = new TreeSet<>();
     for (Notice notice : page.items()) {
       if (!shown.add(notice.id())) {
@@ -113,7 +116,7 @@ final class Board {
         new Request(
             hash,
             atMillis ->
-                new Operation.WriteReview(
+                new WriteReview(
                     ORDER, RESTAURANT, author(by), 1 + number % 5, "" + number, atMillis)),
         isDone -> {
           if (isDone) {
@@ -137,12 +140,12 @@ final class Board {
   }
 
   private static Query<?> reviews() {
-    return new Query.ListReviews(RESTAURANT, Query.MAX_LIMIT, null);
+    return new ListReviews(RESTAURANT, Query.MAX_LIMIT, null);
   }
 
   /** Checks that there is at most one review, and that it is not one its writer has replaced. */
   private void requireNewest(String reader, Answer answer) {
-    ReviewPage page = ((Answer.FoundReviews) answer).page();
+    ReviewPage page = ((ListReviews.FoundReviews) answer).page();
     TreeSet<Integer> own = reviewsOf(reader);
     List<ReviewPage.Item> shown = page.items();
     if (shown.size() > 1 || (shown.isEmpty() && !own.isEmpty())) {

@@ -1,18 +1,23 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.OrderStatus;
-import grapevine.ordering.Position;
-import grapevine.ordering.Quarter;
 import grapevine.ordering.Query;
-import grapevine.ordering.QuoteRequest;
-import grapevine.ordering.QuotedLine;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.places.Position;
 import grapevine.simulator.client.TokenHolder.Request;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
@@ -109,14 +114,14 @@ final class Deliveries implements Party {
     QuoteRequest nothing =
         new QuoteRequest("dh1-3le-burger", Service.DELIVERY, "DH1 3LE", List.of(), null, 0);
     dispatcher.ask(
-        new Query.PrepareOrder(
+        new OrderQuery.PrepareOrder(
             CanonicalHash.orderId(newKey()),
             dispatcher.name,
             nothing,
             dispatcher.nowMillis(),
             false),
         answer -> {
-          isRaised = answer.isPresent() && ((Answer.Prepared) answer.get()).pickUp() != null;
+          isRaised = answer.isPresent() && ((OrderQuery.Prepared) answer.get()).pickUp() != null;
           dispatcher.shareToken(rival);
           then.run();
         });
@@ -161,8 +166,8 @@ final class Deliveries implements Party {
     delivery.courier = before == null ? dice.pick(COURIERS) : null;
     Operation operation =
         before == null
-            ? new Operation.ClaimDelivery(delivery.orderId, delivery.courier)
-            : new Operation.ReleaseDelivery(delivery.orderId, before);
+            ? new ClaimDelivery(delivery.orderId, delivery.courier)
+            : new ReleaseDelivery(delivery.orderId, before);
     underWay++;
     by.force(new Request(newKey(), atMillis -> operation), result -> ended());
   }
@@ -197,7 +202,7 @@ final class Deliveries implements Party {
   private LongFunction<Operation> command(Delivery delivery, OrderMove move) {
     Long dueAtMillis = move == OrderMove.RESTAURANT_ACCEPTS ? delivery.dueAtMillis : null;
     return atMillis ->
-        new Operation.OrderCommand(
+        new OrderCommand(
             delivery.orderId,
             dispatcher.name,
             move.actor(),
@@ -216,7 +221,7 @@ final class Deliveries implements Party {
     Timing timing = due == null ? null : new Timing(20, 10, due + 3 * Quarter.MILLIS, due);
     List<QuotedLine> lines = List.of(new QuotedLine("soup", "Soup", 1, 500, 500, List.of()));
     return atMillis ->
-        new Operation.PlaceOrder(
+        new PlaceOrder(
             delivery.orderId,
             dispatcher.name,
             delivery.key,
@@ -260,7 +265,7 @@ final class Deliveries implements Party {
   @Override
   public void inspect(Witnesses witnesses) {
     for (String courier : COURIERS) {
-      witnesses.all(new Query.ListClaimed(courier, Query.MAX_LIMIT, null));
+      witnesses.all(new DeliveryQuery.ListClaimed(courier, Query.MAX_LIMIT, null));
     }
   }
 }

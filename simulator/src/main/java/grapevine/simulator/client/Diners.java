@@ -5,20 +5,23 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.OrderStatus;
-import grapevine.ordering.Quarter;
 import grapevine.ordering.Query;
-import grapevine.ordering.QuoteRequest;
-import grapevine.ordering.QuotedLine;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Role;
 import grapevine.ordering.Service;
-import grapevine.ordering.SetQuarterLimit;
-import grapevine.ordering.ShortenOrder;
 import grapevine.ordering.Timing;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.SetQuarterLimit;
+import grapevine.ordering.orders.ShortenOrder;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.TokenHolder.Request;
 import grapevine.simulator.world.Dice;
@@ -74,7 +77,7 @@ final class Diners implements Party {
     }
 
     Query<?> question() {
-      return new Query.GetOrder(orderId, customer.name);
+      return new OrderQuery.GetOrder(orderId, customer.name);
     }
   }
 
@@ -106,10 +109,10 @@ final class Diners implements Party {
     QuoteRequest nothing =
         new QuoteRequest("dh1-3le-burger", Service.COLLECTION, null, List.of(), null, 0);
     owner.ask(
-        new Query.GetQuote(nothing, owner.nowMillis()),
+        new OrderQuery.GetQuote(nothing, owner.nowMillis()),
         answer -> {
           boolean isRaised =
-              answer.isPresent() && ((Answer.Quoted) answer.get()).quote().arrival() != null;
+              answer.isPresent() && ((OrderQuery.Quoted) answer.get()).quote().arrival() != null;
           if (isRaised) {
             limit();
           } else {
@@ -189,13 +192,13 @@ final class Diners implements Party {
     return new Request(
         CanonicalHash.callId(word, meal.orderId),
         atMillis ->
-            new Operation.OrderCommand(
+            new OrderCommand(
                 meal.orderId, meal.customer.name, move.actor(), move.command(), null, atMillis));
   }
 
   private static Operation order(Hash128 hash, String customer, long atMillis, long wanted) {
     long subtotal = 2 * ORDERED * PRICE;
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         CanonicalHash.orderId(hash),
         customer,
         hash,
@@ -285,7 +288,7 @@ final class Diners implements Party {
    * @param certain the smallest quantity of each line that this reader must see
    */
   private static void require(Meal meal, Map<Integer, Integer> certain, Answer answer) {
-    if (!(answer instanceof Answer.FoundOrder found)) {
+    if (!(answer instanceof OrderQuery.FoundOrder found)) {
       throw new InvariantViolated("lost-order", meal.orderId + " got " + answer);
     }
     Order order = found.order();
@@ -309,7 +312,7 @@ final class Diners implements Party {
   /** Checks an answer after the faults, which must have everything. */
   private static void requireAll(Meal meal, Answer answer) {
     require(meal, meal.certain, answer);
-    OrderStatus status = ((Answer.FoundOrder) answer).exactStatus();
+    OrderStatus status = ((OrderQuery.FoundOrder) answer).exactStatus();
     if (meal.isCancelled && !status.isCancelled()) {
       throw new InvariantViolated("cooked-though-cancelled", meal.orderId + " is " + status);
     }
@@ -354,8 +357,9 @@ final class Diners implements Party {
   public void inspect(Witnesses witnesses) {
     meals.forEach(meal -> requireAll(meal, witnesses.all(meal.question())));
     TreeMap<String, Integer> orders = new TreeMap<>();
-    Query.ListInbox all = new Query.ListInbox(RESTAURANT, OPERATOR, false, Query.MAX_LIMIT, null);
-    for (Order order : ((Answer.FoundOrders) witnesses.all(all)).page().items()) {
+    OrderQuery.ListInbox all =
+        new OrderQuery.ListInbox(RESTAURANT, OPERATOR, false, Query.MAX_LIMIT, null);
+    for (Order order : ((OrderQuery.FoundOrders) witnesses.all(all)).page().items()) {
       requireRoom(
           Rfc3339.toMillis(order.wantedAt()), orders.merge(order.wantedAt(), 1, Integer::sum));
     }

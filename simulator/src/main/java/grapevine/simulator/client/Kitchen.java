@@ -3,10 +3,11 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.OrderStatus;
 import grapevine.ordering.Query;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.TokenHolder.Request;
 import grapevine.simulator.world.Timeline;
@@ -43,7 +44,7 @@ final class Kitchen implements Party {
     }
 
     Query<?> question() {
-      return new Query.GetOrder(placing.order().orderId(), placing.order().owner());
+      return new OrderQuery.GetOrder(placing.order().orderId(), placing.order().owner());
     }
   }
 
@@ -118,7 +119,7 @@ final class Kitchen implements Party {
 
   /** Checks that an answer has everything known before, and a status that matches its events. */
   private static void require(Meal meal, Answer answer) {
-    if (!(answer instanceof Answer.FoundOrder found)) {
+    if (!(answer instanceof OrderQuery.FoundOrder found)) {
       requireThat(!meal.isPlaced, meal, answer);
       return;
     }

@@ -1,8 +1,8 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderStatus;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.history.SeenOrder;
 import grapevine.simulator.history.StatusRank;

@@ -3,18 +3,19 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.DeliveryTerms;
-import grapevine.ordering.DishDetails;
-import grapevine.ordering.Kitchen;
-import grapevine.ordering.KitchenDish;
-import grapevine.ordering.KitchenEdit;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.RestaurantProfile;
-import grapevine.ordering.Role;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.catalogue.CatalogueQueries;
-import grapevine.ordering.catalogue.Restaurant;
+import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.Kitchen;
+import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.TokenHolder.Request;
 import grapevine.simulator.world.Dice;
@@ -184,7 +185,7 @@ final class Owners implements Party {
   }
 
   private static Query<?> question() {
-    return new Query.GetKitchen(RESTAURANT, new Viewer("op", "op", Role.OPERATOR));
+    return new RestaurantQuery.GetKitchen(RESTAURANT, new Viewer("op", "op", Role.OPERATOR));
   }
 
   private void read(Owner owner) {
@@ -197,7 +198,7 @@ final class Owners implements Party {
   }
 
   private void require(Owner reader, Answer answer) {
-    Kitchen kitchen = ((Answer.FoundKitchen) answer).kitchen();
+    Kitchen kitchen = ((RestaurantQuery.FoundKitchen) answer).kitchen();
     TreeSet<String> shown = new TreeSet<>();
     for (KitchenDish dish : kitchen.dishes()) {
       if (dishes.contains(dish.id()) && !shown.add(dish.id())) {

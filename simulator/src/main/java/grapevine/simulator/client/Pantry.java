@@ -1,30 +1,35 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
-import grapevine.ordering.AdjustReservation;
-import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.ForcedFacts;
-import grapevine.ordering.ForcedFacts.QuartersFact;
-import grapevine.ordering.ForcedFacts.StockFact;
-import grapevine.ordering.ForcedFacts.VoucherFact;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.Quarter;
-import grapevine.ordering.Query;
-import grapevine.ordering.QuotedLine;
-import grapevine.ordering.Reservation;
-import grapevine.ordering.Reserved;
 import grapevine.ordering.Service;
-import grapevine.ordering.SetQuarterLimit;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Timing;
-import grapevine.ordering.answer.Adjustments;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.Adjustments;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderFacts.QuartersFact;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.Reservation;
+import grapevine.ordering.orders.Reserved;
+import grapevine.ordering.orders.SetQuarterLimit;
+import grapevine.ordering.restaurants.SetStock;
+import grapevine.ordering.restaurants.StockFacts;
+import grapevine.ordering.restaurants.StockFacts.StockFact;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
+import grapevine.ordering.vouchers.IssueVoucher;
+import grapevine.ordering.vouchers.VoucherFacts;
+import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.NothingOversold;
 import grapevine.simulator.check.NothingOversold.Amount;
@@ -59,8 +64,8 @@ public final class Pantry implements Party {
 
   private static final List<Operation> LIMITS =
       List.of(
-          new Operation.SetStock(RESTAURANT, PIE, SUPPLY.portions()),
-          new Operation.IssueVoucher(VOUCHER, DISCOUNT, SUPPLY.uses()),
+          new SetStock(RESTAURANT, PIE, SUPPLY.portions()),
+          new IssueVoucher(VOUCHER, DISCOUNT, SUPPLY.uses()),
           new SetQuarterLimit(RESTAURANT, SUPPLY.places()));
 
   private final World world;
@@ -68,7 +73,7 @@ public final class Pantry implements Party {
   private final TokenHolder owner;
   private final List<TokenHolder> customers = new ArrayList<>();
   // By order id: all that were sent, whatever became of them.
-  private final TreeMap<String, Operation.PlaceOrder> orders = new TreeMap<>();
+  private final TreeMap<String, PlaceOrder> orders = new TreeMap<>();
   // By order id: commands that arrive only after the order has given everything back.
   private final TreeMap<String, Runnable> lateCooks = new TreeMap<>();
   private final Set<String> givenBack = new TreeSet<>();
@@ -141,7 +146,7 @@ public final class Pantry implements Party {
     }
     String replica = owner.dice().pick(world.replicaNames());
     world.read(replica, this::counted);
-    for (Answer.FoundAdjustment found : world.read(replica, this::due).orElse(List.of())) {
+    for (OrderQuery.FoundAdjustment found : world.read(replica, this::due).orElse(List.of())) {
       if (found.isReady()) {
         AdjustReservation adjustment = found.adjustment();
         if (adjustment.to() == Reserved.ALL && !adjustment.mayCancel()) {
@@ -157,12 +162,13 @@ public final class Pantry implements Party {
     owner.after(LOOK_MICROS, this::keepLooking);
   }
 
-  private List<Answer.FoundAdjustment> due(CommittedState state) throws CommittedState.Outdated {
-    List<Answer.FoundAdjustment> due = new ArrayList<>();
+  private List<OrderQuery.FoundAdjustment> due(CommittedState state)
+      throws CommittedState.Outdated {
+    List<OrderQuery.FoundAdjustment> due = new ArrayList<>();
     for (Listing listing :
         state.listed(ListRange.all(Subjects.ofAdjustments()), Integer.MAX_VALUE)) {
       if (orders.containsKey(listing.orderId())) {
-        Answer.FoundAdjustment found = Adjustments.find(listing.orderId(), state);
+        OrderQuery.FoundAdjustment found = Adjustments.find(listing.orderId(), state);
         require(found.adjustment() != null, listing.orderId() + " is listed without a reason");
         due.add(found);
       }
@@ -180,7 +186,7 @@ public final class Pantry implements Party {
     }
     underWay++;
     Hash128 hash = CanonicalHash.callId(customer.name, "pie " + orders.size());
-    Operation.PlaceOrder order = newOrder(hash, customer);
+    PlaceOrder order = newOrder(hash, customer);
     orders.put(order.orderId(), order);
     customer.force(
         new Request(hash, now -> order),
@@ -197,10 +203,10 @@ public final class Pantry implements Party {
         });
   }
 
-  private static Operation.PlaceOrder newOrder(Hash128 hash, TokenHolder customer) {
+  private static PlaceOrder newOrder(Hash128 hash, TokenHolder customer) {
     int pies = customer.dice().between(1, 2);
     long discount = customer.dice().chance(0.5) ? DISCOUNT : 0;
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         CanonicalHash.orderId(hash),
         customer.name,
         hash,
@@ -225,7 +231,7 @@ public final class Pantry implements Party {
   }
 
   /** The cook saw the order before its cancellation, and the command may take long to arrive. */
-  private void cook(TokenHolder customer, Operation.PlaceOrder order) {
+  private void cook(TokenHolder customer, PlaceOrder order) {
     Dice dice = customer.dice().fork(order.orderId());
     TokenHolder cook = new TokenHolder("cook", world, dice, isOneDiskEnough);
     customer.shareToken(cook);
@@ -245,7 +251,7 @@ public final class Pantry implements Party {
     }
   }
 
-  private void move(TokenHolder who, Operation.PlaceOrder order, OrderMove move, Runnable then) {
+  private void move(TokenHolder who, PlaceOrder order, OrderMove move, Runnable then) {
     if (owner.isOver()) {
       return;
     }
@@ -257,7 +263,7 @@ public final class Pantry implements Party {
         new Request(
             CanonicalHash.callId(move.name(), order.orderId()),
             at ->
-                new Operation.OrderCommand(
+                new OrderCommand(
                     order.orderId(), order.customerId(), move.actor(), move.command(), null, at)),
         isDone -> {
           underWay--;
@@ -289,9 +295,9 @@ public final class Pantry implements Party {
     }
     Amount taken = Amount.NONE;
     Amount sold = Amount.NONE;
-    for (Operation.PlaceOrder sent : orders.values()) {
-      Query.GetOrder get = new Query.GetOrder(sent.orderId(), sent.customerId());
-      if (witnesses.all(get) instanceof Answer.FoundOrder found) {
+    for (PlaceOrder sent : orders.values()) {
+      OrderQuery.GetOrder get = new OrderQuery.GetOrder(sent.orderId(), sent.customerId());
+      if (witnesses.all(get) instanceof OrderQuery.FoundOrder found) {
         Reserved kept = keptBy(found);
         taken = taken.plus(Amount.of(sent, kept));
         if (kept == Reserved.ALL && !excepted.contains(sent.orderId())) {
@@ -307,7 +313,7 @@ public final class Pantry implements Party {
     }
   }
 
-  private static Reserved keptBy(Answer.FoundOrder found) {
+  private static Reserved keptBy(OrderQuery.FoundOrder found) {
     if (!found.exactStatus().isCancelled()) {
       return Reserved.ALL;
     }
@@ -324,17 +330,17 @@ public final class Pantry implements Party {
   private Amount counted(CommittedState state) throws CommittedState.Outdated {
     int pies =
         state
-            .fact(ForcedFacts.stockKey(RESTAURANT), StockFact.class)
+            .fact(StockFacts.stockKey(RESTAURANT), StockFact.class)
             .map(stock -> SUPPLY.portions() - stock.portions().get(PIE))
             .orElse(0);
     int uses =
         state
-            .fact(ForcedFacts.voucherKey(VOUCHER), VoucherFact.class)
+            .fact(VoucherFacts.voucherKey(VOUCHER), VoucherFact.class)
             .map(VoucherFact::used)
             .orElse(0);
     int places =
         state
-            .fact(ForcedFacts.quartersKey(RESTAURANT, Quarter.dayOf(QUARTER)), QuartersFact.class)
+            .fact(OrderFacts.quartersKey(RESTAURANT, Quarter.dayOf(QUARTER)), QuartersFact.class)
             .orElse(QuartersFact.NONE)
             .taken(QUARTER);
     Amount counted = new Amount(pies, uses, places);

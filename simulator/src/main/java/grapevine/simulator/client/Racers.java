@@ -4,8 +4,9 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.NameKind;
 import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.RegisterName;
 import grapevine.protocol.CallId;
 import grapevine.protocol.FrontEndEffect.Decided;
 import grapevine.protocol.FrontEndEffect.Refusal;
@@ -104,8 +105,7 @@ public final class Racers {
 
   private void run(Race race, int attempt) {
     underWay++;
-    Operation operation =
-        new Operation.RegisterName(NameKind.ACCOUNT, race.name, race.name, race.racer);
+    Operation operation = new RegisterName(NameKind.ACCOUNT, race.name, race.name, race.racer);
     Payload payload = Payload.of(Json.bytes(operation));
     // Some calls depend on what the racer has seen, others on nothing.
     Token token = dice.chance(0.7) ? tokens.getOrDefault(race.racer, Token.EMPTY) : Token.EMPTY;

@@ -1,15 +1,20 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.Account;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.PasswordHash;
 import grapevine.ordering.Query;
-import grapevine.ordering.Role;
-import grapevine.ordering.Session;
-import grapevine.ordering.UniqueName;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.DeleteAccount;
+import grapevine.ordering.accounts.EndSession;
+import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.UniqueName;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.TokenHolder.Request;
 import grapevine.simulator.world.Timeline;
@@ -95,15 +100,14 @@ final class Registrar implements Party {
 
   private static Operation account(String id, Life named, long atMillis) {
     UniqueName name = UniqueName.parse(named.name()).orElseThrow();
-    return new Operation.CreateAccount(
-        id, name.shown(), name.key(), Role.RESTAURANT, HASH, null, atMillis);
+    return new CreateAccount(id, name.shown(), name.key(), Role.RESTAURANT, HASH, null, atMillis);
   }
 
   private void give(Life life) {
     decide(
         life,
         "give",
-        at -> new Operation.GiveRestaurant(life.restaurant(), life.id),
+        at -> new GiveRestaurant(life.restaurant(), life.id),
         result -> {
           requireDone(life, result);
           life.isGiven = true;
@@ -114,8 +118,7 @@ final class Registrar implements Party {
   private void logOut(Life life) {
     self.update(
         new Request(
-            Session.endCallId(life.session()),
-            at -> new Operation.EndSession(life.session(), life.id, at)),
+            Session.endCallId(life.session()), at -> new EndSession(life.session(), life.id, at)),
         isDone -> {
           life.isLoggedOut = isDone;
           check(life, () -> delete(life));
@@ -131,7 +134,7 @@ final class Registrar implements Party {
     decide(
         life,
         "delete",
-        at -> new Operation.DeleteAccount(life.id, at),
+        at -> new DeleteAccount(life.id, at),
         result -> {
           requireDone(life, result);
           life.isDeleted = true;
@@ -154,7 +157,7 @@ final class Registrar implements Party {
     decide(
         life,
         "give in vain",
-        at -> new Operation.GiveRestaurant(life.restaurant() + "-2", life.id),
+        at -> new GiveRestaurant(life.restaurant() + "-2", life.id),
         result -> {
           require(result instanceof ForcedResult.AccountGone, life, result);
           pause();
@@ -191,7 +194,7 @@ final class Registrar implements Party {
   /** Reads the account and its session, which must show everything that is certain. */
   private void check(Life life, Runnable then) {
     self.ask(
-        new Query.FindAccount(life.name()),
+        new AccountQuery.FindAccount(life.name()),
         found -> {
           found.ifPresent(answer -> requireAccount(life, answer));
           self.ask(
@@ -204,12 +207,12 @@ final class Registrar implements Party {
   }
 
   private static Query<?> session(Life life) {
-    return new Query.GetSession(life.session(), life.id);
+    return new AccountQuery.GetSession(life.session(), life.id);
   }
 
   private static void requireAccount(Life life, Answer answer) {
     Optional<Account> account =
-        Optional.ofNullable(((Answer.FoundAccount) answer).account())
+        Optional.ofNullable(((AccountQuery.FoundAccount) answer).account())
             .filter(found -> found.id().equals(life.id));
     require(!life.isMade || account.isPresent(), life, answer);
     require(!life.isDeleted || account.orElseThrow().deleted(), life, answer);
@@ -218,7 +221,7 @@ final class Registrar implements Party {
   }
 
   private static void requireSession(Life life, Answer answer) {
-    Answer.FoundSession session = (Answer.FoundSession) answer;
+    AccountQuery.FoundSession session = (AccountQuery.FoundSession) answer;
     require(!life.isLoggedOut || session.ended(), life, answer);
     require(!life.isDeleted || session.role() == null, life, answer);
     boolean isLost = life.isMade && !life.isPerhapsDeleted && session.role() == null;
@@ -254,13 +257,13 @@ final class Registrar implements Party {
   @Override
   public void inspect(Witnesses witnesses) {
     for (Life life : lives) {
-      requireAccount(life, witnesses.all(new Query.FindAccount(life.name())));
+      requireAccount(life, witnesses.all(new AccountQuery.FindAccount(life.name())));
       requireSession(life, witnesses.all(session(life)));
-      Answer owner = witnesses.all(new Query.GetOwner(life.restaurant()));
-      boolean isOwner = life.id.equals(((Answer.FoundOwner) owner).accountId());
+      Answer owner = witnesses.all(new AccountQuery.GetOwner(life.restaurant()));
+      boolean isOwner = life.id.equals(((AccountQuery.FoundOwner) owner).accountId());
       require(!life.isGiven || isOwner, life, owner);
     }
-    witnesses.all(new Query.ListAccounts(null, Query.MAX_LIMIT, null));
+    witnesses.all(new AccountQuery.ListAccounts(null, Query.MAX_LIMIT, null));
   }
 
   int deleted() {

@@ -2,6 +2,7 @@ package grapevine.simulator.client;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Refusal;
@@ -113,7 +114,7 @@ public final class ReturningClient {
   }
 
   public static boolean isFound(Payload answer) {
-    return Json.read(answer.bytes(), Answer.class) instanceof Answer.FoundOrder;
+    return Json.read(answer.bytes(), Answer.class) instanceof OrderQuery.FoundOrder;
   }
 
   /**

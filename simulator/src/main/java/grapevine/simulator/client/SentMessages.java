@@ -1,6 +1,6 @@
 package grapevine.simulator.client;
 
-import grapevine.ordering.Message;
+import grapevine.ordering.messages.Message;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package grapevine.simulator.client;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.Query;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Refusal;
@@ -201,9 +201,9 @@ final class Session {
     ask(
         own,
         placedOrders.stream().map(KnownOrder::orderId).toList(),
-        Payload.of(Json.bytes(new Query.ListOrders(name, LIST_LIMIT, null))),
+        Payload.of(Json.bytes(new OrderQuery.ListOrders(name, LIST_LIMIT, null))),
         answer ->
-            ((Answer.FoundOrders) Json.read(answer.bytes(), Answer.class))
+            ((OrderQuery.FoundOrders) Json.read(answer.bytes(), Answer.class))
                 .page().items().stream().map(workload.ledger()::seen).toList(),
         seen -> think());
   }

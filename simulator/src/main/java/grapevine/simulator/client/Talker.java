@@ -2,16 +2,19 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Author;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Message;
-import grapevine.ordering.MessagePage;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.Role;
-import grapevine.ordering.ThreadKind;
-import grapevine.ordering.Threads;
-import grapevine.ordering.Viewer;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.messages.MarkRead;
+import grapevine.ordering.messages.Message;
+import grapevine.ordering.messages.MessagePage;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.ThreadKind;
+import grapevine.ordering.messages.Threads;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.client.TokenHolder.Request;
 import grapevine.simulator.world.Timeline;
@@ -112,7 +115,7 @@ final class Talker {
   }
 
   private Operation message(String to, String text, long atMillis) {
-    return new Operation.PostMessage(
+    return new PostMessage(
         ThreadKind.DIRECT,
         Threads.between(self.name, to),
         Threads.inboxOf(to),
@@ -129,7 +132,7 @@ final class Talker {
 
   private void readInbox() {
     self.ask(
-        new Query.ListMessages(viewer(), true, Query.MAX_LIMIT, null),
+        new MessageQuery.ListMessages(viewer(), true, Query.MAX_LIMIT, null),
         answer -> {
           if (answer.isEmpty()) {
             think();
@@ -171,7 +174,7 @@ final class Talker {
     perhapsRead.addAll(ids);
     Hash128 hash = CanonicalHash.callId(self.name, "read " + ids);
     self.update(
-        new Request(hash, at -> new Operation.MarkRead(Threads.inboxOf(self.name), ids, at)),
+        new Request(hash, at -> new MarkRead(Threads.inboxOf(self.name), ids, at)),
         isDone -> {
           if (isDone) {
             read.addAll(ids);
@@ -191,7 +194,7 @@ final class Talker {
 
   private void readConversation(String other, Runnable then) {
     self.ask(
-        new Query.ListConversation(self.name, other, Query.MAX_LIMIT, null),
+        new MessageQuery.ListConversation(self.name, other, Query.MAX_LIMIT, null),
         answer -> {
           answer.ifPresent(
               found -> {
@@ -210,13 +213,13 @@ final class Talker {
   /** Reads without a token. An answer must still come with its question. */
   private void lookWithoutToken() {
     self.look(
-        new Query.ListConversation(self.name, someOther(), Query.MAX_LIMIT, null),
+        new MessageQuery.ListConversation(self.name, someOther(), Query.MAX_LIMIT, null),
         answer -> sent.checkShown(self.name + " (no token)", page(answer).items(), true),
         this::think);
   }
 
   private static MessagePage page(Answer answer) {
-    MessagePage page = ((Answer.FoundMessages) answer).page();
+    MessagePage page = ((MessageQuery.FoundMessages) answer).page();
     if (page.nextCursor() != null) {
       throw new IllegalStateException("more messages than fit a page");
     }
@@ -227,7 +230,7 @@ final class Talker {
     self.healed();
     isIdle = false;
     self.ask(
-        new Query.ListMessages(viewer(), true, Query.MAX_LIMIT, null),
+        new MessageQuery.ListMessages(viewer(), true, Query.MAX_LIMIT, null),
         answer -> {
           requireUnread(page(answer.orElseThrow()));
           readConversation(
@@ -242,20 +245,20 @@ final class Talker {
   void inspect(Witnesses witnesses) {
     for (Talker other : all) {
       if (other != this) {
-        Query<?> query = new Query.ListConversation(self.name, other.self.name, 100, null);
+        Query<?> query = new MessageQuery.ListConversation(self.name, other.self.name, 100, null);
         List<Message> shown = page(witnesses.all(query)).items();
         TreeSet<String> ids = sent.checkShown("everybody", shown, true);
         SentMessages.requireShown("at the end " + self.name, knownOf(other.self.name), ids);
         other.requireReceived(witnesses, knownOf(other.self.name));
       }
     }
-    Query<?> unread = new Query.ListMessages(viewer(), true, Query.MAX_LIMIT, null);
+    Query<?> unread = new MessageQuery.ListMessages(viewer(), true, Query.MAX_LIMIT, null);
     requireUnread(page(witnesses.all(unread)));
   }
 
   /** Checks that acknowledged messages to this person are in the inbox. */
   private void requireReceived(Witnesses witnesses, TreeSet<String> ids) {
-    Query<?> query = new Query.ListMessages(viewer(), false, Query.MAX_LIMIT, null);
+    Query<?> query = new MessageQuery.ListMessages(viewer(), false, Query.MAX_LIMIT, null);
     List<Message> inbox = page(witnesses.all(query)).items();
     TreeSet<String> shown = sent.checkShown("everybody", inbox, false);
     TreeSet<String> owed = new TreeSet<>();

@@ -3,6 +3,7 @@ package grapevine.simulator.client;
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.Payload;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.world.World;
@@ -33,10 +34,10 @@ final class Witnesses {
 
   /** Leaves out the durability, because each replica manager knows about different disks. */
   private static Object comparable(Answer answer) {
-    if (answer instanceof Answer.FoundOrders found) {
+    if (answer instanceof OrderQuery.FoundOrders found) {
       return found.page().items().stream().map(order -> order.seenAs(true, 0)).toList();
     }
-    return answer instanceof Answer.FoundOrder found
+    return answer instanceof OrderQuery.FoundOrder found
         ? List.of(found.exactStatus(), found.order().totalPence(), found.order().events())
         : answer;
   }

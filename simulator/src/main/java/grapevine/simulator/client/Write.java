@@ -2,14 +2,16 @@ package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.Actor;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.OrderStatus;
-import grapevine.ordering.QuotedLine;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import grapevine.simulator.history.HistoryEvent;
@@ -57,12 +59,12 @@ record Write(String id, CallId callId, KnownOrder order, OrderMove move, String 
   Operation commanded(long atMillis) {
     Actor by = move.actor();
     OrderCommandKind kind = move.command();
-    return new Operation.OrderCommand(order.orderId(), order.owner(), by, kind, null, atMillis);
+    return new OrderCommand(order.orderId(), order.owner(), by, kind, null, atMillis);
   }
 
   Operation placed(long atMillis) {
     long total = Ledger.priceAt(atMillis);
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         order.orderId(),
         order.owner(),
         new Hash128(0, requestHash()),

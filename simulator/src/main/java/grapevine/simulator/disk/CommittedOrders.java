@@ -2,17 +2,20 @@ package grapevine.simulator.disk;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.Actor;
-import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Order;
-import grapevine.ordering.OrderPage;
-import grapevine.ordering.OrderStatus;
 import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.ShortenOrder;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.ShortenOrder;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.MemberId;
@@ -67,14 +70,14 @@ final class CommittedOrders {
 
   /** Whether this class answers a query. The real readers answer all others. */
   static boolean answers(Query<?> query) {
-    return query instanceof Query.GetOrder || query instanceof Query.ListOrders;
+    return query instanceof OrderQuery.GetOrder || query instanceof OrderQuery.ListOrders;
   }
 
   Answer answer(Query<?> query, Safety safety) {
-    if (query instanceof Query.GetOrder get) {
+    if (query instanceof OrderQuery.GetOrder get) {
       return order(get, safety);
     }
-    if (query instanceof Query.ListOrders list) {
+    if (query instanceof OrderQuery.ListOrders list) {
       return orders(list, safety);
     }
     throw new IllegalArgumentException("the simulator's value does not answer " + query);
@@ -88,7 +91,7 @@ final class CommittedOrders {
   private record Fact(ValueRow row, Optional<Operation> operation) {
     long atMillis() {
       Operation known = operation.orElseThrow();
-      if (known instanceof Operation.PlaceOrder order) {
+      if (known instanceof PlaceOrder order) {
         return order.placedAtMillis();
       }
       if (known instanceof AdjustReservation adjust) {
@@ -96,7 +99,7 @@ final class CommittedOrders {
       }
       return known instanceof ShortenOrder shorten
           ? shorten.atMillis()
-          : ((Operation.OrderCommand) known).atMillis();
+          : ((OrderCommand) known).atMillis();
     }
   }
 
@@ -110,11 +113,13 @@ final class CommittedOrders {
   }
 
   private static boolean isPossible(CallId callId, Operation operation) {
-    if (operation instanceof Operation.PlaceOrder order) {
+    if (operation instanceof PlaceOrder order) {
       Hash128 hash = Hash128.of(callId);
       return CanonicalHash.orderId(hash).equals(order.orderId()) && order.customerId() != null;
     }
-    return (operation instanceof Operation.OrderCommand || operation instanceof Operation.OfOrders)
+    return (operation instanceof OrderCommand
+            || operation instanceof ShortenOrder
+            || operation instanceof AdjustReservation)
         && CanonicalHash.parseOrderId(operation.orderId()).isPresent();
   }
 
@@ -122,14 +127,14 @@ final class CommittedOrders {
   private Optional<NavigableSet<Fact>> index(Fact fact) {
     return fact.operation.map(
         operation ->
-            operation instanceof Operation.PlaceOrder
+            operation instanceof PlaceOrder
                 ? ordersOfCustomer.computeIfAbsent(
                     operation.customerId(), customer -> new TreeSet<>(BY_TIME))
                 : commandsOfOrder.computeIfAbsent(
                     operation.orderId(), order -> new TreeSet<>(BY_TIME)));
   }
 
-  private Answer order(Query.GetOrder get, Safety safety) {
+  private Answer order(OrderQuery.GetOrder get, Safety safety) {
     return CanonicalHash.parseOrderId(get.orderId())
         .map(hash -> facts.get(hash.toCallId()))
         .filter(fact -> isOrderOf(get.viewer().customerId(), fact))
@@ -139,11 +144,11 @@ final class CommittedOrders {
 
   private static boolean isOrderOf(String customerId, Fact fact) {
     return fact.operation.isPresent()
-        && fact.operation.get() instanceof Operation.PlaceOrder order
+        && fact.operation.get() instanceof PlaceOrder order
         && order.customerId().equals(customerId);
   }
 
-  private Answer orders(Query.ListOrders list, Safety safety) {
+  private Answer orders(OrderQuery.ListOrders list, Safety safety) {
     NavigableSet<Fact> own =
         ordersOfCustomer.getOrDefault(list.customerId(), new TreeSet<>(BY_TIME));
     if (list.cursor() != null || own.size() > list.limit()) {
@@ -152,11 +157,11 @@ final class CommittedOrders {
     }
     List<Order> newestFirst = new ArrayList<>();
     own.descendingSet().forEach(fact -> newestFirst.add(found(fact, safety).order()));
-    return new Answer.FoundOrders(new OrderPage(newestFirst, null));
+    return new OrderQuery.FoundOrders(new OrderPage(newestFirst, null));
   }
 
-  private Answer.FoundOrder found(Fact fact, Safety safety) {
-    Operation.PlaceOrder placed = (Operation.PlaceOrder) fact.operation.orElseThrow();
+  private OrderQuery.FoundOrder found(Fact fact, Safety safety) {
+    PlaceOrder placed = (PlaceOrder) fact.operation.orElseThrow();
     OrderStatus status = OrderStatus.PLACED;
     boolean isSettled = isSettled(fact, safety);
     List<Order.Event> events = new ArrayList<>();
@@ -171,14 +176,14 @@ final class CommittedOrders {
         status = status.join(AdjustReservation.CANCELLED);
         events.add(adjust.event());
       } else {
-        Operation.OrderCommand command = (Operation.OrderCommand) given.operation.get();
+        OrderCommand command = (OrderCommand) given.operation.get();
         status = status.join(command.target());
         events.add(command.event());
       }
     }
     Order order = Order.of(placed, status, isSettled, safety.durability, events).withLeft(left);
     // Only the customer sends queries here, and no delivery is claimed.
-    return new Answer.FoundOrder(order, status, placed.customerId(), List.of(Actor.CUSTOMER));
+    return new OrderQuery.FoundOrder(order, status, placed.customerId(), List.of(Actor.CUSTOMER));
   }
 
   private static boolean isSettled(Fact fact, Safety safety) {

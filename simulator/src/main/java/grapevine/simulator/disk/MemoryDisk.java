@@ -7,7 +7,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.answer.RowsInMemory;
-import grapevine.ordering.answer.UnansweredOrders.Unanswered;
+import grapevine.ordering.orders.UnansweredOrders.Unanswered;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.DurableState;

@@ -1,7 +1,7 @@
 package grapevine.simulator.disk;
 
 import grapevine.ordering.answer.QueryResult;
-import grapevine.ordering.answer.UnansweredOrders.Unanswered;
+import grapevine.ordering.orders.UnansweredOrders.Unanswered;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.Effect;

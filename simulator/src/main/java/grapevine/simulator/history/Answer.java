@@ -1,6 +1,6 @@
 package grapevine.simulator.history;
 
-import grapevine.ordering.OrderStatus;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.ArrayList;
 import java.util.BitSet;

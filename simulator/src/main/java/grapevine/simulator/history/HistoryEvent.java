@@ -1,6 +1,6 @@
 package grapevine.simulator.history;
 
-import grapevine.ordering.OrderStatus;
+import grapevine.ordering.orders.OrderStatus;
 import java.util.List;
 
 /** An event that a client sees: a request, an answer, or a token handed to another session. */

@@ -1,19 +1,19 @@
 package grapevine.simulator.history;
 
-import static grapevine.ordering.OrderStatus.ACCEPTED;
-import static grapevine.ordering.OrderStatus.CANCELLED_BY_CUSTOMER;
-import static grapevine.ordering.OrderStatus.CANCELLED_BY_OPERATOR;
-import static grapevine.ordering.OrderStatus.CANCELLED_BY_RESTAURANT;
-import static grapevine.ordering.OrderStatus.COMPLETED;
-import static grapevine.ordering.OrderStatus.DELIVERY_FAILED;
-import static grapevine.ordering.OrderStatus.EXPIRED;
-import static grapevine.ordering.OrderStatus.OUT_FOR_DELIVERY;
-import static grapevine.ordering.OrderStatus.PLACED;
-import static grapevine.ordering.OrderStatus.PREPARING;
-import static grapevine.ordering.OrderStatus.READY;
-import static grapevine.ordering.OrderStatus.REJECTED;
+import static grapevine.ordering.orders.OrderStatus.ACCEPTED;
+import static grapevine.ordering.orders.OrderStatus.CANCELLED_BY_CUSTOMER;
+import static grapevine.ordering.orders.OrderStatus.CANCELLED_BY_OPERATOR;
+import static grapevine.ordering.orders.OrderStatus.CANCELLED_BY_RESTAURANT;
+import static grapevine.ordering.orders.OrderStatus.COMPLETED;
+import static grapevine.ordering.orders.OrderStatus.DELIVERY_FAILED;
+import static grapevine.ordering.orders.OrderStatus.EXPIRED;
+import static grapevine.ordering.orders.OrderStatus.OUT_FOR_DELIVERY;
+import static grapevine.ordering.orders.OrderStatus.PLACED;
+import static grapevine.ordering.orders.OrderStatus.PREPARING;
+import static grapevine.ordering.orders.OrderStatus.READY;
+import static grapevine.ordering.orders.OrderStatus.REJECTED;
 
-import grapevine.ordering.OrderStatus;
+import grapevine.ordering.orders.OrderStatus;
 import java.util.List;
 
 /** Decides which of two statuses wins. Written separately, to check the real code against it. */

@@ -2,17 +2,21 @@ package grapevine.simulator.scenario;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.Actor;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
-import grapevine.ordering.NameKind;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.Query;
-import grapevine.ordering.QuotedLine;
-import grapevine.ordering.RaiseLevel;
 import grapevine.ordering.Service;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.RegisterName;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.LinkedHashMap;
@@ -62,7 +66,7 @@ final class Orders {
   }
 
   private static Operation place(String key, long pricePence, long atMillis) {
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         orderId(key),
         CUSTOMER,
         new Hash128(0, 1),
@@ -88,12 +92,12 @@ final class Orders {
 
   private static Operation command(String order, OrderCommandKind kind, long atMillis) {
     Actor by = kind == OrderCommandKind.CANCEL ? Actor.CUSTOMER : Actor.RESTAURANT;
-    return new Operation.OrderCommand(orderId(order), CUSTOMER, by, kind, null, atMillis);
+    return new OrderCommand(orderId(order), CUSTOMER, by, kind, null, atMillis);
   }
 
   /** Creates the forced update that registers a name. */
   Payload register(String name, String owner) {
-    return Payload.of(Json.bytes(new Operation.RegisterName(NameKind.ACCOUNT, name, name, owner)));
+    return Payload.of(Json.bytes(new RegisterName(NameKind.ACCOUNT, name, name, owner)));
   }
 
   /** Creates the forced update that raises the feature level. */
@@ -113,19 +117,19 @@ final class Orders {
 
   Payload query(String key) {
     keys.put(callId(key), key);
-    return Payload.of(Json.bytes(new Query.GetOrder(orderId(key), CUSTOMER)));
+    return Payload.of(Json.bytes(new OrderQuery.GetOrder(orderId(key), CUSTOMER)));
   }
 
   /** Returns the key of the order that a query asks for. */
   String keyOf(Payload query) {
-    Query.GetOrder asked = (Query.GetOrder) Json.read(query.bytes(), Query.class);
+    OrderQuery.GetOrder asked = (OrderQuery.GetOrder) Json.read(query.bytes(), Query.class);
     Hash128 hash = CanonicalHash.parseOrderId(asked.orderId()).orElseThrow();
     return keyOf(hash.toCallId());
   }
 
   String text(Payload payload) {
     Answer answer = Json.read(payload.bytes(), Answer.class);
-    if (answer instanceof Answer.FoundOrder found) {
+    if (answer instanceof OrderQuery.FoundOrder found) {
       return found.order().lines().get(0).name()
           + " "
           + found.exactStatus().name()

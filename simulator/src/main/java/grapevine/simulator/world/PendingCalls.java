@@ -1,6 +1,6 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.answer.UnansweredOrders.Unanswered;
+import grapevine.ordering.orders.UnansweredOrders.Unanswered;
 import grapevine.protocol.Input;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;

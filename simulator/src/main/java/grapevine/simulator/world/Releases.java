@@ -5,7 +5,7 @@ import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.LevelRise;
 import grapevine.ordering.Operation;
-import grapevine.ordering.RaiseLevel;
+import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.Input;
 import grapevine.protocol.LogRecord;

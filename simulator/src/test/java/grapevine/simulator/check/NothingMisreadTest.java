@@ -2,7 +2,7 @@ package grapevine.simulator.check;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.RaiseLevel;
+import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;

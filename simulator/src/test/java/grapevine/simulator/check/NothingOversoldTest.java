@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.AdjustReservation;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
-import grapevine.ordering.QuotedLine;
-import grapevine.ordering.Reserved;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.Reserved;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
@@ -33,8 +34,8 @@ class NothingOversoldTest {
   private static final ForcedResult SOLD_OUT = new ForcedResult.SoldOut("pie", 0);
 
   private final NothingOversold checker = new NothingOversold("pantry", new Amount(1, 1, 9));
-  private final Operation.PlaceOrder ann = order("ann");
-  private final Operation.PlaceOrder bob = order("bob");
+  private final PlaceOrder ann = order("ann");
+  private final PlaceOrder bob = order("bob");
   private long forced;
 
   @BeforeEach
@@ -88,14 +89,14 @@ class NothingOversoldTest {
   }
 
   private static AdjustReservation adjust(
-      Operation.PlaceOrder order, int turn, Reserved to, boolean mayCancel) {
+      PlaceOrder order, int turn, Reserved to, boolean mayCancel) {
     return new AdjustReservation(order.orderId(), turn, to, new TreeMap<>(), mayCancel, 1);
   }
 
-  private static Operation.PlaceOrder order(String customer) {
+  private static PlaceOrder order(String customer) {
     Hash128 hash = CanonicalHash.callId(customer, "pie");
     List<QuotedLine> lines = List.of(new QuotedLine("pie", "pie", 1, 500, 500, List.of()));
-    return new Operation.PlaceOrder(
+    return new PlaceOrder(
         CanonicalHash.orderId(hash),
         customer,
         hash,

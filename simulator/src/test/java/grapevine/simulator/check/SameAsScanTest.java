@@ -8,12 +8,14 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
-import grapevine.ordering.OrderMove;
-import grapevine.ordering.OrderStatus;
-import grapevine.ordering.Position;
-import grapevine.ordering.QuotedLine;
 import grapevine.ordering.Service;
 import grapevine.ordering.answer.RowsInMemory;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.places.Position;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState;
@@ -135,7 +137,7 @@ class SameAsScanTest {
     return record(
         new CallId(key.high(), key.low()),
         1,
-        new Operation.PlaceOrder(
+        new PlaceOrder(
             CanonicalHash.orderId(key),
             "ann",
             key,
@@ -163,7 +165,7 @@ class SameAsScanTest {
     return record(
         new CallId(0, callId),
         lamport,
-        new Operation.OrderCommand(ORDER, "ann", move.actor(), move.command(), null, atMillis));
+        new OrderCommand(ORDER, "ann", move.actor(), move.command(), null, atMillis));
   }
 
   private static LogRecord record(CallId callId, long lamport, Operation operation) {

@@ -6,10 +6,11 @@ import static grapevine.simulator.disk.Samples.OTHER;
 import static grapevine.simulator.disk.Samples.founders;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.ordering.Actor;
-import grapevine.ordering.OrderMove;
 import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryResult;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
@@ -217,11 +218,11 @@ class DiskAgreementTest {
 
   private void assertSameAnswers() {
     for (String customer : CUSTOMERS) {
-      assertSameAnswer(new Query.ListOrders(customer, Query.MAX_LIMIT, null));
+      assertSameAnswer(new OrderQuery.ListOrders(customer, Query.MAX_LIMIT, null));
       for (int read = 0; read < ORDERS_READ; read++) {
         // Half of these are orders that were moved, because a list does not show the exact status.
         String key = "k" + random.nextInt(read % 2 == 0 ? ORDERS_MOVED : KEYS);
-        assertSameAnswer(new Query.GetOrder(Samples.orderId(key), customer));
+        assertSameAnswer(new OrderQuery.GetOrder(Samples.orderId(key), customer));
       }
     }
   }

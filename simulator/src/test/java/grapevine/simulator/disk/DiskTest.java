@@ -13,10 +13,10 @@ import static grapevine.simulator.disk.Samples.valueAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import grapevine.ordering.Actor;
-import grapevine.ordering.OrderCommandKind;
-import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryResult;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
@@ -151,7 +151,7 @@ class DiskTest {
     try (Disk disk = kind.newDisk(parent);
         OpenDisk process = disk.open()) {
       LogRecord record = record(ME, 1, "a", 7, place("a", 900));
-      Payload query = Samples.query(new Query.GetOrder(Samples.orderId("a"), CUSTOMER));
+      Payload query = Samples.query(new OrderQuery.GetOrder(Samples.orderId("a"), CUSTOMER));
       append(process, record);
       process.journal().save(List.of(), valueAt(VectorTimestamp.of(record.dot()), 7));
       QueryResult before = process.answer(query);
@@ -232,7 +232,7 @@ class DiskTest {
       append(process, record(ME, 1, "a", 1, place("a", 900)));
       append(process, record(ME, 2, "b", 2, place("b", 900)));
       process.journal().commit();
-      Payload query = Samples.query(new Query.ListOrders(CUSTOMER, 1, null));
+      Payload query = Samples.query(new OrderQuery.ListOrders(CUSTOMER, 1, null));
       assertThatThrownBy(() -> process.answer(query))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("limit of 1");

@@ -2,13 +2,15 @@ package grapevine.simulator.disk;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
-import grapevine.ordering.Actor;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Operation;
-import grapevine.ordering.OrderCommandKind;
 import grapevine.ordering.Query;
-import grapevine.ordering.QuotedLine;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
@@ -56,7 +58,7 @@ final class Samples {
     QuotedLine line = new QuotedLine("i1", "Margherita", 1, totalPence, totalPence, List.of());
     return Payload.of(
         Json.bytes(
-            new Operation.PlaceOrder(
+            new PlaceOrder(
                 orderId(key),
                 customer,
                 new Hash128(1, totalPence),
@@ -86,8 +88,7 @@ final class Samples {
 
   static Payload command(String orderKey, Actor by, OrderCommandKind kind, long atMillis) {
     return Payload.of(
-        Json.bytes(
-            new Operation.OrderCommand(orderId(orderKey), CUSTOMER, by, kind, null, atMillis)));
+        Json.bytes(new OrderCommand(orderId(orderKey), CUSTOMER, by, kind, null, atMillis)));
   }
 
   static LogRecord record(MemberId origin, long n, String key, long lamport, Payload operation) {
@@ -124,6 +125,6 @@ final class Samples {
   }
 
   static String getOrder(OpenDisk disk, String key) {
-    return disk.answer(query(new Query.GetOrder(orderId(key), CUSTOMER))).answer().toString();
+    return disk.answer(query(new OrderQuery.GetOrder(orderId(key), CUSTOMER))).answer().toString();
   }
 }

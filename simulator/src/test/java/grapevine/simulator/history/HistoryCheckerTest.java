@@ -1,9 +1,9 @@
 package grapevine.simulator.history;
 
-import static grapevine.ordering.OrderStatus.ACCEPTED;
-import static grapevine.ordering.OrderStatus.CANCELLED_BY_CUSTOMER;
-import static grapevine.ordering.OrderStatus.PLACED;
-import static grapevine.ordering.OrderStatus.PREPARING;
+import static grapevine.ordering.orders.OrderStatus.ACCEPTED;
+import static grapevine.ordering.orders.OrderStatus.CANCELLED_BY_CUSTOMER;
+import static grapevine.ordering.orders.OrderStatus.PLACED;
+import static grapevine.ordering.orders.OrderStatus.PREPARING;
 import static grapevine.simulator.history.Story.placed;
 import static grapevine.simulator.history.Story.seen;
 import static org.assertj.core.api.Assertions.assertThat;

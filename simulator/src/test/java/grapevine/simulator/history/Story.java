@@ -1,6 +1,6 @@
 package grapevine.simulator.history;
 
-import grapevine.ordering.OrderStatus;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.history.HistoryEvent.AtTheEnd;
 import grapevine.simulator.history.HistoryEvent.Completed;
 import grapevine.simulator.history.HistoryEvent.HandedOver;

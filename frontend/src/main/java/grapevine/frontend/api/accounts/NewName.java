@@ -1,0 +1,81 @@
+package grapevine.frontend.api.accounts;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.http.Failures;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.UniqueName;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Finds the key under which a new name is registered. Names that read alike, such as "Café" and
+ * "cafe", have the same key, so the forced sequence gives them to only one owner.
+ *
+ * <p>The first release has registered "Café" under "café". Such a name is looked up here before a
+ * new one is registered. No new one can appear in between, because a front end uses the old keys
+ * only until the whole cluster has this release. So a race remains only with a front end that has
+ * not heard of the new feature level yet. Old names that belong to no account cannot be listed, so
+ * only the same spelling finds them.
+ */
+final class NewName {
+  /** A page looks at 2,000 accounts. */
+  private static final int PAGES_MAX = 100;
+
+  private NewName() {}
+
+  /**
+   * @param owner who registers the name; a retry finds it registered already
+   */
+  static CompletableFuture<String> key(
+      ClusterCall call, NameKind kind, UniqueName name, String owner) {
+    if (call.level() == FeatureLevel.FIRST) {
+      return CompletableFuture.completedFuture(name.key());
+    }
+    return call.ask(new AccountQuery.GetName(kind, name.shown()))
+        .thenCompose(
+            seen -> {
+              requireFree(seen.answer().owner(), owner);
+              return kind == NameKind.ACCOUNT
+                  ? requireNoAccount(call, name, owner, null, 1)
+                  : CompletableFuture.completedFuture(null);
+            })
+        .handle(
+            (free, failure) -> {
+              if (failure != null) {
+                requireUnanswered(Failures.toProblem(failure));
+              }
+              return name.alike();
+            });
+  }
+
+  /** Without an answer, the forced sequence still knows all names that this release registers. */
+  private static void requireUnanswered(Problem problem) {
+    if (!problem.code().isRetryable()) {
+      throw problem.refused();
+    }
+  }
+
+  /** No name has a * or ?, so as a pattern it matches only names that read alike. */
+  private static CompletableFuture<Void> requireNoAccount(
+      ClusterCall call, UniqueName name, String owner, String cursor, int pages) {
+    return call.ask(new AccountQuery.ListAccounts(name.shown(), 1, cursor))
+        .thenCompose(
+            seen -> {
+              AccountQuery.FoundAccounts found = seen.answer();
+              found.page().items().forEach(account -> requireFree(account.id(), owner));
+              String next = found.page().nextCursor();
+              return next == null || pages == PAGES_MAX
+                  ? CompletableFuture.completedFuture(null)
+                  : requireNoAccount(call, name, owner, next, pages + 1);
+            });
+  }
+
+  private static void requireFree(String knownOwner, String owner) {
+    if (knownOwner != null && !knownOwner.equals(owner)) {
+      throw Problem.of(ProblemCode.NAME_TAKEN).refused();
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package grapevine.frontend.api.accounts;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.restaurants.RestaurantApi;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/** {@code PUT /v1/restaurants/{id}/owner}: operators give a restaurant to an account. */
+public final class OwnerApi {
+  private final CallHandler calls;
+  private final OperatorRights operators;
+  private final LongSupplier nowMillis;
+
+  public OwnerApi(CallHandler calls, OperatorRights operators, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.operators = operators;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router.put("/v1/restaurants/{id}/owner", this::give);
+  }
+
+  /** Null removes the owner; the field is required. */
+  record OwnerRequest(@JsonProperty(required = true) String account) {
+    OwnerRequest {
+      Bounds.optional("account", account, Bounds.NAME_CHARS);
+    }
+  }
+
+  private CompletableFuture<Reply> give(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
+    return calls.answerFirst(
+        request,
+        key,
+        call -> {
+          operators.require(call);
+          OwnerRequest body = JsonBody.read(request, OwnerRequest.class);
+          String restaurantId = RestaurantApi.restaurantId(request);
+          return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, nowMillis.getAsLong()))
+              .thenCompose(known -> account(call, body))
+              .thenCompose(account -> give(call, key, body, restaurantId, account));
+        });
+  }
+
+  private static CompletableFuture<Optional<Account>> account(ClusterCall call, OwnerRequest body) {
+    return body.account() == null
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : AccountApi.find(call, body.account())
+            .thenApply(found -> Optional.of(requireRestaurants(found)));
+  }
+
+  private static Account requireRestaurants(Optional<Account> found) {
+    Account account =
+        found
+            .filter(known -> !known.deleted())
+            .orElseThrow(() -> Problem.of(ProblemCode.ACCOUNT_UNKNOWN).refused());
+    if (account.role() != Role.RESTAURANT) {
+      throw Problem.of(
+              ProblemCode.FIELD_INVALID,
+              "Only an account with the role RESTAURANT can own a restaurant.")
+          .with("pointer", "/account")
+          .refused();
+    }
+    return account;
+  }
+
+  private static CompletableFuture<Reply> give(
+      ClusterCall call,
+      IdempotencyKey key,
+      OwnerRequest body,
+      String restaurantId,
+      Optional<Account> account) {
+    String accountId = account.map(Account::id).orElse(null);
+    return ForcedCall.decide(
+        call,
+        key,
+        body,
+        new GiveRestaurant(restaurantId, accountId),
+        () -> Reply.json(200, given(restaurantId, account)));
+  }
+
+  private static Map<String, Object> given(String restaurantId, Optional<Account> account) {
+    Map<String, Object> given = new LinkedHashMap<>();
+    given.put("restaurantId", restaurantId);
+    given.put("owner", account.map(AccountApi::shown).orElse(null));
+    return given;
+  }
+}

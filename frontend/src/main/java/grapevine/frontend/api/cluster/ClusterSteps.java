@@ -1,0 +1,110 @@
+package grapevine.frontend.api.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.frontend.api.Futures;
+import grapevine.frontend.cluster.FrontEndLoop;
+import grapevine.frontend.cluster.ReplicaPort;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Rfc3339;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * The newest messages and records of all replica managers, at {@code /v1/cluster/steps}, for the
+ * live view's space-time diagram. An update is named by a part of its order id, which shows the
+ * diagram's readers their own orders and is of no other use. Thread-safe.
+ */
+public final class ClusterSteps {
+  private static final String PATH = "/internal/steps";
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
+
+  /** All readers get the same answer for so long, so that many of them cost no more than one. */
+  private static final long KEPT_MILLIS = 400;
+
+  private static final int TAG_FROM = 2;
+  private static final int TAG_TO = 10;
+
+  private final FrontEndLoop loop;
+  private final ClusterFeed feed;
+  private final LongSupplier nowMillis;
+  private Asked last = new Asked(Long.MIN_VALUE, null);
+
+  private record Asked(long atMillis, CompletableFuture<Reply> answer) {}
+
+  /** The steps are empty if the replica manager does not answer, or has an older release. */
+  private record Of(String name, List<JsonNode> steps) {}
+
+  private record Steps(String at, List<Of> replicaManagers) {}
+
+  public ClusterSteps(FrontEndLoop loop, ClusterFeed feed, LongSupplier nowMillis) {
+    this.loop = loop;
+    this.feed = feed;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router.getOpen("/v1/cluster/steps", this::answer);
+  }
+
+  private synchronized CompletableFuture<Reply> answer(ApiRequest request) {
+    request.parameters().requireOnly(List.of());
+    long now = nowMillis.getAsLong();
+    if (last.answer == null || Math.abs(now - last.atMillis) >= KEPT_MILLIS) {
+      last = new Asked(now, ask());
+    }
+    return last.answer.copy();
+  }
+
+  private CompletableFuture<Reply> ask() {
+    return loop.view()
+        .thenCompose(
+            view ->
+                Futures.all(view.replicas().stream().map(replica -> ask(replica.name())).toList()))
+        .thenApply(
+            found -> Reply.json(200, new Steps(Rfc3339.ofMillis(nowMillis.getAsLong()), found)));
+  }
+
+  private CompletableFuture<Of> ask(String name) {
+    String url = feed.urlOf(name);
+    if (url.isEmpty()) {
+      return CompletableFuture.completedFuture(new Of(name, List.of()));
+    }
+    return feed.port()
+        .get(url, PATH, ANSWER_MAX)
+        .thenApply(answer -> stepsOf(name, answer))
+        .exceptionally(failure -> new Of(name, List.of()));
+  }
+
+  private static Of stepsOf(String name, ReplicaPort.Answer answer) {
+    List<JsonNode> steps = new ArrayList<>();
+    if (answer.status() == 200
+        && Json.read(answer.body(), JsonNode.class) instanceof ObjectNode page
+        && page.path("name").asText().equals(name)
+        && page.path("steps") instanceof ArrayNode found) {
+      for (JsonNode step : found) {
+        tag(step);
+        step.path("records").forEach(ClusterSteps::tag);
+        steps.add(step);
+      }
+    }
+    return new Of(name, steps);
+  }
+
+  /** Replaces a call id, from which the order id can be made, by a part of the order id. */
+  private static void tag(JsonNode named) {
+    if (named instanceof ObjectNode object && object.has("update")) {
+      String orderId = CanonicalHash.orderId(Hash128.ofHex(object.get("update").asText()));
+      object.put("update", orderId.substring(TAG_FROM, TAG_TO));
+    }
+  }
+}

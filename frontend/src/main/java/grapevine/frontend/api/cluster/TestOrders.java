@@ -1,0 +1,85 @@
+package grapevine.frontend.api.cluster;
+
+import grapevine.common.Hash128;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.orders.PlaceOrderApi;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Service;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * {@code POST /v1/cluster/test-orders}: an order like any other, but at a restaurant that does not
+ * exist. So no kitchen sees it, and it counts in nobody's takings. It ends by itself, as every
+ * order does that no restaurant answers.
+ */
+public final class TestOrders {
+  /** No restaurant can have this id: theirs are in the catalogue or begin with a prefix. */
+  static final String RESTAURANT = "test-order";
+
+  private static final String NAME = "Test order";
+  private static final Hash128 REQUEST = Hash128.of("grapevine/test-order/1");
+
+  private final CallHandler calls;
+  private final LongSupplier nowMillis;
+
+  /** The body has no fields yet. */
+  record Empty() {}
+
+  public TestOrders(CallHandler calls, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router.post("/v1/cluster/test-orders", this::place);
+  }
+
+  private CompletableFuture<Reply> place(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.of(request);
+    return calls.answerFirst(
+        request,
+        key,
+        call -> {
+          var unused = JsonBody.read(request, Empty.class);
+          Hash128 callId = call.callId(key);
+          PlaceOrder facts = facts(callId, call.customer().id());
+          return call.update(callId, REQUEST, facts)
+              .thenCompose(
+                  done -> PlaceOrderApi.conclude(call, facts, done.known(), done.durability()));
+        });
+  }
+
+  private PlaceOrder facts(Hash128 callId, String customerId) {
+    return new PlaceOrder(
+        CanonicalHash.orderId(callId),
+        customerId,
+        REQUEST,
+        nowMillis.getAsLong(),
+        RESTAURANT,
+        NAME,
+        Service.COLLECTION,
+        null,
+        List.of(new QuotedLine("nothing", "Nothing", 1, 0, 0, List.of())),
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+}

@@ -1,0 +1,60 @@
+package grapevine.frontend.api.messages;
+
+import grapevine.common.Hash128;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.Posts;
+import grapevine.frontend.http.Reply;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.messages.Message;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.ThreadKind;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/** Sends a message: the last step of every request that does. */
+final class SendMessage {
+  private final LongSupplier nowMillis;
+
+  SendMessage(LongSupplier nowMillis) {
+    this.nowMillis = nowMillis;
+  }
+
+  /**
+   * Where a message goes. {@link PostMessage} explains the fields.
+   *
+   * @param as the role in which the sender writes
+   */
+  record Address(ThreadKind kind, String thread, String inbox, String about, Role as) {
+    static Address broadcast(String inbox, String about, Role as) {
+      return new Address(ThreadKind.BROADCAST, inbox, inbox, about, as);
+    }
+  }
+
+  /**
+   * @param body the parsed body; a retry must have an equal one
+   */
+  CompletableFuture<Reply> send(
+      ClusterCall call, IdempotencyKey key, Object body, String text, Address to) {
+    Hash128 callId = call.callId(key);
+    PostMessage facts =
+        new PostMessage(
+            to.kind(),
+            to.thread(),
+            to.inbox(),
+            to.about(),
+            Posts.author(call),
+            to.as(),
+            text,
+            nowMillis.getAsLong());
+    return Posts.post(
+        call,
+        key,
+        body,
+        facts,
+        Message.of(callId, facts),
+        new MessageQuery.GetMessage(Message.idOf(callId)),
+        answer -> answer.message());
+  }
+}

@@ -1,0 +1,25 @@
+package grapevine.frontend.api.messages;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.ordering.messages.Message;
+import grapevine.ordering.messages.MessagePage;
+import grapevine.ordering.text.AllergyWords;
+import java.util.List;
+
+/**
+ * A message about an order, as those who cook and carry it get it.
+ *
+ * @param mentionsAllergy whether the text may speak of an allergy
+ */
+record ShownMessage(@JsonUnwrapped Message message, boolean mentionsAllergy) {
+  /** A page of a list. */
+  record Page(List<ShownMessage> items, String nextCursor) {}
+
+  static Page of(MessagePage page) {
+    return new Page(
+        page.items().stream()
+            .map(message -> new ShownMessage(message, AllergyWords.isIn(message.text())))
+            .toList(),
+        page.nextCursor());
+  }
+}

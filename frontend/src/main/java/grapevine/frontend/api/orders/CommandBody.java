@@ -1,0 +1,98 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.OrderCommandKind;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+
+/**
+ * The body of a command for an order. Each command accepts only the fields that it uses.
+ *
+ * @param body the parsed body; a retry must have an equal one
+ * @param reason null if none was given
+ * @param readyAtMillis null if none was given
+ */
+public record CommandBody(Object body, String reason, Long readyAtMillis) {
+  static final Duration READY_MAX = Duration.ofHours(4);
+
+  private static final String READY_AT = "/readyAt";
+
+  record Reason(String reason) {
+    Reason {
+      Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
+    }
+  }
+
+  record ReadyAt(String readyAt) {}
+
+  public record NoFields() {}
+
+  static CommandBody of(ApiRequest request, OrderCommandKind kind) {
+    return switch (kind) {
+      case CANCEL -> withReason(JsonBody.readOr(request, Reason.class, new Reason(null)));
+      case REJECT, FAIL -> {
+        Reason sent = JsonBody.readOr(request, Reason.class, new Reason(null));
+        CommandBody body = withReason(sent);
+        body.requireReason();
+        yield body;
+      }
+      case ACCEPT -> {
+        ReadyAt sent = JsonBody.readOr(request, ReadyAt.class, new ReadyAt(null));
+        yield new CommandBody(sent, null, sent.readyAt() == null ? null : parsed(sent.readyAt()));
+      }
+      case DELAY -> {
+        ReadyAt sent = JsonBody.readOr(request, ReadyAt.class, new ReadyAt(null));
+        if (sent.readyAt() == null) {
+          throw invalid(READY_AT, "readyAt is required: the time when the order will be ready.");
+        }
+        yield new CommandBody(sent, null, parsed(sent.readyAt()));
+      }
+      case EXPIRE, DECLINE, PREPARE, READY, PICK_UP, DELIVER, COLLECT ->
+          new CommandBody(JsonBody.readOr(request, NoFields.class, new NoFields()), null, null);
+    };
+  }
+
+  void requireReason() {
+    if (reason == null || reason.isBlank()) {
+      throw invalid("/reason", "reason is required; the customer will read it.");
+    }
+  }
+
+  /**
+   * Checks the time of a new command. Retries are not checked, because by then the time may have
+   * passed.
+   *
+   * @param wantedAt when the customer wants the order, in RFC 3339; null for as soon as possible
+   */
+  void requireReadySoon(long nowMillis, String wantedAt) {
+    long from = wantedAt == null ? nowMillis : Math.max(nowMillis, Rfc3339.toMillis(wantedAt));
+    boolean isSoon =
+        readyAtMillis == null
+            || (readyAtMillis > nowMillis && readyAtMillis <= from + READY_MAX.toMillis());
+    if (!isSoon) {
+      throw invalid(READY_AT, "readyAt must be within the next " + READY_MAX.toHours() + " hours.");
+    }
+  }
+
+  private static CommandBody withReason(Reason sent) {
+    return new CommandBody(sent, sent.reason(), null);
+  }
+
+  private static long parsed(String readyAt) {
+    try {
+      return Rfc3339.toMillis(readyAt);
+    } catch (DateTimeParseException e) {
+      throw invalid(READY_AT, "readyAt must be a time such as 2026-11-21T14:33:50Z.");
+    }
+  }
+
+  private static RequestRefused invalid(String pointer, String detail) {
+    return Problem.of(ProblemCode.FIELD_INVALID, detail).with("pointer", pointer).refused();
+  }
+}

@@ -1,0 +1,207 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.common.Json;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.Timing;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.CommandRuling;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderMove.Verdict;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * {@code POST /v1/orders/{id}/{command}}: changes the status of an order, for its customer,
+ * restaurant or courier. {@link CommandRuling} decides by the order's status whether the command is
+ * allowed. A concurrent command may still win, so the answer says {@code "settled":false}.
+ */
+final class CommandOrder {
+  private final CallHandler calls;
+  private final LongSupplier nowMillis;
+
+  CommandOrder(CallHandler calls, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.nowMillis = nowMillis;
+  }
+
+  private record Command(
+      String orderId, OrderCommandKind kind, CommandBody body, IdempotencyKey key) {}
+
+  void addTo(Router router) {
+    for (OrderCommandKind kind : OrderCommandKind.values()) {
+      if (OrderCommandKind.ofWord(kind.word()).isPresent()) {
+        router.post("/v1/orders/{id}/" + kind.word(), request -> answer(request, kind));
+      }
+    }
+  }
+
+  private CompletableFuture<Reply> answer(ApiRequest request, OrderCommandKind kind) {
+    IdempotencyKey key = IdempotencyKey.of(request);
+    return calls.answer(
+        request,
+        call -> {
+          CommandBody body = CommandBody.of(request, kind);
+          Command command = new Command(OrderApi.requireId(request), kind, body, key);
+          OrderQuery.GetOrder order =
+              new OrderQuery.GetOrder(command.orderId, call.customer().viewer());
+          return ReadRetry.ask(
+                  call, order, found -> ruling(call, kind, found).verdict() == Verdict.TOO_EARLY)
+              .thenCompose(seen -> decide(call, command, seen));
+        });
+  }
+
+  private CompletableFuture<Reply> decide(
+      ClusterCall call, Command command, Seen<OrderQuery.FoundOrder> seen) {
+    OrderQuery.FoundOrder found = seen.answer();
+    Order order = found.order();
+    if (isDeclined(command.kind, found)) {
+      Command decline =
+          new Command(command.orderId, OrderCommandKind.DECLINE, command.body, command.key);
+      return decide(call, decline, seen);
+    }
+    CommandRuling ruling = ruling(call, command.kind, found);
+    return switch (ruling.verdict()) {
+      case LEGAL ->
+          isDelayKnown(command, order)
+              ? unchanged(order, seen)
+              : make(call, command, found, ruling.by());
+      case ALREADY_DONE -> unchanged(order, seen);
+      case TOO_EARLY -> throw tooEarly(order, first(command.kind, ruling.by()));
+      case ILLEGAL_MOVE -> throw refusal(ProblemCode.ILLEGAL_MOVE, order);
+      case TOO_LATE_TO_CANCEL -> throw refusal(ProblemCode.TOO_LATE_TO_CANCEL, order);
+      case NOT_ALLOWED -> throw refusal(ProblemCode.NOT_ALLOWED, order);
+    };
+  }
+
+  private static CommandRuling ruling(
+      ClusterCall call, OrderCommandKind kind, OrderQuery.FoundOrder found) {
+    return CommandRuling.of(
+        found.exactStatus(), found.order().service(), kind, actors(call, found));
+  }
+
+  /** Replica managers do not name operators, because earlier releases could not read the answer. */
+  private static List<Actor> actors(ClusterCall call, OrderQuery.FoundOrder found) {
+    List<Actor> actors = new ArrayList<>(found.actors());
+    if (call.customer().viewer().is(Role.OPERATOR)) {
+      actors.add(Actor.OPERATOR);
+    }
+    return actors;
+  }
+
+  /**
+   * Whether a customer cancels who may still do so, because the kitchen has shortened the order.
+   */
+  private static boolean isDeclined(OrderCommandKind kind, OrderQuery.FoundOrder found) {
+    Verdict verdict =
+        OrderMove.judge(
+            found.exactStatus(), found.order().service(), OrderCommandKind.DECLINE, Actor.CUSTOMER);
+    return kind == OrderCommandKind.CANCEL
+        && found.actors().contains(Actor.CUSTOMER)
+        && found.order().wasShortened()
+        && (verdict == Verdict.LEGAL || verdict == Verdict.ALREADY_DONE);
+  }
+
+  /** A delay does not change the status, so a repeated one is recognised by its time. */
+  private static boolean isDelayKnown(Command command, Order order) {
+    return command.kind == OrderCommandKind.DELAY
+        && Rfc3339.ofMillis(command.body.readyAtMillis()).equals(order.readyAt());
+  }
+
+  private static CompletableFuture<Reply> unchanged(Order order, Seen<OrderQuery.FoundOrder> seen) {
+    return CompletableFuture.completedFuture(
+        Reply.json(200, ShownOrder.of(order, seen.durability())));
+  }
+
+  private CompletableFuture<Reply> make(
+      ClusterCall call, Command command, OrderQuery.FoundOrder found, Actor by) {
+    long now = nowMillis.getAsLong();
+    command.body.requireReadySoon(now, found.order().wantedAt());
+    if (by == Actor.OPERATOR) {
+      command.body.requireReason();
+    }
+    OrderCommand facts =
+        new OrderCommand(
+            command.orderId,
+            found.customerId(),
+            by,
+            command.kind,
+            command.body.reason(),
+            now,
+            command.body.readyAtMillis(),
+            dueAt(command.kind, found.order(), now));
+    return call.update(
+            call.callId(command.key),
+            CanonicalHash.requestHash(
+                OrderApi.pathOf(command.orderId) + "/" + command.kind.word(),
+                Json.bytes(command.body.body())),
+            facts)
+        .thenCompose(
+            acknowledged -> {
+              Reply reply =
+                  Reply.json(
+                      200, ShownOrder.changed(after(found, facts), acknowledged.durability()));
+              return facts.target().isLost()
+                  ? GivingBack.of(call, command.orderId).thenApply(done -> reply)
+                  : CompletableFuture.completedFuture(reply);
+            });
+  }
+
+  private static OrderStatus first(OrderCommandKind kind, Actor by) {
+    return OrderMove.of(kind, by).map(OrderMove::first).orElse(OrderStatus.ACCEPTED);
+  }
+
+  /**
+   * @param first the status from which on the command is possible
+   */
+  static RuntimeException tooEarly(Order order, OrderStatus first) {
+    String detail =
+        "It is too early for this. The order is %s, and has to be %s first."
+            .formatted(order.status(), first.publicName());
+    return Problem.of(ProblemCode.ILLEGAL_MOVE, detail)
+        .with("orderStatus", order.status())
+        .refused();
+  }
+
+  static RuntimeException refusal(ProblemCode code, Order order) {
+    return Problem.of(code).with("orderStatus", order.status()).refused();
+  }
+
+  /** Couriers need not see an order for later as soon as it is accepted. */
+  private static Long dueAt(OrderCommandKind kind, Order order, long nowMillis) {
+    Timing timing = Timing.placed(order.arrival(), order.wantedAt(), nowMillis);
+    return kind == OrderCommandKind.ACCEPT && timing != null ? timing.dueAtMillis() : null;
+  }
+
+  private static Order after(OrderQuery.FoundOrder found, OrderCommand facts) {
+    OrderStatus status = found.exactStatus().join(facts.target());
+    Order before = found.order();
+    Order after = before.after(status, facts.event());
+    Timing timing = Timing.placed(before.arrival(), before.wantedAt(), facts.atMillis());
+    boolean isMoved =
+        status.isFinal() || facts.kind().isMilestone() || facts.readyAtMillis() != null;
+    if (timing != null && isMoved) {
+      after = after.withArrival(timing.arrival(status, facts.atMillis(), facts.readyAtMillis()));
+    }
+    return facts.readyAtMillis() == null
+        ? after
+        : after.withReadyAt(Rfc3339.ofMillis(facts.readyAtMillis()));
+  }
+}

@@ -1,0 +1,47 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads all open orders of a restaurant, also those for later. The caller checks the rights. */
+final class OpenOrders {
+  /** Who has the cluster's credential may run a restaurant, but has no account to ask with. */
+  static final Viewer CHECKED = new Viewer("operator", "operator", Role.OPERATOR);
+
+  /** Of a restaurant with more open orders, those that are due last are read. */
+  private static final int ORDERS_MAX = 20_000;
+
+  private OpenOrders() {}
+
+  /** {@link ClusterCall#ask} before a change, and {@link ClusterCall#readBack} after it. */
+  interface Asking {
+    CompletableFuture<Seen<OrderQuery.FoundOrders>> ask(OrderQuery.ListInbox query);
+  }
+
+  static CompletableFuture<List<Order>> of(String restaurantId, Asking asking) {
+    return read(restaurantId, asking, null, new ArrayList<>());
+  }
+
+  private static CompletableFuture<List<Order>> read(
+      String restaurantId, Asking asking, String cursor, List<Order> found) {
+    return asking
+        .ask(new OrderQuery.ListInbox(restaurantId, CHECKED, true, Query.MAX_LIMIT, cursor))
+        .thenCompose(
+            seen -> {
+              OrderPage page = seen.answer().page();
+              found.addAll(page.items());
+              return page.nextCursor() == null || found.size() >= ORDERS_MAX
+                  ? CompletableFuture.completedFuture(found)
+                  : read(restaurantId, asking, page.nextCursor(), found);
+            });
+  }
+}

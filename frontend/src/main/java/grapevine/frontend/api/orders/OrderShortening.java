@@ -1,0 +1,123 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.common.Json;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.ShortenOrder;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * {@code POST /v1/orders/{id}/shorten}: the kitchen takes dishes off an accepted order because they
+ * have run out.
+ */
+final class OrderShortening {
+  private static final Set<OrderStatus> FROM =
+      EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING);
+
+  private final CallHandler calls;
+  private final LongSupplier nowMillis;
+
+  OrderShortening(CallHandler calls, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.nowMillis = nowMillis;
+  }
+
+  /**
+   * @param lines how many are left of each line that becomes shorter
+   */
+  record Body(List<ShortenOrder.Left> lines, String reason) {
+    Body {
+      if (lines == null || lines.isEmpty()) {
+        throw new IllegalArgumentException("lines is required: what is left of which line");
+      }
+      Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
+    }
+
+    Map<Integer, Integer> left() {
+      return lines.stream()
+          .collect(
+              Collectors.toMap(ShortenOrder.Left::line, ShortenOrder.Left::quantity, Math::min));
+    }
+  }
+
+  CompletableFuture<Reply> answer(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.of(request);
+    return calls.answer(
+        request,
+        call -> {
+          Body body = JsonBody.read(request, Body.class);
+          OrderQuery.GetOrder order =
+              new OrderQuery.GetOrder(OrderApi.requireId(request), call.customer().viewer());
+          return ReadRetry.ask(call, order, found -> found.exactStatus() == OrderStatus.PLACED)
+              .thenCompose(seen -> shorten(call, key, body, seen));
+        });
+  }
+
+  private CompletableFuture<Reply> shorten(
+      ClusterCall call, IdempotencyKey key, Body body, Seen<OrderQuery.FoundOrder> seen) {
+    OrderQuery.FoundOrder found = seen.answer();
+    Order order = found.order();
+    if (!found.actors().contains(Actor.RESTAURANT)) {
+      throw CommandOrder.refusal(ProblemCode.NOT_ALLOWED, order);
+    }
+    requireLines(body, order);
+    Order after = order.withLeft(body.left());
+    if (after.lines().equals(order.lines())) {
+      return CompletableFuture.completedFuture(
+          Reply.json(200, ShownOrder.of(order, seen.durability())));
+    }
+    if (!FROM.contains(found.exactStatus())) {
+      throw found.exactStatus() == OrderStatus.PLACED
+          ? CommandOrder.tooEarly(order, OrderStatus.ACCEPTED)
+          : CommandOrder.refusal(ProblemCode.ILLEGAL_MOVE, order);
+    }
+    if (after.subtotalPence() == 0) {
+      throw invalid("Nothing would be left of the order. Cancel it instead.");
+    }
+    ShortenOrder facts =
+        new ShortenOrder(order.id(), body.lines(), body.reason(), nowMillis.getAsLong());
+    return call.update(
+            call.callId(key),
+            CanonicalHash.requestHash(OrderApi.pathOf(order.id()) + "/shorten", Json.bytes(body)),
+            facts)
+        .thenApply(
+            acknowledged ->
+                Reply.json(
+                    200,
+                    ShownOrder.changed(
+                        after.after(found.exactStatus(), facts.event()),
+                        acknowledged.durability())));
+  }
+
+  private static void requireLines(Body body, Order order) {
+    for (ShortenOrder.Left left : body.lines()) {
+      if (left.line() >= order.lines().size()) {
+        throw invalid("The order has no line " + left.line() + ". The first one is line 0.");
+      }
+    }
+  }
+
+  private static RequestRefused invalid(String detail) {
+    return Problem.of(ProblemCode.FIELD_INVALID, detail).with("pointer", "/lines").refused();
+  }
+}

@@ -1,0 +1,214 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ForcedRefusals;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.orders.PricedBaskets.Priced;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Quote;
+import grapevine.ordering.orders.QuoteIssue.Code;
+import grapevine.ordering.places.Position;
+import grapevine.protocol.Token;
+import grapevine.protocol.VectorTimestamp;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * {@code POST /v1/orders} in two steps. First a query prices the basket, unless it was priced a
+ * moment ago. It also finds the order if an earlier try has placed it. Then an update places the
+ * order with these prices.
+ *
+ * <p>Everything is checked between the two steps (R6b), except limited portions and vouchers. Those
+ * are checked in the forced sequence.
+ */
+public final class PlaceOrderApi {
+  private static final String REPLAYED = "Idempotent-Replayed";
+
+  private final CallHandler calls;
+  private final LongSupplier nowMillis;
+  private final PricedBaskets pricedBaskets = new PricedBaskets();
+
+  PlaceOrderApi(CallHandler calls, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.nowMillis = nowMillis;
+  }
+
+  CompletableFuture<Reply> answer(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.of(request);
+    return calls.answerFirst(request, key, call -> place(call, key));
+  }
+
+  private CompletableFuture<Reply> place(ClusterCall call, IdempotencyKey key) {
+    OrderRequest request = JsonBody.read(call.request(), OrderRequest.class);
+    OrderRules.require(request);
+    int level = request.toQuoteRequest().level();
+    return level <= call.level()
+        ? place(call, key, request)
+        : call.whenOn(level).thenCompose(ready -> place(call, key, request));
+  }
+
+  private CompletableFuture<Reply> place(
+      ClusterCall call, IdempotencyKey key, OrderRequest request) {
+    Placement placement = Placement.of(call, key, request, nowMillis.getAsLong());
+    Token token = call.token().orElse(Token.EMPTY);
+    Optional<Priced> known =
+        pricedBaskets
+            .find(placement.basket(), token, calls.forcedSeen(), placement.atMillis())
+            .filter(priced -> isPriceAgreed(request, priced.quote()));
+    if (known.isPresent()) {
+      return update(
+          call, placement, known.get().quote(), known.get().restaurantName(), known.get().pickUp());
+    }
+    return call.ask(placement.toQuery(false))
+        .thenCompose(seen -> checkPrice(call, placement, seen));
+  }
+
+  private CompletableFuture<Reply> checkPrice(
+      ClusterCall call, Placement placement, Seen<OrderQuery.Prepared> seen) {
+    OrderQuery.Prepared prepared = seen.answer();
+    if (prepared.quote() != null && !prepared.mustBeForced()) {
+      VectorTimestamp shown = call.token().orElse(Token.EMPTY).vector();
+      pricedBaskets.put(
+          placement.basket(),
+          new Priced(
+              prepared.quote(),
+              prepared.restaurantName(),
+              prepared.pickUp(),
+              shown,
+              placement.atMillis()));
+    }
+    boolean isNew = prepared.existing() == null && prepared.quote().orderable();
+    if (isNew && !isPriceAgreed(placement.request(), prepared.quote())) {
+      // An earlier try may have placed the order at the expected price: look for it first.
+      return call.ask(placement.toQuery(true))
+          .thenCompose(thorough -> carryOut(call, placement, thorough));
+    }
+    return carryOut(call, placement, seen);
+  }
+
+  private CompletableFuture<Reply> carryOut(
+      ClusterCall call, Placement placement, Seen<OrderQuery.Prepared> seen) {
+    OrderQuery.Prepared prepared = seen.answer();
+    if (prepared.existing() != null) {
+      requireSameRequest(placement, prepared);
+      return CompletableFuture.completedFuture(replayed(prepared.existing(), seen.durability()));
+    }
+    // What is used up can come back before the order is decided, so the price must be agreed too.
+    // But a quote for a voucher that is used up has shown the customer no discount.
+    boolean isAgreed =
+        isPriceAgreed(placement.request(), prepared.quote())
+            || prepared.quote().has(Code.VOUCHER_USED_UP);
+    boolean isUsedUp = prepared.mustBeForced() && isOnlyUsedUp(prepared.quote()) && isAgreed;
+    if (!isUsedUp) {
+      requireOrderable(placement.request(), prepared.quote());
+    }
+    return prepared.mustBeForced()
+        ? force(call, placement, prepared)
+        : update(call, placement, prepared.quote(), prepared.restaurantName(), prepared.pickUp());
+  }
+
+  /**
+   * Whether the only problem is that portions, places or the voucher are used up. The forced update
+   * is made even then, because an earlier try of this order may still be running and both must get
+   * the same result.
+   */
+  private static boolean isOnlyUsedUp(Quote quote) {
+    return !quote.orderable()
+        && quote.issues().stream()
+            .allMatch(
+                issue ->
+                    issue.code() == Code.SOLD_OUT
+                        || issue.code() == Code.VOUCHER_USED_UP
+                        || issue.code() == Code.QUARTER_FULL);
+  }
+
+  private static CompletableFuture<Reply> force(
+      ClusterCall call, Placement placement, OrderQuery.Prepared prepared) {
+    PlaceOrder facts =
+        placement.toOperation(
+            prepared.quote(),
+            prepared.restaurantName(),
+            prepared.voucher(),
+            prepared.voucherUse(),
+            prepared.pickUp());
+    call.learnLevel(facts.level()); // Only a cluster on this level gives such an answer.
+    return call.force(placement.callId(), placement.requestHash(), facts)
+        .thenCompose(
+            ruled -> {
+              if (ruled.result() instanceof ForcedResult.QuarterFull full) {
+                return SlotApi.refuse(call, facts, full);
+              }
+              ForcedRefusals.requireDone(ruled.result());
+              return conclude(call, facts, ruled.known(), ruled.durability());
+            });
+  }
+
+  private static CompletableFuture<Reply> update(
+      ClusterCall call, Placement placement, Quote quote, String restaurantName, Position pickUp) {
+    PlaceOrder facts = placement.toOperation(quote, restaurantName, null, null, pickUp);
+    call.learnLevel(facts.level());
+    return call.update(placement.callId(), placement.requestHash(), facts)
+        .thenCompose(
+            acknowledged -> conclude(call, facts, acknowledged.known(), acknowledged.durability()));
+  }
+
+  private static void requireSameRequest(Placement placement, OrderQuery.Prepared prepared) {
+    if (!placement.requestHash().equals(prepared.existingRequestHash())) {
+      throw Problem.of(ProblemCode.IDEMPOTENCY_KEY_REUSED).refused();
+    }
+  }
+
+  private static void requireOrderable(OrderRequest request, Quote quote) {
+    if (!quote.orderable()) {
+      throw Problem.of(ProblemCode.NOT_ORDERABLE).with("issues", quote.issues()).refused();
+    }
+    if (!isPriceAgreed(request, quote)) {
+      throw Problem.of(ProblemCode.PRICE_CHANGED).with("quote", quote).refused();
+    }
+  }
+
+  private static boolean isPriceAgreed(OrderRequest request, Quote quote) {
+    Long expected = request.expectedTotalPence();
+    return expected == null || expected == quote.totalPence();
+  }
+
+  public static CompletableFuture<Reply> conclude(
+      ClusterCall call, PlaceOrder facts, boolean known, int durability) {
+    if (!known) {
+      return CompletableFuture.completedFuture(
+          created(Placement.placed(facts, durability), durability));
+    }
+    // A replica manager knew the order already, from an earlier try or because gossip was faster
+    // than this call. The order's time shows which.
+    return call.readBack(new OrderQuery.GetOrder(facts.orderId(), facts.customerId()))
+        .thenApply(seen -> readBack(facts, seen));
+  }
+
+  private static Reply readBack(PlaceOrder facts, Seen<OrderQuery.FoundOrder> seen) {
+    Order order = seen.answer().order();
+    boolean isThisTry = order.placedAt().equals(Rfc3339.ofMillis(facts.placedAtMillis()));
+    return isThisTry ? created(order, seen.durability()) : replayed(order, seen.durability());
+  }
+
+  private static Reply created(Order order, int durability) {
+    return Reply.json(201, ShownOrder.of(order, durability))
+        .with("Location", OrderApi.pathOf(order.id()));
+  }
+
+  private static Reply replayed(Order order, int durability) {
+    return Reply.json(200, ShownOrder.of(order, durability)).with(REPLAYED, "true");
+  }
+}

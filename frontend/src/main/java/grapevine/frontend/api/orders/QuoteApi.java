@@ -1,0 +1,46 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.QuoteRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/** {@code POST /v1/quotes}: prices a basket. If it cannot be ordered, the quote lists why. */
+public final class QuoteApi {
+  private final CallHandler calls;
+  private final LongSupplier nowMillis;
+
+  public QuoteApi(CallHandler calls, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router.post("/v1/quotes", this::quote);
+  }
+
+  private CompletableFuture<Reply> quote(ApiRequest request) {
+    return calls.answer(
+        request,
+        call -> {
+          QuoteRequest basket = JsonBody.read(request, QuoteRequest.class);
+          OrderRules.requirePostcode(basket.postcode());
+          return call.whenOn(basket.level())
+              .thenCompose(ready -> call.ask(query(call, basket)))
+              .thenApply(seen -> Reply.json(200, seen.answer().quote()));
+        });
+  }
+
+  private OrderQuery.GetQuote query(ClusterCall call, QuoteRequest basket) {
+    boolean isPersonal =
+        basket.voucher() != null && call.level() >= OrderQuery.GetQuote.CUSTOMER_LEVEL;
+    return new OrderQuery.GetQuote(
+        basket, nowMillis.getAsLong(), isPersonal ? call.customer().id() : null);
+  }
+}

@@ -1,0 +1,41 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Query;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * Looks again before somebody is told that an order does not exist, or is not that far yet. People
+ * talk to each other, so a courier can know that an order is ready before the replica manager that
+ * answers here does. The causal token cannot tell, because the news did not travel through it.
+ */
+public final class ReadRetry {
+  /** Gossip is quicker, except on an overloaded machine. */
+  private static final long[] PAUSES_MILLIS = {100, 300, 600};
+
+  private ReadRetry() {}
+
+  /**
+   * @param isTooEarly whether the order must have moved on before the step is possible
+   */
+  public static <A extends Answer> CompletableFuture<Seen<A>> ask(
+      ClusterCall call, Query<A> query, Predicate<A> isTooEarly) {
+    Predicate<Seen<Answer>> isMissing =
+        seen ->
+            seen.answer() instanceof Answer.NotFound
+                || isTooEarly.test(ClusterCall.understood(query, seen).answer());
+    CompletableFuture<Seen<Answer>> seen = call.askOpen(query);
+    for (long pauseMillis : PAUSES_MILLIS) {
+      seen =
+          seen.thenCompose(
+              last ->
+                  isMissing.test(last)
+                      ? call.askLater(query, pauseMillis)
+                      : CompletableFuture.completedFuture(last));
+    }
+    return seen.thenApply(last -> ClusterCall.understood(query, last));
+  }
+}

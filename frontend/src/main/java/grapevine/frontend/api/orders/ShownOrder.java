@@ -1,0 +1,68 @@
+package grapevine.frontend.api.orders;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.Timing;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.text.AllergyWords;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * An order as clients get it: with what a front end can tell without asking the cluster.
+ *
+ * @param number the short number that people call out
+ * @param answerBy until when the restaurant must answer; null if it has answered
+ * @param mentionsAllergy whether a note, for the order or for a dish, may speak of an allergy
+ */
+public record ShownOrder(
+    @JsonUnwrapped Order order, String number, String answerBy, boolean mentionsAllergy) {
+  /** A page of a list. */
+  public record Page(List<?> items, String nextCursor) {}
+
+  /** An offer in a courier's area. */
+  record Near(int distanceMetres, @JsonUnwrapped ShownOrder order) {}
+
+  public static ShownOrder of(Order order, int durability) {
+    return new ShownOrder(
+        order.seenAs(order.settled(), durability),
+        OrderNumber.of(order.id()),
+        answerBy(order),
+        AllergyWords.isIn(order.note())
+            || order.lines().stream().anyMatch(line -> AllergyWords.isIn(line.note())));
+  }
+
+  /** An order right after an update that a concurrent one may still overrule. */
+  static ShownOrder changed(Order order, int durability) {
+    return of(order.seenAs(false, durability), durability);
+  }
+
+  private static String answerBy(Order order) {
+    if (!order.status().equals(OrderStatus.PLACED.publicName())) {
+      return null;
+    }
+    long placedAt = Rfc3339.toMillis(order.placedAt());
+    Timing timing = Timing.placed(order.arrival(), order.wantedAt(), placedAt);
+    boolean isForLater = timing != null && timing.dueAtMillis() != null;
+    long seenAt = isForLater ? timing.dueAtMillis() : placedAt;
+    return Rfc3339.ofMillis(seenAt + Timing.ANSWER_MILLIS_MAX);
+  }
+
+  public static Page of(OrderPage page, int durability) {
+    return new Page(
+        page.items().stream().map(order -> of(order, durability)).toList(), page.nextCursor());
+  }
+
+  public static Page of(DeliveryQuery.FoundOffers offers, int durability) {
+    List<Order> orders = offers.page().items();
+    return new Page(
+        IntStream.range(0, orders.size())
+            .mapToObj(i -> new Near(offers.metres().get(i), of(orders.get(i), durability)))
+            .toList(),
+        offers.page().nextCursor());
+  }
+}

@@ -1,0 +1,217 @@
+package grapevine.frontend.api.orders;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.ForcedRefusals;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.places.PostcodeField;
+import grapevine.frontend.api.restaurants.RestaurantApi;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Query;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.orders.Reservation;
+import grapevine.ordering.orders.ReservePlaces;
+import grapevine.ordering.orders.SetQuarterLimit;
+import grapevine.ordering.orders.Slot;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * {@code /v1/restaurants/{id}/slots}: the quarters of an hour for which a restaurant takes orders.
+ * Its owner or an operator limits how many.
+ */
+public final class SlotApi {
+  private static final ZoneId LONDON = ZoneId.of("Europe/London");
+  private static final int OFFERED = 4;
+
+  private final CallHandler calls;
+  private final OperatorRights operators;
+  private final LongSupplier nowMillis;
+
+  public SlotApi(CallHandler calls, OperatorRights operators, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.operators = operators;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router
+        .get("/v1/restaurants/{id}/slots", this::list)
+        .put("/v1/restaurants/{id}/slots", this::limit);
+  }
+
+  /**
+   * @param date in London
+   */
+  record Day(String restaurantId, String date, Integer perQuarter, List<Slot> slots) {}
+
+  /** Null means unlimited; the field is required. */
+  record Limit(@JsonProperty(required = true) Integer perQuarter) {
+    Limit {
+      if (perQuarter != null) {
+        Bounds.number("perQuarter", perQuarter, 0, Bounds.QUARTER_ORDERS);
+      }
+    }
+  }
+
+  private CompletableFuture<Reply> list(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    parameters.requireOnly(List.of("date", "postcode"));
+    String restaurantId = RestaurantApi.restaurantId(request);
+    long now = nowMillis.getAsLong();
+    LocalDate date = date(parameters, now);
+    OrderQuery.ListSlots query =
+        new OrderQuery.ListSlots(
+            restaurantId,
+            parameters.sent("postcode").map(PostcodeField::require).orElse(null),
+            startOf(date),
+            startOf(date.plusDays(1)),
+            Query.MAX_LIMIT,
+            now);
+    return calls.answer(
+        request,
+        call ->
+            call.whenOn(Timing.LEVEL)
+                .thenCompose(ready -> call.ask(query))
+                .thenApply(
+                    seen -> {
+                      OrderQuery.FoundSlots found = seen.answer();
+                      return Reply.json(
+                          200,
+                          new Day(
+                              restaurantId, date.toString(), found.perQuarter(), found.slots()));
+                    }));
+  }
+
+  private static LocalDate date(QueryParameters parameters, long nowMillis) {
+    String typed = parameters.sent("date").orElse(null);
+    try {
+      return typed == null
+          ? LocalDate.ofInstant(Instant.ofEpochMilli(nowMillis), LONDON)
+          : Rfc3339.toDate(typed);
+    } catch (DateTimeException e) {
+      throw QueryParameters.refusal("date must look like 2026-12-24.").refused();
+    }
+  }
+
+  /** In the nights in which the clocks change, a day lasts 23 or 25 hours. */
+  private static long startOf(LocalDate date) {
+    return date.atStartOfDay(LONDON).toInstant().toEpochMilli();
+  }
+
+  private CompletableFuture<Reply> limit(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
+    return calls.answerFirst(
+        request,
+        key,
+        call -> {
+          Limit body = JsonBody.read(request, Limit.class);
+          String restaurantId = RestaurantApi.restaurantId(request);
+          Map<String, Object> shown = new LinkedHashMap<>();
+          shown.put("restaurantId", restaurantId);
+          shown.put("perQuarter", body.perQuarter());
+          return operators
+              .requireToRun(call, restaurantId)
+              .thenCompose(
+                  allowed ->
+                      call.ask(
+                          new RestaurantQuery.GetRestaurant(restaurantId, nowMillis.getAsLong())))
+              .thenCompose(
+                  found ->
+                      body.perQuarter() == null || call.level() < Reservation.LEVEL
+                          ? CompletableFuture.completedFuture(null)
+                          : countOpenOrders(call, restaurantId))
+              .thenCompose(
+                  counted ->
+                      ForcedCall.decide(
+                          call,
+                          key,
+                          body,
+                          new SetQuarterLimit(restaurantId, body.perQuarter()),
+                          () -> Reply.json(200, shown)));
+        });
+  }
+
+  /** Orders that were placed without a limit have no place yet. None is counted twice. */
+  private CompletableFuture<Void> countOpenOrders(ClusterCall call, String restaurantId) {
+    return OpenOrders.of(restaurantId, call::ask)
+        .thenCompose(orders -> reserve(call, restaurantId, places(orders)));
+  }
+
+  private List<ReservePlaces.Place> places(List<Order> orders) {
+    long now = Quarter.of(nowMillis.getAsLong());
+    List<ReservePlaces.Place> places = new ArrayList<>();
+    for (Order order : orders) {
+      long placed = Rfc3339.toMillis(order.placedAt());
+      Timing timing = Timing.placed(order.arrival(), order.wantedAt(), placed);
+      if (timing != null && timing.quarter(placed) >= now) {
+        places.add(new ReservePlaces.Place(order.id(), timing.quarter(placed)));
+      }
+    }
+    return places;
+  }
+
+  private static CompletableFuture<Void> reserve(
+      ClusterCall call, String restaurantId, List<ReservePlaces.Place> places) {
+    if (places.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    int count = Math.min(places.size(), Query.MAX_LIMIT);
+    Operation first = new ReservePlaces(restaurantId, places.subList(0, count));
+    Hash128 id = Hash128.of("grapevine/call/places/1", Json.bytes(first));
+    return call.force(id, id, first)
+        .thenAccept(ruled -> ForcedRefusals.requireDone(ruled.result()))
+        .thenCompose(done -> reserve(call, restaurantId, places.subList(count, places.size())));
+  }
+
+  /** Refuses an order for a full quarter, and offers the next ones that have a place. */
+  static CompletableFuture<Reply> refuse(
+      ClusterCall call, PlaceOrder order, ForcedResult.QuarterFull full) {
+    Postcode postcode = order.service() == Service.DELIVERY ? order.postcode() : null;
+    long now = order.placedAtMillis();
+    return call.ask(
+            new OrderQuery.ListSlots(
+                order.restaurantId(),
+                postcode,
+                full.quarter(),
+                now + Timing.AHEAD_MILLIS_MAX,
+                OFFERED,
+                now))
+        .thenApply(
+            seen -> {
+              throw Problem.of(ProblemCode.QUARTER_FULL)
+                  .with("slots", seen.answer().slots())
+                  .refused();
+            });
+  }
+}

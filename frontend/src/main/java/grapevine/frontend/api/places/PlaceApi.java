@@ -1,0 +1,61 @@
+package grapevine.frontend.api.places;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.places.PlaceQuery;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.text.TypedText;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+
+/** {@code /v1/postcodes}: looks up a postcode, and completes one as it is typed. */
+public final class PlaceApi {
+  private static final Pattern PREFIX = Pattern.compile("[A-Za-z][A-Za-z0-9 ]{0,7}");
+
+  private final CallHandler calls;
+  private final LiveData live;
+  private final LongSupplier nowMillis;
+
+  public PlaceApi(CallHandler calls, LiveData live, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.live = live;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router.get("/v1/postcodes", this::list).get("/v1/postcodes/{postcode}", this::postcode);
+  }
+
+  private CompletableFuture<Reply> postcode(ApiRequest request) {
+    request.parameters().requireOnly(List.of());
+    Postcode postcode = PostcodeField.require(request.capture(0));
+    PlaceQuery.GetPostcode query = new PlaceQuery.GetPostcode(postcode, nowMillis.getAsLong());
+    return calls.answer(
+        request,
+        call -> live.ask(call, query).thenApply(seen -> Reply.json(200, seen.answer().place())));
+  }
+
+  private CompletableFuture<Reply> list(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    parameters.requireOnly(List.of("prefix", "limit"));
+    String prefix = TypedText.plain(parameters.sent("prefix").orElse(""));
+    if (!PREFIX.matcher(prefix).matches()) {
+      throw QueryParameters.refusal("prefix must be the start of a postcode, like DH1.").refused();
+    }
+    PlaceQuery.ListPostcodes query =
+        new PlaceQuery.ListPostcodes(prefix.toUpperCase(Locale.ROOT), Paging.limit(parameters));
+    return calls.answer(
+        request,
+        call ->
+            call.ask(query)
+                .thenApply(seen -> Reply.json(200, Map.of("items", seen.answer().items()))));
+  }
+}

@@ -1,0 +1,281 @@
+package grapevine.frontend.api.restaurants;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.Posts;
+import grapevine.frontend.api.orders.AffectedOrders;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.Kitchen;
+import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * A restaurant's dishes, hours, pause and delivery terms, for its owner and for operators. The
+ * first query of each request also checks the caller's rights. Each {@code PUT} replaces one
+ * setting, so the idempotency key is optional. The reply shows the setting after the change.
+ */
+public final class KitchenApi {
+  private static final String ITEMS = "/v1/restaurants/{id}/menu/items";
+  private static final String ITEM = ITEMS + "/{itemId}";
+
+  private final CallHandler calls;
+  private final LongSupplier nowMillis;
+
+  public KitchenApi(CallHandler calls, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router
+        .get(ITEMS, request -> shown(request, KitchenApi::dishes))
+        .post(ITEMS, this::add)
+        .get(ITEM, request -> shown(request, kitchen -> dish(request, kitchen)))
+        .put(ITEM, this::editDish)
+        .put(ITEM + "/availability", this::switchDish)
+        .get("/v1/restaurants/{id}/hours", request -> shown(request, KitchenApi::hours))
+        .put("/v1/restaurants/{id}/hours", this::setHours)
+        .get("/v1/restaurants/{id}/pause", request -> shown(request, KitchenApi::pause))
+        .put("/v1/restaurants/{id}/pause", this::setPause)
+        .get("/v1/restaurants/{id}/terms", request -> shown(request, KitchenApi::terms))
+        .put("/v1/restaurants/{id}/terms", this::setTerms)
+        .get("/v1/restaurants/{id}/listed", request -> shown(request, KitchenApi::listed));
+  }
+
+  private CompletableFuture<Reply> shown(ApiRequest request, Function<Kitchen, Object> part) {
+    request.parameters().requireOnly(List.of());
+    String restaurantId = RestaurantApi.restaurantId(request);
+    return calls.answer(
+        request,
+        call ->
+            kitchen(call, restaurantId).thenApply(kitchen -> Reply.json(200, part.apply(kitchen))));
+  }
+
+  private CompletableFuture<Reply> add(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.of(request);
+    return calls.answer(
+        request,
+        call -> {
+          DishRequest body = JsonBody.read(request, DishRequest.class);
+          String restaurantId = RestaurantApi.restaurantId(request);
+          String itemId = CanonicalHash.dishId(call.callId(key));
+
+          return kitchen(call, restaurantId)
+              .thenCompose(
+                  kitchen -> {
+                    // A retry must succeed even if the menu is full by now.
+                    if (kitchen.dish(itemId).isEmpty() && kitchen.added() >= Bounds.DISHES_ADDED) {
+                      throw Problem.of(ProblemCode.MENU_FULL).refused();
+                    }
+                    DishDetails details = body.within(kitchen, itemId).onto(Optional.empty());
+                    KitchenEdit edit =
+                        new KitchenEdit.AddDish(restaurantId, itemId, details, now());
+                    return make(call, key, body, edit);
+                  })
+              .thenApply(
+                  kitchen ->
+                      Reply.json(201, requireDish(kitchen, itemId))
+                          .with("Location", request.path() + "/" + itemId));
+        });
+  }
+
+  private CompletableFuture<Reply> editDish(ApiRequest request) {
+    return set(
+        request,
+        DishRequest.class,
+        (body, kitchen) -> {
+          KitchenDish dish = dish(request, kitchen);
+          DishDetails details = body.within(kitchen, dish.id()).onto(Optional.of(dish));
+          return new KitchenEdit.EditDish(kitchen.restaurantId(), dish.id(), details, now());
+        },
+        kitchen -> dish(request, kitchen));
+  }
+
+  private CompletableFuture<Reply> switchDish(ApiRequest request) {
+    return set(
+        request,
+        KitchenRequest.Availability.class,
+        (body, kitchen) ->
+            new KitchenEdit.SwitchDish(
+                kitchen.restaurantId(),
+                dish(request, kitchen).id(),
+                body.inStock(),
+                now(),
+                body.untilMillis(kitchen.hours(), now())),
+        kitchen -> dish(request, kitchen));
+  }
+
+  private CompletableFuture<Reply> setHours(ApiRequest request) {
+    return change(
+        request,
+        KitchenRequest.Hours.class,
+        (body, kitchen) ->
+            new KitchenEdit.SetHours(kitchen.restaurantId(), body.onto(kitchen.hours()), now()),
+        (call, kitchen) -> affected(call, kitchen).afterHours(hours(kitchen), kitchen.hours()));
+  }
+
+  private CompletableFuture<Reply> setPause(ApiRequest request) {
+    return change(
+        request,
+        KitchenRequest.Pause.class,
+        (body, kitchen) -> {
+          long at = now();
+          return new KitchenEdit.SetPause(
+              kitchen.restaurantId(), body.untilMillis(kitchen.hours(), at), at);
+        },
+        (call, kitchen) ->
+            affected(call, kitchen).afterPause(pause(kitchen), kitchen.pausedUntilMillis()));
+  }
+
+  private AffectedOrders affected(ClusterCall call, Kitchen kitchen) {
+    return new AffectedOrders(call, kitchen.restaurantId(), now());
+  }
+
+  private CompletableFuture<Reply> setTerms(ApiRequest request) {
+    return set(
+        request,
+        KitchenRequest.Terms.class,
+        (body, kitchen) -> {
+          body.check();
+          return new KitchenEdit.SetTerms(
+              kitchen.restaurantId(),
+              body.minimumOrderPence(),
+              body.toBands(),
+              now(),
+              body.toZones(kitchen.terms().zones()));
+        },
+        KitchenApi::terms);
+  }
+
+  /** Builds the edit from the request and the restaurant's current settings. */
+  private interface Plan<T> {
+    KitchenEdit of(T body, Kitchen kitchen);
+  }
+
+  private <T> CompletableFuture<Reply> set(
+      ApiRequest request, Class<T> type, Plan<T> plan, Function<Kitchen, Object> part) {
+    return change(
+        request,
+        type,
+        plan,
+        (call, kitchen) -> CompletableFuture.completedFuture(Reply.json(200, part.apply(kitchen))));
+  }
+
+  private <T> CompletableFuture<Reply> change(
+      ApiRequest request,
+      Class<T> type,
+      Plan<T> plan,
+      BiFunction<ClusterCall, Kitchen, CompletableFuture<Reply>> reply) {
+    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
+    return calls.answer(
+        request,
+        call -> {
+          T body = JsonBody.read(request, type);
+          return kitchen(call, RestaurantApi.restaurantId(request))
+              .thenCompose(kitchen -> make(call, key, body, plan.of(body, kitchen)))
+              .thenCompose(kitchen -> reply.apply(call, kitchen));
+        });
+  }
+
+  private CompletableFuture<Kitchen> kitchen(ClusterCall call, String restaurantId) {
+    return kitchen(call, restaurantId, nowMillis);
+  }
+
+  /** The restaurant as it is run now. Only those who run it get an answer. */
+  static CompletableFuture<Kitchen> kitchen(
+      ClusterCall call, String restaurantId, LongSupplier nowMillis) {
+    CallerRights.requireAccount(call);
+    return call.ask(new RestaurantQuery.GetKitchen(restaurantId, call.customer().viewer()))
+        .thenApply(seen -> seen.answer().kitchen().at(nowMillis.getAsLong()));
+  }
+
+  /** Makes the edit and returns the new settings, which may include somebody else's edit. */
+  private CompletableFuture<Kitchen> make(
+      ClusterCall call, IdempotencyKey key, Object body, KitchenEdit edit) {
+    return call.update(call.callId(key), Posts.requestHash(call, body), edit)
+        .thenCompose(
+            acknowledged ->
+                kitchen(call, edit.restaurantId())
+                    // The edit is written, so "nothing was changed" would be wrong.
+                    .exceptionallyCompose(
+                        failure ->
+                            CompletableFuture.failedFuture(
+                                Problem.of(ProblemCode.OUTCOME_UNKNOWN).refused())));
+  }
+
+  private long now() {
+    return nowMillis.getAsLong();
+  }
+
+  private static KitchenDish dish(ApiRequest request, Kitchen kitchen) {
+    return requireDish(kitchen, request.capture(1));
+  }
+
+  private static KitchenDish requireDish(Kitchen kitchen, String itemId) {
+    return kitchen.dish(itemId).orElseThrow(() -> Problem.of(ProblemCode.ITEM_UNKNOWN).refused());
+  }
+
+  private static Map<String, Object> dishes(Kitchen kitchen) {
+    Map<String, Object> shown = of(kitchen);
+    shown.put("items", kitchen.dishes());
+    shown.put("added", kitchen.added());
+    shown.put("addedMax", Bounds.DISHES_ADDED);
+    return shown;
+  }
+
+  private static Map<String, Object> hours(Kitchen kitchen) {
+    Map<String, Object> shown = of(kitchen);
+    shown.put("hours", kitchen.hours().toTemplate());
+    shown.put("dates", kitchen.hours().datesToTemplate());
+    shown.put("lastOrdersMinutes", kitchen.hours().lastOrdersMinutes());
+    return shown;
+  }
+
+  private static Map<String, Object> pause(Kitchen kitchen) {
+    Long until = kitchen.pausedUntilMillis();
+    Map<String, Object> shown = of(kitchen);
+    shown.put("until", until == null ? null : Rfc3339.ofMillis(until));
+    return shown;
+  }
+
+  private static Map<String, Object> terms(Kitchen kitchen) {
+    Map<String, Object> shown = of(kitchen);
+    shown.put("minimumOrderPence", kitchen.terms().minimumOrderPence());
+    shown.put("bands", kitchen.terms().bands());
+    shown.put("radiusMetres", kitchen.terms().radiusMetres());
+    shown.put("zones", kitchen.terms().zones());
+    return shown;
+  }
+
+  private static Map<String, Object> listed(Kitchen kitchen) {
+    Map<String, Object> shown = of(kitchen);
+    shown.put("listed", kitchen.listed() == null);
+    return shown;
+  }
+
+  private static Map<String, Object> of(Kitchen kitchen) {
+    Map<String, Object> shown = new LinkedHashMap<>();
+    shown.put("restaurantId", kitchen.restaurantId());
+    return shown;
+  }
+}

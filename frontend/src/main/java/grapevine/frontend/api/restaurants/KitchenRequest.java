@@ -1,0 +1,240 @@
+package grapevine.frontend.api.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.text.TypedHours;
+import java.time.DateTimeException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The bodies of requests that change a restaurant's settings, and their validation. */
+public final class KitchenRequest {
+  private static final String HOURS = "/hours";
+  private static final String DATES = "/dates";
+
+  /** Until the first opening of the next day. */
+  private static final String TOMORROW = "TOMORROW";
+
+  private KitchenRequest() {}
+
+  /**
+   * @param until when a dish that has run out is back: a time, {@link #TOMORROW}, or null if it is
+   *     switched by hand
+   */
+  record Availability(@JsonProperty(required = true) boolean inStock, String until) {
+    Long untilMillis(OpeningHours hours, long nowMillis) {
+      return inStock ? null : KitchenRequest.untilMillis(until, hours, nowMillis);
+    }
+  }
+
+  /**
+   * Hours like {@code {"mon-thu": [["17:00", "00:30"]]}}. A day's spans can also be one text, as
+   * people type it: {@code {"Monday": "12-2:30pm, 5pm-10pm"}}. Days that are left out are closed.
+   *
+   * @param dates like {@code {"2026-12-25": []}}; left out if they stay as they are
+   * @param lastOrdersMinutes how long before closing; 0 for none, left out if it stays as it is
+   */
+  public record Hours(
+      Map<String, Object> hours, Map<String, Object> dates, Integer lastOrdersMinutes) {
+    public OpeningHours onto(OpeningHours now) {
+      Map<String, List<List<String>>> special =
+          dates == null ? now.datesToTemplate() : template(DATES, dates);
+      special.keySet().forEach(Hours::requireDate);
+      require(
+          special.size() <= Bounds.SPECIAL_DATES,
+          DATES,
+          "There can be at most " + Bounds.SPECIAL_DATES + " dates. Remove those that are past.");
+      int last = lastOrdersMinutes == null ? lastOrders(now) : lastOrdersMinutes;
+      require(
+          last >= 0 && last <= Bounds.LAST_ORDERS_MINUTES,
+          "/lastOrdersMinutes",
+          "This must be from 0 to " + Bounds.LAST_ORDERS_MINUTES + " minutes.");
+      return read(DATES, () -> parsed().with(special, last == 0 ? null : last));
+    }
+
+    private static int lastOrders(OpeningHours now) {
+      return now.lastOrdersMinutes() == null ? 0 : now.lastOrdersMinutes();
+    }
+
+    private static void requireDate(String date) {
+      boolean isDate = true;
+      try {
+        Rfc3339.toDate(date);
+      } catch (DateTimeException e) {
+        isDate = false;
+      }
+      require(isDate, DATES, "Write dates like 2026-12-25.");
+    }
+
+    private static Map<String, List<List<String>>> template(
+        String pointer, Map<String, Object> sent) {
+      Map<String, List<List<String>>> template = new LinkedHashMap<>();
+      sent.forEach((days, spans) -> template.put(days, spansOf(pointer, days, spans)));
+      return template;
+    }
+
+    private OpeningHours parsed() {
+      require(hours != null && !hours.isEmpty(), HOURS, "List the days when it opens.");
+      OpeningHours parsed = read(HOURS, () -> OpeningHours.ofTemplate(template(HOURS, hours)));
+      for (List<OpeningHours.Span> day : parsed.week()) {
+        require(
+            day.size() <= Bounds.SPANS_A_DAY,
+            HOURS,
+            "A day can have at most " + Bounds.SPANS_A_DAY + " spans.");
+      }
+      Optional<String> overlap = parsed.overlappingDay();
+      require(overlap.isEmpty(), HOURS, "Two spans overlap on " + overlap.orElse("no day") + ".");
+      return parsed;
+    }
+
+    private static List<List<String>> spansOf(String parent, String days, Object sent) {
+      String pointer = parent + "/" + days.replace("~", "~0").replace("/", "~1");
+      if (sent instanceof String typed) {
+        return read(pointer, () -> TypedHours.spans(typed));
+      }
+      require(
+          sent instanceof List<?> list && list.size() <= Bounds.SPANS_A_DAY,
+          pointer,
+          "This must be a list of at most " + Bounds.SPANS_A_DAY + " spans, or a text.");
+      List<List<String>> spans = new ArrayList<>();
+      for (Object span : (List<?>) sent) {
+        String pointerOfSpan = pointer + "/" + spans.size();
+        require(
+            span instanceof List<?> times
+                && times.size() == 2
+                && times.stream().allMatch(String.class::isInstance),
+            pointerOfSpan,
+            "A span must be two times such as [\"17:00\", \"00:30\"].");
+        List<?> times = (List<?>) span;
+        spans.add(
+            read(
+                pointerOfSpan,
+                () -> TypedHours.span((String) times.get(0), (String) times.get(1))));
+      }
+      return spans;
+    }
+
+    /** The reader's messages are written for people. */
+    private static <T> T read(String pointer, Supplier<T> reader) {
+      try {
+        return reader.get();
+      } catch (IllegalArgumentException e) {
+        throw refusal(pointer, e.getMessage());
+      }
+    }
+  }
+
+  /** Null ends the pause; the field is required. */
+  record Pause(@JsonProperty(required = true) String until) {
+    Long untilMillis(OpeningHours hours, long nowMillis) {
+      return KitchenRequest.untilMillis(until, hours, nowMillis);
+    }
+  }
+
+  private static Long untilMillis(String until, OpeningHours hours, long nowMillis) {
+    if (until == null) {
+      return null;
+    }
+    if (until.equals(TOMORROW)) {
+      Optional<Long> opening = hours.openingTomorrow(nowMillis);
+      require(opening.isPresent(), "/until", "No opening is planned. Set the hours first.");
+      return opening.get();
+    }
+    long millis = 0;
+    try {
+      millis = Rfc3339.toMillis(until);
+    } catch (DateTimeException e) {
+      require(
+          false, "/until", "This must be a time such as 2026-11-21T14:33:50Z, TOMORROW, or null.");
+    }
+    require(
+        millis > nowMillis && millis <= nowMillis + TimeUnit.DAYS.toMillis(Bounds.PAUSE_DAYS),
+        "/until",
+        "This must be within the next " + Bounds.PAUSE_DAYS + " days.");
+    return millis;
+  }
+
+  /**
+   * @param zones fees and minimum by distance; left out if they stay as they are
+   */
+  record Terms(Long minimumOrderPence, List<Band> bands, List<Zone> zones) {
+    record Band(long minimumAmountPence, long feePence) {}
+
+    record Zone(int fromMetres, long extraFeePence, long minimumOrderPence) {}
+
+    List<DeliveryTerms.Zone> toZones(List<DeliveryTerms.Zone> now) {
+      if (zones == null) {
+        return now;
+      }
+      require(
+          zones.size() <= Bounds.FEE_BANDS,
+          "/zones",
+          "There can be at most " + Bounds.FEE_BANDS + " zones.");
+      List<DeliveryTerms.Zone> all = new ArrayList<>();
+      for (int i = 0; i < zones.size(); i++) {
+        Zone zone = zones.get(i);
+        String pointer = "/zones/" + i;
+        require(zone != null, pointer, "A zone needs fromMetres, a fee and a minimum.");
+        requirePence(pointer + "/extraFeePence", zone.extraFeePence);
+        requirePence(pointer + "/minimumOrderPence", zone.minimumOrderPence);
+        int before = i == 0 ? 0 : zones.get(i - 1).fromMetres;
+        require(
+            zone.fromMetres > before && zone.fromMetres <= Bounds.DELIVERY_METRES,
+            pointer + "/fromMetres",
+            "This must be more than in the zone before.");
+        all.add(
+            new DeliveryTerms.Zone(zone.fromMetres, zone.extraFeePence, zone.minimumOrderPence));
+      }
+      return all;
+    }
+
+    void check() {
+      requirePence("/minimumOrderPence", minimumOrderPence);
+      require(
+          bands != null && !bands.isEmpty() && bands.size() <= Bounds.FEE_BANDS,
+          "/bands",
+          "Give from 1 to " + Bounds.FEE_BANDS + " bands.");
+      for (int i = 0; i < bands.size(); i++) {
+        Band band = bands.get(i);
+        String pointer = "/bands/" + i;
+        require(band != null, pointer, "A band needs minimumAmountPence and feePence.");
+        requirePence(pointer + "/minimumAmountPence", band.minimumAmountPence);
+        requirePence(pointer + "/feePence", band.feePence);
+        require(
+            i == 0 || band.minimumAmountPence > bands.get(i - 1).minimumAmountPence,
+            pointer + "/minimumAmountPence",
+            "This must be more than in the band before.");
+      }
+    }
+
+    List<DeliveryTerms.Band> toBands() {
+      return bands.stream()
+          .map(band -> new DeliveryTerms.Band(band.minimumAmountPence, band.feePence))
+          .toList();
+    }
+
+    private static void requirePence(String pointer, Long pence) {
+      require(
+          pence != null && pence >= 0 && pence <= Bounds.DISH_PENCE,
+          pointer,
+          "This is required, from 0 to " + Bounds.DISH_PENCE + " pence.");
+    }
+  }
+
+  private static void require(boolean isValid, String pointer, String otherwise) {
+    EditRefused.unless(isValid, pointer, otherwise);
+  }
+
+  private static RequestRefused refusal(String pointer, String detail) {
+    return EditRefused.at(pointer, detail);
+  }
+}

@@ -1,0 +1,215 @@
+package grapevine.frontend.api.restaurants;
+
+import grapevine.common.Json;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.WorkerPool;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.menus.Corrections;
+import grapevine.menus.ImportedDish;
+import grapevine.menus.Left;
+import grapevine.menus.MenuExport;
+import grapevine.menus.MenuFile;
+import grapevine.menus.MenuImport;
+import grapevine.menus.Prices;
+import grapevine.menus.Reading;
+import grapevine.menus.Refusal;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.restaurants.Kitchen;
+import grapevine.ordering.restaurants.KitchenEdit;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * Reads a restaurant's menu out of a file, and writes it into one. An import is a single update, so
+ * everybody sees all of it or nothing, and a retry does it once.
+ */
+public final class MenuFileApi {
+  private static final String MENU = "/v1/restaurants/{id}/menu";
+
+  /** Less than a second's work. */
+  private static final int WAITING_MAX = 8;
+
+  private final CallHandler calls;
+  private final LongSupplier nowMillis;
+  private final WorkerPool reader = new WorkerPool("menu files", 1, WAITING_MAX);
+
+  public MenuFileApi(CallHandler calls, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router
+        .postFile(MENU + "/import", MenuFile.BYTES_MAX, this::read)
+        .get(MENU + "/export", this::write);
+  }
+
+  record Imported(
+      String restaurantId,
+      int added,
+      int changed,
+      int removed,
+      int unchanged,
+      List<Left> left,
+      Reading reading) {}
+
+  /** How the file is to be imported. */
+  private record Wanted(Prices prices, boolean replaces, Corrections corrections) {
+    /** Without corrections it is the text of earlier releases, so a retry may reach either. */
+    String asText() {
+      String text = "Wanted[prices=" + prices + ", replaces=" + replaces + "]";
+      return corrections.equals(Corrections.NONE) ? text : text + " " + corrections;
+    }
+  }
+
+  private CompletableFuture<Reply> read(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    parameters.requireOnly(List.of("dryRun", "prices", "replace", "sheet", "column"));
+    Wanted wanted =
+        new Wanted(prices(parameters), parameters.flag("replace"), corrections(parameters));
+    boolean isDryRun = parameters.flag("dryRun");
+    IdempotencyKey key = isDryRun ? IdempotencyKey.ofOrFresh(request) : IdempotencyKey.of(request);
+    return calls.answer(
+        request,
+        call ->
+            kitchen(call, request)
+                .thenCompose(
+                    kitchen ->
+                        reader
+                            .run(
+                                () ->
+                                    MenuFile.read(
+                                        request.body(), wanted.prices, wanted.corrections))
+                            .thenCompose(
+                                file ->
+                                    isDryRun
+                                        ? CompletableFuture.completedFuture(Reply.json(200, file))
+                                        : save(call, key, kitchen, file, wanted))));
+  }
+
+  private static Prices prices(QueryParameters parameters) {
+    return switch (parameters.text("prices").orElse("")) {
+      case "" -> Prices.UNKNOWN;
+      case "pounds" -> Prices.POUNDS;
+      case "pence" -> Prices.PENCE;
+      default -> throw QueryParameters.refusal("prices must be pounds or pence.").refused();
+    };
+  }
+
+  private static Corrections corrections(QueryParameters parameters) {
+    try {
+      return Corrections.of(parameters.text("sheet").orElse(null), parameters.all("column"));
+    } catch (IllegalArgumentException wrong) {
+      throw QueryParameters.refusal(wrong.getMessage()).refused();
+    }
+  }
+
+  private CompletableFuture<Kitchen> kitchen(ClusterCall call, ApiRequest request) {
+    return KitchenApi.kitchen(call, RestaurantApi.restaurantId(request), nowMillis);
+  }
+
+  private CompletableFuture<Reply> save(
+      ClusterCall call, IdempotencyKey key, Kitchen kitchen, MenuImport file, Wanted wanted) {
+    if (file.refused() != null) {
+      throw refusal(file.refused().name(), whatToDo(file.refused())).refused();
+    }
+    MenuMerge.Merged merged = merge(kitchen, file.dishes(), wanted.replaces);
+    Reply done =
+        Reply.json(
+            200,
+            new Imported(
+                kitchen.restaurantId(),
+                merged.added(),
+                merged.changed(),
+                merged.removed(),
+                merged.unchanged(),
+                file.left(),
+                file.reading()));
+    if (merged.changesNothing()) {
+      return CompletableFuture.completedFuture(done);
+    }
+    if (merged.dishes().size() > Bounds.MENU_DISHES) {
+      throw Problem.of(ProblemCode.MENU_FULL).refused();
+    }
+    KitchenEdit edit =
+        new KitchenEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), nowMillis.getAsLong());
+    if (Json.bytes(edit).length > MenuFile.BYTES_MAX) {
+      throw refusal(Refusal.TOO_LARGE.name(), whatToDo(Refusal.TOO_LARGE)).refused();
+    }
+    ApiRequest request = call.request();
+    // The same file means something else with other parameters, so it is another request.
+    String asked = request.path() + " " + wanted.asText();
+    return call.update(call.callId(key), CanonicalHash.requestHash(asked, request.body()), edit)
+        .thenApply(acknowledged -> done);
+  }
+
+  private static MenuMerge.Merged merge(
+      Kitchen kitchen, List<ImportedDish> dishes, boolean replaces) {
+    try {
+      return MenuMerge.of(kitchen, dishes, replaces);
+    } catch (IllegalArgumentException tooLong) {
+      throw refusal("TOO_LARGE", "A dish is not valid: " + tooLong.getMessage() + ".").refused();
+    }
+  }
+
+  private static Problem refusal(String reason, String detail) {
+    return Problem.of(ProblemCode.MENU_FILE_REFUSED, detail).with("reason", reason);
+  }
+
+  private static String whatToDo(Refusal refusal) {
+    return switch (refusal) {
+      case PRICES_AMBIGUOUS ->
+          "Are the prices in pounds or in pence? Send the file again with prices=pounds or"
+              + " prices=pence.";
+      case NO_PRICE_COLUMN ->
+          "No column with prices was found. Add one, or choose it, like column=price=C.";
+      case NOT_A_MENU ->
+          "No dishes were found in this file. Give a table with the columns Name and Price, or choose them, like column=name=A.";
+      case OTHER_CURRENCY ->
+          "The prices are not in pounds, and nothing is converted. Write them in pounds, with £.";
+      case NO_SUCH_SHEET -> "The file has no such sheet. A dry run lists its sheets.";
+      case NO_SUCH_COLUMN ->
+          "The file lacks a column that was chosen, or one was chosen twice. A dry run lists its columns.";
+      case TOO_LARGE -> "The file is too large. Split it, or remove what is not part of the menu.";
+      case TOO_MANY_DISHES -> "A menu can have at most " + Bounds.MENU_DISHES + " dishes.";
+      case ENCODING_UNKNOWN -> "The letters of this file cannot be read. Save it as UTF-8.";
+    };
+  }
+
+  private CompletableFuture<Reply> write(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    parameters.requireOnly(List.of("format"));
+    String format = parameters.text("format").orElse("csv");
+    if (!List.of("csv", "json", "xlsx").contains(format)) {
+      throw QueryParameters.refusal("format must be csv, json or xlsx.").refused();
+    }
+    return calls.answer(
+        request,
+        call ->
+            kitchen(call, request).thenCompose(kitchen -> reader.run(() -> file(kitchen, format))));
+  }
+
+  private static Reply file(Kitchen kitchen, String format) {
+    List<ImportedDish> dishes = MenuMerge.toFile(kitchen);
+    Reply file =
+        switch (format) {
+          case "csv" -> Reply.of(200, "text/csv; charset=utf-8", MenuExport.csv(dishes));
+          case "json" -> Reply.of(200, "application/json", MenuExport.json(dishes));
+          default ->
+              Reply.of(
+                  200,
+                  "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+                  MenuExport.xlsx(dishes));
+        };
+    return file.with("Content-Disposition", "attachment; filename=\"menu." + format + "\"");
+  }
+}

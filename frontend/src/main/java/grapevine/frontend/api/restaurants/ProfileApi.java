@@ -1,0 +1,199 @@
+package grapevine.frontend.api.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedRefusals;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.Posts;
+import grapevine.frontend.api.orders.AffectedOrders;
+import grapevine.frontend.api.places.LiveData;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.places.PlaceQuery;
+import grapevine.ordering.places.PostcodePlace;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * Opens restaurants, and shows and changes what they say of themselves. An account of the role
+ * RESTAURANT opens its own. Operators open them for others, and assign the owner later.
+ */
+public final class ProfileApi {
+  private static final String PROFILE = "/v1/restaurants/{id}/profile";
+
+  private final CallHandler calls;
+  private final OperatorRights operators;
+  private final LiveData live;
+  private final LongSupplier nowMillis;
+
+  public ProfileApi(
+      CallHandler calls, OperatorRights operators, LiveData live, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.operators = operators;
+    this.live = live;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router
+        .post("/v1/restaurants", this::open)
+        .get(PROFILE, this::show)
+        .put(PROFILE, this::change)
+        .put("/v1/restaurants/{id}/listed", this::list);
+  }
+
+  record Shown(String restaurantId, @JsonUnwrapped RestaurantProfile profile) {}
+
+  record Listed(@JsonProperty(required = true) boolean listed) {}
+
+  record ListedReply(String restaurantId, boolean listed) {}
+
+  /** First the account becomes the owner. If the second step fails, a retry completes it. */
+  private CompletableFuture<Reply> open(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.of(request);
+    return calls.answerFirst(
+        request,
+        key,
+        call -> {
+          boolean isOwner = call.customer().viewer().is(Role.RESTAURANT);
+          CallerRights.require(
+              call,
+              isOwner || operators.isOperator(call),
+              "Only an account with the role RESTAURANT, or an operator, can open a restaurant.");
+          ProfileRequest body = JsonBody.read(request, ProfileRequest.class);
+          String id = CanonicalHash.restaurantId(call.callId(key));
+          return profile(call, body, Optional.empty())
+              .thenCompose(profile -> open(call, key, body, id, profile, isOwner));
+        });
+  }
+
+  private CompletableFuture<Reply> open(
+      ClusterCall call,
+      IdempotencyKey key,
+      ProfileRequest body,
+      String id,
+      RestaurantProfile profile,
+      boolean isOwner) {
+    Operation opened = new KitchenEdit.SetProfile(id, profile, nowMillis.getAsLong());
+    return call.whenReadable(opened)
+        .thenCompose(
+            ready -> isOwner ? own(call, key, body, id) : CompletableFuture.completedFuture(null))
+        .thenCompose(done -> call.update(call.callId(key), Posts.requestHash(call, body), opened))
+        .thenCompose(acknowledged -> call.readBack(new RestaurantQuery.GetRestaurant(id, 0)))
+        .thenApply(
+            seen ->
+                Reply.json(201, new Shown(id, seen.answer().profile()))
+                    .with("Location", call.request().path() + "/" + id));
+  }
+
+  private static CompletableFuture<Void> own(
+      ClusterCall call, IdempotencyKey key, ProfileRequest body, String id) {
+    Operation given = new GiveRestaurant(id, call.customer().viewer().accountId());
+    return call.force(call.callId(key.step("owner")), Posts.requestHash(call, body), given)
+        .thenAccept(ruled -> ForcedRefusals.requireDone(ruled.result()));
+  }
+
+  private CompletableFuture<Reply> show(ApiRequest request) {
+    request.parameters().requireOnly(List.of());
+    return calls.answer(
+        request,
+        call -> {
+          String id = RestaurantApi.restaurantId(request);
+          return found(call, id).thenApply(profile -> Reply.json(200, new Shown(id, profile)));
+        });
+  }
+
+  private CompletableFuture<RestaurantProfile> found(ClusterCall call, String id) {
+    return call.ask(new RestaurantQuery.GetRestaurant(id, nowMillis.getAsLong()))
+        .thenApply(seen -> requireProfile(seen.answer()));
+  }
+
+  private static RestaurantProfile requireProfile(RestaurantQuery.FoundRestaurant found) {
+    if (found.profile() == null) {
+      throw Problem.of(ProblemCode.UPGRADE_UNDER_WAY).refused();
+    }
+    return found.profile();
+  }
+
+  private CompletableFuture<Reply> change(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
+    return calls.answerFirst(
+        request,
+        key,
+        call -> {
+          ProfileRequest body = JsonBody.read(request, ProfileRequest.class);
+          String id = RestaurantApi.restaurantId(request);
+          return operators
+              .requireToRun(call, id)
+              .thenCompose(allowed -> found(call, id))
+              .thenCompose(now -> profile(call, body, Optional.of(now)))
+              .thenCompose(
+                  profile ->
+                      call.update(
+                          call.callId(key),
+                          Posts.requestHash(call, body),
+                          new KitchenEdit.SetProfile(id, profile, nowMillis.getAsLong())))
+              .thenCompose(acknowledged -> call.readBack(new RestaurantQuery.GetRestaurant(id, 0)))
+              .thenApply(seen -> seen.answer().profile())
+              .thenCompose(
+                  changed -> affected(call, id).afterProfile(new Shown(id, changed), changed));
+        });
+  }
+
+  private CompletableFuture<RestaurantProfile> profile(
+      ClusterCall call, ProfileRequest body, Optional<RestaurantProfile> now) {
+    CompletableFuture<Optional<PostcodePlace>> place =
+        body.wanted(now)
+            .map(
+                postcode ->
+                    live.ask(call, new PlaceQuery.GetPostcode(postcode, nowMillis.getAsLong()))
+                        .thenApply(seen -> Optional.of(seen.answer().place())))
+            .orElse(CompletableFuture.completedFuture(Optional.empty()));
+    return place.thenApply(found -> body.onto(now, found));
+  }
+
+  private CompletableFuture<Reply> list(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
+    return calls.answerFirst(
+        request,
+        key,
+        call -> {
+          Listed body = JsonBody.read(request, Listed.class);
+          String id = RestaurantApi.restaurantId(request);
+          return operators
+              .requireToRun(call, id)
+              .thenCompose(allowed -> found(call, id))
+              .thenCompose(
+                  known ->
+                      call.update(
+                          call.callId(key),
+                          Posts.requestHash(call, body),
+                          new KitchenEdit.SetListed(id, body.listed(), nowMillis.getAsLong())))
+              .thenCompose(
+                  acknowledged ->
+                      affected(call, id)
+                          .afterListing(new ListedReply(id, body.listed()), body.listed()));
+        });
+  }
+
+  private AffectedOrders affected(ClusterCall call, String id) {
+    return new AffectedOrders(call, id, nowMillis.getAsLong());
+  }
+}

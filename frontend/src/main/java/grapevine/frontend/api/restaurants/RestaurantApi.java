@@ -1,0 +1,132 @@
+package grapevine.frontend.api.restaurants;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.WrappedBody;
+import grapevine.frontend.api.places.LiveData;
+import grapevine.frontend.api.places.PostcodeField;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSort;
+import grapevine.ordering.text.TypedText;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * {@code /v1/restaurants}: the search around a postcode, one restaurant, and its menu. "Open now"
+ * uses this front end's clock.
+ */
+public final class RestaurantApi {
+  private static final WrappedBody PAGE = new WrappedBody(RestaurantQuery.FoundRestaurants.class);
+  private static final WrappedBody MENU = new WrappedBody(RestaurantQuery.FoundMenu.class);
+
+  private final CallHandler calls;
+  private final LiveData live;
+  private final LongSupplier nowMillis;
+
+  public RestaurantApi(CallHandler calls, LiveData live, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.live = live;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router
+        .get("/v1/restaurants", this::find)
+        .get("/v1/restaurants/{id}", this::restaurant)
+        .get("/v1/restaurants/{id}/menu", this::menu);
+  }
+
+  private CompletableFuture<Reply> find(ApiRequest request) {
+    RestaurantQuery.FindRestaurants query = search(request.parameters());
+    return calls.answer(
+        request,
+        call ->
+            call.askUnread(
+                    query,
+                    PAGE,
+                    other -> live.best(call, query, other).thenApply(seen -> seen.answer().page()))
+                .thenApply(RestaurantApi::found));
+  }
+
+  private CompletableFuture<Reply> restaurant(ApiRequest request) {
+    request.parameters().requireOnly(List.of());
+    RestaurantQuery.GetRestaurant query =
+        new RestaurantQuery.GetRestaurant(restaurantId(request), nowMillis.getAsLong());
+    return calls.answer(
+        request,
+        call -> call.ask(query).thenApply(seen -> Reply.json(200, seen.answer().restaurant())));
+  }
+
+  private CompletableFuture<Reply> menu(ApiRequest request) {
+    request.parameters().requireOnly(List.of());
+    RestaurantQuery.GetMenu query =
+        new RestaurantQuery.GetMenu(restaurantId(request), nowMillis.getAsLong());
+    return calls.answer(
+        request,
+        call ->
+            call.askUnread(
+                    query,
+                    MENU,
+                    other ->
+                        CompletableFuture.completedFuture(
+                            ClusterCall.understood(query, other).answer().menu()))
+                .thenApply(RestaurantApi::found));
+  }
+
+  private static Reply found(byte[] json) {
+    return Reply.of(200, "application/json", json);
+  }
+
+  private RestaurantQuery.FindRestaurants search(QueryParameters parameters) {
+    parameters.requireOnly(
+        List.of("postcode", "cuisine", "q", "openNow", "sort", "limit", "cursor"));
+    String typed =
+        parameters
+            .sent("postcode")
+            .orElseThrow(() -> QueryParameters.refusal("postcode is required.").refused());
+    return new RestaurantQuery.FindRestaurants(
+        PostcodeField.require(typed),
+        shortText(parameters, "cuisine"),
+        shortText(parameters, "q"),
+        parameters.flag("openNow"),
+        sort(parameters),
+        Paging.limit(parameters),
+        Paging.cursor(parameters),
+        nowMillis.getAsLong());
+  }
+
+  private static RestaurantSort sort(QueryParameters parameters) {
+    return RestaurantSort.ofWord(parameters.sent("sort").orElse(RestaurantSort.DISTANCE.word()))
+        .orElseThrow(
+            () -> QueryParameters.refusal("sort must be distance, rating or fee.").refused());
+  }
+
+  private static String shortText(QueryParameters parameters, String name) {
+    String text = parameters.text(name).orElse(null);
+    if (text != null && TypedText.length(text) > Bounds.NAME_CHARS) {
+      throw QueryParameters.refusal(name + " has at most " + Bounds.NAME_CHARS + " characters.")
+          .refused();
+    }
+    return text;
+  }
+
+  public static String restaurantId(ApiRequest request) {
+    return restaurantId(request.capture(0));
+  }
+
+  public static String restaurantId(String id) {
+    if (id.isBlank() || id.length() > Bounds.ID_CHARS || !id.equals(TypedText.line(id))) {
+      throw Problem.of(ProblemCode.RESTAURANT_UNKNOWN).refused();
+    }
+    return id;
+  }
+}

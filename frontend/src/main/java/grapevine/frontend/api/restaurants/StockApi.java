@@ -1,0 +1,96 @@
+package grapevine.frontend.api.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.SetStock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * {@code PUT /v1/restaurants/{id}/menu/items/{itemId}/stock}: the restaurant's owner or an operator
+ * sets how many portions of a dish are left. With an {@code Idempotency-Key}, a retry does not
+ * bring back portions that were sold in between.
+ */
+public final class StockApi {
+  private final CallHandler calls;
+  private final OperatorRights operators;
+  private final LongSupplier nowMillis;
+
+  public StockApi(CallHandler calls, OperatorRights operators, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.operators = operators;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router.put("/v1/restaurants/{id}/menu/items/{itemId}/stock", this::set);
+  }
+
+  /** Null means unlimited; the field is required. */
+  record StockRequest(@JsonProperty(required = true) Integer portions) {
+    StockRequest {
+      if (portions != null) {
+        Bounds.number("portions", portions, 0, Bounds.PORTIONS);
+      }
+    }
+  }
+
+  private CompletableFuture<Reply> set(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
+    return calls.answerFirst(
+        request,
+        key,
+        call -> {
+          StockRequest body = JsonBody.read(request, StockRequest.class);
+          String restaurantId = RestaurantApi.restaurantId(request);
+          String itemId = request.capture(1);
+          return operators
+              .requireToRun(call, restaurantId)
+              .thenCompose(
+                  allowed ->
+                      call.ask(new RestaurantQuery.GetMenu(restaurantId, nowMillis.getAsLong())))
+              .thenCompose(
+                  seen -> {
+                    requireOn(seen.answer().menu(), itemId);
+                    return ForcedCall.decide(
+                        call,
+                        key,
+                        body,
+                        new SetStock(restaurantId, itemId, body.portions()),
+                        () -> Reply.json(200, stock(restaurantId, itemId, body.portions())));
+                  });
+        });
+  }
+
+  private static void requireOn(Menu menu, String itemId) {
+    boolean isOn =
+        menu.categories().stream()
+            .flatMap(category -> category.items().stream())
+            .anyMatch(item -> item.id().equals(itemId));
+    if (!isOn) {
+      throw Problem.of(ProblemCode.ITEM_UNKNOWN).refused();
+    }
+  }
+
+  private static Map<String, Object> stock(String restaurantId, String itemId, Integer portions) {
+    Map<String, Object> stock = new LinkedHashMap<>();
+    stock.put("restaurantId", restaurantId);
+    stock.put("itemId", itemId);
+    stock.put("portions", portions);
+    return stock;
+  }
+}

@@ -1,0 +1,137 @@
+package grapevine.frontend.api.reviews;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.Posts;
+import grapevine.frontend.api.orders.OrderApi;
+import grapevine.frontend.api.restaurants.RestaurantApi;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.reviews.ListReviews;
+import grapevine.ordering.reviews.Review;
+import grapevine.ordering.reviews.WriteReview;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * {@code PUT /v1/orders/{id}/review} and {@code GET /v1/restaurants/{id}/reviews}. An order has one
+ * review, which a later one replaces, so the idempotency key is optional.
+ */
+public final class ReviewApi {
+  private final CallHandler calls;
+  private final LongSupplier nowMillis;
+
+  public ReviewApi(CallHandler calls, LongSupplier nowMillis) {
+    this.calls = calls;
+    this.nowMillis = nowMillis;
+  }
+
+  public void addTo(Router router) {
+    router
+        .put("/v1/orders/{id}/review", this::write)
+        .get("/v1/restaurants/{id}/reviews", this::list);
+  }
+
+  /** The text is optional. */
+  record ReviewRequest(int stars, String text) {
+    ReviewRequest {
+      Bounds.number("stars", stars, 1, Bounds.STARS);
+      Posts.limitText(text);
+    }
+  }
+
+  private CompletableFuture<Reply> list(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    parameters.requireOnly(List.of("limit", "cursor"));
+    String restaurantId = RestaurantApi.restaurantId(request);
+    RestaurantQuery.GetRestaurant known =
+        new RestaurantQuery.GetRestaurant(restaurantId, nowMillis.getAsLong());
+    ListReviews list =
+        new ListReviews(restaurantId, Paging.limit(parameters), Paging.cursor(parameters));
+    return calls.answer(
+        request,
+        call ->
+            call.ask(known)
+                .thenCompose(seen -> call.ask(list))
+                .thenApply(seen -> Reply.json(200, seen.answer().page())));
+  }
+
+  private CompletableFuture<Reply> write(ApiRequest request) {
+    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
+    return calls.answer(
+        request,
+        call -> {
+          ReviewRequest body = JsonBody.read(request, ReviewRequest.class);
+          return part(call, OrderApi.requireId(request))
+              .thenCompose(
+                  part -> {
+                    requireMayReview(part);
+                    return isWritten(body, part.review())
+                        ? CompletableFuture.completedFuture(Reply.json(200, part.review()))
+                        : make(call, key, body, part);
+                  });
+        });
+  }
+
+  private static CompletableFuture<MessageQuery.FoundOrderPart> part(
+      ClusterCall call, String orderId) {
+    return call.ask(partOf(call, orderId)).thenApply(seen -> seen.answer());
+  }
+
+  private static Query<MessageQuery.FoundOrderPart> partOf(ClusterCall call, String orderId) {
+    return new MessageQuery.GetOrderPart(orderId, call.customer().viewer());
+  }
+
+  private static void requireMayReview(MessageQuery.FoundOrderPart part) {
+    if (!part.actors().contains(Actor.CUSTOMER)) {
+      throw Problem.of(ProblemCode.NOT_ALLOWED, "Only the customer can review the order.")
+          .refused();
+    }
+    if (part.status() != OrderStatus.COMPLETED) {
+      throw Problem.of(ProblemCode.NOT_COMPLETED)
+          .with("orderStatus", part.status().publicName())
+          .refused();
+    }
+  }
+
+  private static boolean isWritten(ReviewRequest body, Review review) {
+    return review != null
+        && review.stars() == body.stars()
+        && Objects.equals(review.text(), body.text());
+  }
+
+  private CompletableFuture<Reply> make(
+      ClusterCall call, IdempotencyKey key, ReviewRequest body, MessageQuery.FoundOrderPart part) {
+    WriteReview facts =
+        new WriteReview(
+            part.orderId(),
+            part.restaurantId(),
+            Posts.author(call),
+            body.stars(),
+            body.text(),
+            nowMillis.getAsLong());
+    return call.update(call.callId(key), Posts.requestHash(call, body), facts)
+        .thenCompose(
+            acknowledged ->
+                acknowledged.known()
+                    // This is a retry: another review may have replaced this one since.
+                    ? call.readBack(partOf(call, part.orderId()))
+                        .thenApply(seen -> Reply.json(200, seen.answer().review()))
+                    : CompletableFuture.completedFuture(Reply.json(200, Review.of(facts))));
+  }
+}

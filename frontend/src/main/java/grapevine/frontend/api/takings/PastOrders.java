@@ -1,0 +1,101 @@
+package grapevine.frontend.api.takings;
+
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.ordering.Query;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.takings.BusinessDay;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads a restaurant's orders, newest first, from any day on, page after page. */
+final class PastOrders {
+  private final ClusterCall call;
+  private final String restaurantId;
+
+  PastOrders(ClusterCall call, String restaurantId) {
+    this.call = call;
+    this.restaurantId = restaurantId;
+  }
+
+  /** Takes orders until it has enough. */
+  interface Reader {
+    /** Returns whether it wants another page. */
+    boolean take(OrderPage page, int durability);
+  }
+
+  /** The cursor of a list that starts with the last order of this day. */
+  static String cursorAtEndOf(BusinessDay day) {
+    return new ListCursor(day.endMillis() - 1, ListCursor.START.callId()).encode();
+  }
+
+  /** Whether the page after this one can have orders of this day or a later one. */
+  private static boolean continuesIn(BusinessDay day, OrderPage page) {
+    return ListCursor.decodeOrStart(page.nextCursor()).orElseThrow().atMillis()
+        >= day.startMillis();
+  }
+
+  /**
+   * The orders that the takings of these days count, the newest first. An order belongs to the day
+   * under which it is filed: when the kitchen has to see it. The order itself does not say that
+   * time, so the list is cut where the list of the day before begins.
+   *
+   * @param most this refuses the request if the days have more orders
+   */
+  CompletableFuture<List<Order>> ofDays(BusinessDay from, BusinessDay to, int most) {
+    List<Order> orders = new ArrayList<>();
+    Set<String> earlier = new HashSet<>();
+    return read(
+            cursorAtEndOf(to),
+            (page, durability) -> {
+              orders.addAll(page.items());
+              return continuesIn(from, page) && orders.size() <= most;
+            })
+        .thenCompose(
+            done ->
+                read(
+                    cursorAtEndOf(from.plus(-1)),
+                    (page, durability) -> {
+                      page.items().forEach(order -> earlier.add(order.id()));
+                      return false;
+                    }))
+        .thenApply(
+            done ->
+                atMost(
+                    most,
+                    orders.stream().takeWhile(order -> !earlier.contains(order.id())).toList()));
+  }
+
+  private static List<Order> atMost(int most, List<Order> orders) {
+    if (orders.size() > most) {
+      throw QueryParameters.refusal(
+              "These days have more than " + most + " orders. Ask for fewer days.")
+          .refused();
+    }
+    return orders;
+  }
+
+  /**
+   * @param cursor null for the newest orders
+   */
+  CompletableFuture<Void> read(String cursor, Reader reader) {
+    OrderQuery.ListInbox query =
+        new OrderQuery.ListInbox(
+            restaurantId, call.customer().viewer(), false, Query.MAX_LIMIT, cursor);
+    return call.ask(query)
+        .thenCompose(
+            seen -> {
+              OrderPage page = seen.answer().page();
+              boolean isWanted = reader.take(page, seen.durability());
+              return isWanted && page.nextCursor() != null
+                  ? read(page.nextCursor(), reader)
+                  : CompletableFuture.completedFuture(null);
+            });
+  }
+}

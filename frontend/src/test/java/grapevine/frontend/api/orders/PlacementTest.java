@@ -1,0 +1,51 @@
+package grapevine.frontend.api.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import grapevine.common.Hash128;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.ordering.Service;
+import grapevine.ordering.orders.Arrival;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.Quote;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PlacementTest {
+  private static final long NOW = 1_800_000_000_000L;
+
+  /** R26: the answer of a replica manager on a lower feature level lacks the new fields. */
+  @Test
+  void an_order_for_later_never_becomes_one_for_now() {
+    Placement later = placement("2027-01-16T18:00:00Z");
+    assertThatThrownBy(() -> later.toOperation(quote(null), "R", null, null, null))
+        .isInstanceOf(RequestRefused.class);
+    Arrival arrival = new Arrival("", "", 20, 0);
+    assertThat(later.toOperation(quote(arrival), "R", null, null, null).timing().wantedAtMillis())
+        .isEqualTo(1_800_122_400_000L);
+    assertThat(placement(null).toOperation(quote(null), "R", null, null, null).timing()).isNull();
+  }
+
+  private static Quote quote(Arrival arrival) {
+    return new Quote(List.of(), 0, 0, 0, 0, 0, 0, true, List.of(), arrival);
+  }
+
+  private static Placement placement(String wantedAt) {
+    OrderRequest request =
+        new OrderRequest(
+            "r",
+            Service.COLLECTION,
+            null,
+            List.of(new BasketLine("chana", 1, List.of())),
+            null,
+            0,
+            null,
+            null,
+            null,
+            wantedAt);
+    return new Placement(
+        "c", request, request.toQuoteRequest(), new Hash128(1, 2), new Hash128(3, 4), NOW);
+  }
+}

@@ -1,0 +1,24 @@
+package grapevine.ordering;
+
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * How operations of one type are named and stored. Disks depend on all of it: it must never change.
+ *
+ * @param name in the field {@code op} of its JSON
+ * @param index where queries find its row. Empty if a field is missing that an index needs
+ */
+public record OperationType(
+    String name,
+    Class<? extends Operation> type,
+    OperationKind kind,
+    Function<IndexedFields, Optional<IndexEntry>> index) {
+  /** For an operation that leaves only facts, or whose row is found only by its call id. */
+  public OperationType(String name, Class<? extends Operation> type) {
+    this(name, type, OperationKind.IGNORED, fields -> Optional.empty());
+  }
+}

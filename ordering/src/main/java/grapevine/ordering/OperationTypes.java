@@ -1,0 +1,84 @@
+package grapevine.ordering;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.DatabindContext;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.jsontype.impl.TypeIdResolverBase;
+import grapevine.ordering.accounts.AccountOperations;
+import grapevine.ordering.cluster.ClusterOperations;
+import grapevine.ordering.deliveries.DeliveryOperations;
+import grapevine.ordering.messages.MessageOperations;
+import grapevine.ordering.orders.OrderOperations;
+import grapevine.ordering.places.ProviderOperations;
+import grapevine.ordering.restaurants.RestaurantOperations;
+import grapevine.ordering.reviews.WriteReview;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.vouchers.IssueVoucher;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The operations of all features. It tells Jackson their names. */
+public final class OperationTypes extends TypeIdResolverBase {
+  private static final long serialVersionUID = 1;
+
+  public static final List<OperationType> ALL =
+      Stream.of(
+              AccountOperations.TYPES,
+              RestaurantOperations.TYPES,
+              ProviderOperations.TYPES,
+              OrderOperations.TYPES,
+              DeliveryOperations.TYPES,
+              MessageOperations.TYPES,
+              List.of(WriteReview.TYPE),
+              ClusterOperations.TYPES,
+              List.of(IssueVoucher.TYPE))
+          .flatMap(List::stream)
+          .toList();
+
+  private static final Map<String, OperationType> BY_NAME = by(OperationType::name);
+  private static final Map<Class<?>, OperationType> BY_CLASS = by(OperationType::type);
+  private static final Map<Long, OperationKind> KINDS =
+      Stream.concat(Stream.of(OperationKind.FACT), ALL.stream().map(OperationType::kind))
+          .distinct()
+          .collect(Collectors.toMap(OperationKind::number, kind -> kind));
+
+  public static Optional<OperationType> named(String name) {
+    return Optional.ofNullable(BY_NAME.get(name));
+  }
+
+  /** Returns {@link OperationKind#IGNORED} for an unknown number. */
+  public static OperationKind kind(long number) {
+    return KINDS.getOrDefault(number, OperationKind.IGNORED);
+  }
+
+  @Override
+  public String idFromValue(Object operation) {
+    return idFromValueAndType(operation, operation.getClass());
+  }
+
+  @Override
+  public String idFromValueAndType(Object operation, Class<?> type) {
+    return Objects.requireNonNull(BY_CLASS.get(type), "its feature does not list this operation")
+        .name();
+  }
+
+  @Override
+  public JavaType typeFromId(DatabindContext context, String name) {
+    return named(name).map(found -> context.constructType(found.type())).orElse(null);
+  }
+
+  @Override
+  public JsonTypeInfo.Id getMechanism() {
+    return JsonTypeInfo.Id.CUSTOM;
+  }
+
+  /** Throws if two operations have the same key. */
+  private static <K> Map<K, OperationType> by(Function<OperationType, K> key) {
+    return ALL.stream().collect(Collectors.toMap(key, type -> type));
+  }
+}

@@ -1,0 +1,104 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedState;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The forced facts about accounts, names and owners, and their keys. They are on disks, so they
+ * must never change.
+ */
+public final class AccountFacts {
+  private static final String ACCOUNT = "account";
+
+  private AccountFacts() {}
+
+  /** The owner of a name. */
+  public record NameFact(String name, String owner) {}
+
+  /**
+   * The account that owns a restaurant.
+   *
+   * @param accountId null if the restaurant has no owner any more
+   */
+  public record OwnerFact(String accountId) {}
+
+  /** An account: the fields of {@link Account} without the id. */
+  public record AccountFact(
+      String name,
+      Role role,
+      PasswordHash passwordHash,
+      String customerId,
+      long createdAtMillis,
+      boolean deleted) {
+    public Account toAccount(String id) {
+      return new Account(id, name, role, passwordHash, customerId, createdAtMillis, deleted);
+    }
+
+    AccountFact whenDeleted() {
+      return new AccountFact(name, role, null, customerId, createdAtMillis, true);
+    }
+  }
+
+  /** The account that has taken over a guest's orders. */
+  public record GuestFact(String accountId) {}
+
+  /** The restaurants of an account; sorted, so that equal facts have equal bytes. */
+  public record OwnedFact(SortedSet<String> restaurantIds) {
+    public static final OwnedFact NONE = new OwnedFact(new TreeSet<>());
+
+    public OwnedFact {
+      restaurantIds = new TreeSet<>(restaurantIds);
+    }
+
+    @Override
+    public SortedSet<String> restaurantIds() {
+      return new TreeSet<>(restaurantIds);
+    }
+
+    OwnedFact with(String restaurantId) {
+      OwnedFact changed = new OwnedFact(restaurantIds);
+      changed.restaurantIds.add(restaurantId);
+      return changed;
+    }
+
+    OwnedFact without(String restaurantId) {
+      OwnedFact changed = new OwnedFact(restaurantIds);
+      changed.restaurantIds.remove(restaurantId);
+      return changed;
+    }
+  }
+
+  public static String nameKey(NameKind kind, String key) {
+    return ForcedFacts.key("name", kind.name(), key);
+  }
+
+  public static String ownerKey(String restaurantId) {
+    return ForcedFacts.key("owner", restaurantId);
+  }
+
+  public static String accountKey(String accountId) {
+    return ForcedFacts.key(ACCOUNT, accountId);
+  }
+
+  /** The account id in a key of {@link #accountKey}. Empty for any other key. */
+  public static Optional<String> accountOf(String key) {
+    return key.startsWith(ACCOUNT + '/')
+        ? Optional.of(key.substring(ACCOUNT.length() + 1).replace("%2F", "/").replace("%25", "%"))
+        : Optional.empty();
+  }
+
+  public static String guestKey(String guestId) {
+    return ForcedFacts.key("guest", guestId);
+  }
+
+  public static String ownedKey(String accountId) {
+    return ForcedFacts.key("owned", accountId);
+  }
+
+  static Optional<AccountFact> account(ForcedState state, String accountId) {
+    return state.find(accountKey(accountId), AccountFact.class);
+  }
+}

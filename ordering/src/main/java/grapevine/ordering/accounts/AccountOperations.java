@@ -1,0 +1,17 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.OperationType;
+import java.util.List;
+
+/** The operations of this feature. */
+public final class AccountOperations {
+  public static final List<OperationType> TYPES =
+      List.of(
+          RegisterName.TYPE,
+          CreateAccount.TYPE,
+          DeleteAccount.TYPE,
+          GiveRestaurant.TYPE,
+          EndSession.TYPE);
+
+  private AccountOperations() {}
+}

@@ -1,0 +1,83 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+import java.util.List;
+
+/** Queries about accounts, names and the owners of restaurants, and their answers. */
+public sealed interface AccountQuery<A extends Answer> extends Query<A> {
+
+  /** The owner of a name, if it has one. */
+  record GetName(NameKind kind, String name) implements AccountQuery<FoundName> {
+    public GetName {
+      if (kind == null) {
+        throw new IllegalArgumentException("kind is required: ACCOUNT or RESTAURANT");
+      }
+      Bounds.required("name", name, Bounds.NAME_CHARS);
+    }
+  }
+
+  /** {@code owner} is null while the name is free. */
+  record FoundName(NameKind kind, String name, String owner) implements Answer {}
+
+  /** The account with this name, with the data needed to log in. It can be a deleted account. */
+  record FindAccount(String name) implements AccountQuery<FoundAccount> {
+    public FindAccount {
+      Bounds.required("name", name, Bounds.NAME_CHARS);
+    }
+  }
+
+  /** {@code account} is null if no account has this name. It can be a deleted account. */
+  record FoundAccount(Account account) implements Answer {}
+
+  /** Whether a session was ended by logout, and the role of its account. */
+  record GetSession(String sessionId, String accountId) implements AccountQuery<FoundSession> {
+    public GetSession {
+      Bounds.required("sessionId", sessionId, Bounds.ID_CHARS);
+      Bounds.required("accountId", accountId, Bounds.ID_CHARS);
+    }
+  }
+
+  /** {@code role} is the role of the account; null if the account does not exist or was deleted. */
+  record FoundSession(boolean ended, Role role) implements Answer {}
+
+  /**
+   * Accounts, the one that changed last first.
+   *
+   * @param pattern see {@link NamePattern}; null for all
+   */
+  record ListAccounts(String pattern, int limit, String cursor)
+      implements AccountQuery<FoundAccounts> {
+    public ListAccounts {
+      Bounds.optional("pattern", pattern, Bounds.NAME_CHARS);
+      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+      Bounds.limit(limit);
+    }
+  }
+
+  record FoundAccounts(AccountPage page) implements Answer {}
+
+  /** Which account owns a restaurant. */
+  record GetOwner(String restaurantId) implements AccountQuery<FoundOwner> {
+    public GetOwner {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    }
+  }
+
+  /** {@code accountId} is null if nobody owns the restaurant. */
+  record FoundOwner(String restaurantId, String accountId) implements Answer {}
+
+  /** The restaurants of an account. */
+  record GetOwned(String accountId) implements AccountQuery<FoundOwned> {
+    public GetOwned {
+      Bounds.required("accountId", accountId, Bounds.ID_CHARS);
+    }
+  }
+
+  record FoundOwned(String accountId, List<String> restaurantIds) implements Answer {
+    public FoundOwned {
+      restaurantIds = List.copyOf(restaurantIds);
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package grapevine.ordering.accounts;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.Answer;
+import grapevine.ordering.accounts.AccountFacts.AccountFact;
+import grapevine.ordering.accounts.AccountFacts.NameFact;
+import grapevine.ordering.accounts.AccountFacts.OwnedFact;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads accounts, their sessions and their restaurants from one committed state. */
+public final class AccountReader {
+  /**
+   * The most accounts that one page looks at. So a page can be shorter than its limit, although
+   * more pages follow.
+   */
+  private static final int ROWS_MAX = 2_000;
+
+  private final CommittedState committed;
+  private final FactReader facts;
+
+  public AccountReader(CommittedState committed, FactReader facts) {
+    this.committed = committed;
+    this.facts = facts;
+  }
+
+  public Answer answer(AccountQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof AccountQuery.GetName get) {
+      return facts.name(get.kind(), get.name());
+    }
+    if (query instanceof AccountQuery.GetSession get) {
+      return session(get);
+    }
+    if (query instanceof AccountQuery.FindAccount find) {
+      return new AccountQuery.FoundAccount(named(find.name()).orElse(null));
+    }
+    if (query instanceof AccountQuery.ListAccounts list) {
+      return list(list);
+    }
+    if (query instanceof AccountQuery.GetOwner get) {
+      return new AccountQuery.FoundOwner(
+          get.restaurantId(), facts.ownerOf(get.restaurantId()).orElse(null));
+    }
+    String accountId = ((AccountQuery.GetOwned) query).accountId();
+    OwnedFact owned =
+        facts.find(AccountFacts.ownedKey(accountId), OwnedFact.class).orElse(OwnedFact.NONE);
+    return new AccountQuery.FoundOwned(accountId, List.copyOf(owned.restaurantIds()));
+  }
+
+  private Optional<Account> named(String name) throws CommittedState.Outdated {
+    Optional<UniqueName> unique = UniqueName.parse(name);
+    if (unique.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<NameFact> named = facts.named(NameKind.ACCOUNT, unique.get());
+    if (named.isEmpty()) {
+      return Optional.empty();
+    }
+    // A name can be registered without an account, or as a second name of an account's owner.
+    // Nobody can log in with such a name.
+    return facts
+        .account(named.get().owner())
+        .filter(account -> account.name().equals(named.get().name()));
+  }
+
+  private Answer session(AccountQuery.GetSession get) throws CommittedState.Outdated {
+    Optional<Account> account = facts.account(get.accountId()).filter(found -> !found.deleted());
+    return new AccountQuery.FoundSession(isEnded(get), account.map(Account::role).orElse(null));
+  }
+
+  private boolean isEnded(AccountQuery.GetSession get) throws CommittedState.Outdated {
+    Hash128 callId = Session.endCallId(get.sessionId());
+    return committed.operation(callId.toCallId()).isPresent();
+  }
+
+  private Answer list(AccountQuery.ListAccounts list) throws CommittedState.Outdated {
+    Optional<ListCursor> after = ListCursor.decodeOrStart(list.cursor());
+    if (after.isEmpty()) {
+      return ListCursor.refusal();
+    }
+    String all = list.pattern() == null || list.pattern().isBlank() ? "*" : list.pattern();
+    NamePattern pattern = new NamePattern(all);
+    List<OperationRow> rows =
+        committed.newest(
+            RowIndex.SUBJECT, IndexEntry.ACCOUNTS, OperationKind.FACT, after.get(), ROWS_MAX + 1);
+    List<Account> found = new ArrayList<>();
+    int looked = 0;
+    while (looked < Math.min(rows.size(), ROWS_MAX) && found.size() < list.limit()) {
+      Account account = accountIn(rows.get(looked));
+      looked++;
+      if (pattern.matches(account.name())) {
+        found.add(account.withoutHash());
+      }
+    }
+    String next = looked < rows.size() ? ListCursor.at(rows.get(looked - 1)).encode() : null;
+    return new AccountQuery.FoundAccounts(new AccountPage(found, next));
+  }
+
+  private static Account accountIn(OperationRow row) {
+    Fact fact = Json.readOwn(row.body().bytes(), Fact.class);
+    String id = AccountFacts.accountOf(fact.key()).orElseThrow();
+    byte[] value = Json.bytes(fact.value());
+    return Json.readOwn(value, AccountFact.class).toAccount(id);
+  }
+}

@@ -1,0 +1,77 @@
+package grapevine.ordering.accounts;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.AccountFacts.AccountFact;
+import grapevine.ordering.accounts.AccountFacts.GuestFact;
+import grapevine.ordering.accounts.AccountFacts.NameFact;
+import java.util.Optional;
+
+/**
+ * @param name as it is shown
+ * @param key as in {@link RegisterName}
+ * @param guestId the guest whose orders the account takes over, unless another account already has
+ *     them; null for none
+ */
+public record CreateAccount(
+    String accountId,
+    String name,
+    String key,
+    Role role,
+    PasswordHash passwordHash,
+    String guestId,
+    long createdAtMillis)
+    implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("create-account", CreateAccount.class);
+
+  public CreateAccount {
+    Bounds.required("accountId", accountId, Bounds.ID_CHARS);
+    Bounds.required("name", name, Bounds.NAME_CHARS);
+    Bounds.required("key", key, 2 * Bounds.NAME_CHARS);
+    if (role == null || passwordHash == null) {
+      throw new IllegalArgumentException("role and passwordHash are required");
+    }
+    Bounds.optional("guestId", guestId, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return UniqueName.isKnownAtFirst(name, key) ? FeatureLevel.FIRST : Bounds.TEXTS_LEVEL;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    String nameKey = AccountFacts.nameKey(NameKind.ACCOUNT, key);
+    Optional<NameFact> named = state.find(nameKey, NameFact.class);
+    if (named.isPresent()) {
+      return named.get().owner().equals(accountId)
+          ? ForcedResult.DONE
+          : new ForcedResult.NameTaken();
+    }
+    if (AccountFacts.account(state, accountId).isPresent()) {
+      return new ForcedResult.NotUnderstood();
+    }
+    state.keep(nameKey, new NameFact(name, accountId));
+    state.keep(
+        AccountFacts.accountKey(accountId),
+        new AccountFact(name, role, passwordHash, customerOf(state), createdAtMillis, false));
+    return ForcedResult.DONE;
+  }
+
+  /** The first account that a guest creates takes over the guest's orders. */
+  private String customerOf(ForcedState state) {
+    if (guestId == null) {
+      return accountId;
+    }
+    String guestKey = AccountFacts.guestKey(guestId);
+    if (state.find(guestKey, GuestFact.class).isPresent()) {
+      return accountId;
+    }
+    state.keep(guestKey, new GuestFact(accountId));
+    return guestId;
+  }
+}

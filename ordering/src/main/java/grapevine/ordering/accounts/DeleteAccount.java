@@ -1,0 +1,30 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.AccountFacts.AccountFact;
+import java.util.Optional;
+
+public record DeleteAccount(String accountId, long atMillis) implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("delete-account", DeleteAccount.class);
+
+  public DeleteAccount {
+    Bounds.required("accountId", accountId, Bounds.ID_CHARS);
+  }
+
+  /** The name stays taken. Otherwise its next owner could be mistaken for the first one. */
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    Optional<AccountFact> account = AccountFacts.account(state, accountId);
+    if (account.isEmpty()) {
+      return new ForcedResult.AccountGone();
+    }
+    if (!account.get().deleted()) {
+      state.keep(AccountFacts.accountKey(accountId), account.get().whenDeleted());
+    }
+    return ForcedResult.DONE;
+  }
+}

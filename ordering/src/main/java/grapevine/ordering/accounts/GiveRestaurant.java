@@ -1,0 +1,51 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.AccountFacts.OwnedFact;
+import grapevine.ordering.accounts.AccountFacts.OwnerFact;
+
+/**
+ * @param accountId the new owner; null if the restaurant has no owner from now on
+ */
+public record GiveRestaurant(String restaurantId, String accountId) implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("give-restaurant", GiveRestaurant.class);
+
+  public GiveRestaurant {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    String to = accountId;
+    if (to != null
+        && AccountFacts.account(state, to).filter(account -> !account.deleted()).isEmpty()) {
+      return new ForcedResult.AccountGone();
+    }
+    String key = AccountFacts.ownerKey(restaurantId);
+    String from = state.find(key, OwnerFact.class).map(OwnerFact::accountId).orElse(null);
+    if (to == null ? from == null : to.equals(from)) {
+      return ForcedResult.DONE;
+    }
+    if (to != null) {
+      OwnedFact owned = owned(state, to).with(restaurantId);
+      if (owned.restaurantIds().size() > Bounds.OWNED_RESTAURANTS) {
+        return new ForcedResult.NotUnderstood();
+      }
+      state.keep(AccountFacts.ownedKey(to), owned);
+    }
+    if (from != null) {
+      state.keep(AccountFacts.ownedKey(from), owned(state, from).without(restaurantId));
+    }
+    state.keep(key, new OwnerFact(to));
+    return ForcedResult.DONE;
+  }
+
+  private static OwnedFact owned(ForcedState state, String accountId) {
+    return state.find(AccountFacts.ownedKey(accountId), OwnedFact.class).orElse(OwnedFact.NONE);
+  }
+}

@@ -1,0 +1,47 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.text.FoldedText;
+
+/**
+ * A pattern for names, in which {@code *} stands for any characters and {@code ?} for one. Case and
+ * accents do not matter. Matching goes back only to the last star, so no pattern takes long.
+ */
+public final class NamePattern {
+  private final int[] pattern;
+
+  public NamePattern(String text) {
+    pattern = folded(Bounds.required("pattern", text, Bounds.NAME_CHARS));
+  }
+
+  public boolean matches(String name) {
+    int[] text = folded(name);
+    int at = 0;
+    int in = 0;
+    int star = -1;
+    int starAt = 0;
+    while (at < text.length) {
+      if (in < pattern.length && pattern[in] == '*') {
+        star = in++;
+        starAt = at;
+      } else if (in < pattern.length && (pattern[in] == '?' || pattern[in] == text[at])) {
+        in++;
+        at++;
+      } else if (star >= 0) {
+        // The last star takes one more character. Earlier stars need not change.
+        in = star + 1;
+        at = ++starAt;
+      } else {
+        return false;
+      }
+    }
+    while (in < pattern.length && pattern[in] == '*') {
+      in++;
+    }
+    return in == pattern.length;
+  }
+
+  private static int[] folded(String text) {
+    return FoldedText.of(text).codePoints().toArray();
+  }
+}

@@ -1,0 +1,75 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.text.FoldedText;
+import grapevine.ordering.text.TypedText;
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A name that can have only one owner. It has three forms: the name as it is shown, and two keys
+ * that are equal for names that read alike. The front end makes them for a new name. Forced updates
+ * compare only the key under which a name is registered.
+ *
+ * @param shown trimmed, in Unicode's composed form, with single spaces
+ * @param key the same without regard to case. The first release registers names under it, so
+ *     look-ups try it first, and it must never change
+ * @param alike the same without regard to case and accents
+ */
+public record UniqueName(String shown, String key, String alike) {
+  public static final int CHARS_MIN = 2;
+  public static final int CHARS_MAX = 60;
+  private static final String BETWEEN_AT_FIRST = " '-_.&";
+  private static final String BETWEEN = BETWEEN_AT_FIRST + "()!,+";
+
+  /**
+   * Empty unless it begins with a letter or digit, and has only letters, digits, single spaces and
+   * {@code '-_.&()!,+}.
+   */
+  public static Optional<UniqueName> parse(String text) {
+    if (text == null || TypedText.length(text) > Bounds.NAME_CHARS) {
+      return Optional.empty();
+    }
+    String shown = composed(TypedText.plain(text));
+    int chars = TypedText.length(shown);
+    return chars < CHARS_MIN || chars > CHARS_MAX || !isReadable(shown, BETWEEN)
+        ? Optional.empty()
+        : Optional.of(new UniqueName(shown, key(shown), FoldedText.of(shown)));
+  }
+
+  /** Whether processes of the first release can read the name, and find it under this key. */
+  static boolean isKnownAtFirst(String shown, String key) {
+    return shown.length() <= Bounds.NAME_CHARS
+        && isReadable(shown, BETWEEN_AT_FIRST)
+        && key.equals(key(shown));
+  }
+
+  private static String key(String shown) {
+    // Upper case first: some letters have two lower-case forms, or an upper-case form of two.
+    return composed(shown.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT));
+  }
+
+  private static boolean isReadable(String shown, String between) {
+    boolean isFirst = true;
+    for (int at = 0; at < shown.length(); at += Character.charCount(shown.codePointAt(at))) {
+      int c = shown.codePointAt(at);
+      boolean isBetween = between.indexOf(c) >= 0 || isMark(c);
+      if (!Character.isLetterOrDigit(c) && (isFirst || !isBetween)) {
+        return false;
+      }
+      isFirst = false;
+    }
+    return true;
+  }
+
+  /** Some scripts write letters with marks that have no composed form. */
+  private static boolean isMark(int c) {
+    int type = Character.getType(c);
+    return type == Character.NON_SPACING_MARK || type == Character.COMBINING_SPACING_MARK;
+  }
+
+  private static String composed(String text) {
+    return Normalizer.normalize(text, Normalizer.Form.NFC);
+  }
+}

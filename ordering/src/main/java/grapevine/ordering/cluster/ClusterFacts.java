@@ -1,0 +1,59 @@
+package grapevine.ordering.cluster;
+
+import grapevine.common.release.FeatureLevel;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The forced facts about the cluster itself, and their keys. They are on disks, so they must never
+ * change.
+ */
+public final class ClusterFacts {
+
+  /** Longer than a certificate is valid, and an invitation before it. */
+  private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(60);
+
+  private ClusterFacts() {}
+
+  /** The feature level that the cluster has agreed on (R26). */
+  public record LevelFact(int level) {
+    public static final LevelFact FIRST = new LevelFact(FeatureLevel.FIRST);
+  }
+
+  /**
+   * Processes that were shut out, and up to when their invitations no longer count. They are
+   * sorted, so equal facts have equal bytes.
+   *
+   * @param processes by role and name, with a blank between
+   */
+  public record RetiredFact(SortedMap<String, Long> processes) {
+    public static final RetiredFact NONE = new RetiredFact(new TreeMap<>());
+
+    public RetiredFact {
+      processes = new TreeMap<>(processes);
+    }
+
+    @Override
+    public SortedMap<String, Long> processes() {
+      return new TreeMap<>(processes);
+    }
+
+    /** Forgets those whose last certificates have expired since. */
+    RetiredFact with(RetireProcess retired) {
+      RetiredFact changed = new RetiredFact(processes);
+      changed.processes.values().removeIf(at -> at < retired.atMillis() - KEPT_MILLIS);
+      changed.processes.merge(
+          retired.role().name() + " " + retired.name(), retired.atMillis(), Math::max);
+      return changed;
+    }
+  }
+
+  public static String retiredKey() {
+    return "retired";
+  }
+
+  public static String levelKey() {
+    return "level";
+  }
+}

@@ -1,0 +1,42 @@
+package grapevine.ordering.cluster;
+
+import grapevine.common.tls.ClusterTls;
+import grapevine.common.tls.ProcessIdentity;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.cluster.ClusterFacts.RetiredFact;
+import grapevine.protocol.Update;
+
+/**
+ * Forced: a process is shut out. Certificates that follow from an invitation up to this time no
+ * longer count. A later invitation lets it in again.
+ */
+public record RetireProcess(ProcessIdentity.Role role, String name, long atMillis)
+    implements ClusterOperation {
+  static final OperationType TYPE = new OperationType("retire-process", RetireProcess.class);
+
+  public Update toUpdate() {
+    return toUpdate("grapevine/retire-process/1");
+  }
+
+  @Override
+  public int level() {
+    return ClusterTls.INVITATION_LEVEL;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    String key = ClusterFacts.retiredKey();
+    RetiredFact before = state.find(key, RetiredFact.class).orElse(RetiredFact.NONE);
+    RetiredFact after = before.with(this);
+    if (after.processes().size() > Bounds.RETIRED_PROCESSES) {
+      return new ForcedResult.NotUnderstood();
+    }
+    if (!before.equals(after)) {
+      state.keep(key, after);
+    }
+    return ForcedResult.DONE;
+  }
+}

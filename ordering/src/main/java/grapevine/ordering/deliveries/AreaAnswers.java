@@ -1,0 +1,84 @@
+package grapevine.ordering.deliveries;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.orders.WorkLists;
+import grapevine.ordering.places.OfferCell;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.Listing;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Finds the offers of an area in the cells that it touches, from one committed state. */
+public final class AreaAnswers {
+  private final WorkLists lists;
+  private final OrderAnswers orders;
+  private final KitchenReader kitchens;
+
+  public AreaAnswers(WorkLists lists, OrderAnswers orders, KitchenReader kitchens) {
+    this.lists = lists;
+    this.orders = orders;
+    this.kitchens = kitchens;
+  }
+
+  private record Near(ListCursor rank, int metres, Listing listing) {}
+
+  public Answer answer(DeliveryQuery.ListOffersNear list) throws CommittedState.Outdated {
+    Optional<ListCursor> after =
+        list.cursor() == null
+            ? Optional.of(ListCursor.endOf(-1))
+            : ListCursor.decode(list.cursor());
+    if (after.isEmpty()) {
+      return ListCursor.refusal();
+    }
+    List<Near> near = near(list.area(), list.atMillis());
+    near.removeIf(offer -> ListCursor.OLDEST_FIRST.compare(offer.rank, after.get()) <= 0);
+    near.sort(Comparator.comparing(Near::rank, ListCursor.OLDEST_FIRST));
+    List<Order> page = new ArrayList<>();
+    List<Integer> metres = new ArrayList<>();
+    for (Near offer : near.subList(0, Math.min(list.limit(), near.size()))) {
+      Optional<Found> found = orders.find(offer.listing.orderId());
+      if (found.isPresent()) {
+        page.add(found.get().order().withoutDoor());
+        metres.add(offer.metres);
+      }
+    }
+    String next = near.size() > list.limit() ? near.get(list.limit() - 1).rank.encode() : null;
+    return new DeliveryQuery.FoundOffers(new OrderPage(page, next), metres);
+  }
+
+  /** An order that does not say where it is picked up is where its restaurant is now. */
+  public Optional<Position> pickUp(Listing offer) throws CommittedState.Outdated {
+    if (offer.pickUp() != null) {
+      return Optional.of(offer.pickUp());
+    }
+    Optional<Found> found = orders.find(offer.orderId());
+    return found.isEmpty()
+        ? Optional.empty()
+        : kitchens.card(found.get().order().restaurantId()).map(it -> it.restaurant().position());
+  }
+
+  private List<Near> near(OfferArea area, long atMillis) throws CommittedState.Outdated {
+    List<Near> near = new ArrayList<>();
+    for (OfferCell cell : area.cells()) {
+      for (Listing offer :
+          lists.offers(cell.key(), atMillis, ListCursor.START, OfferCell.OFFERS_MAX)) {
+        OptionalInt metres = pickUp(offer).map(area::metresTo).orElse(OptionalInt.empty());
+        if (metres.isPresent()) {
+          long rank = OfferArea.rank(metres.getAsInt(), offer.atMillis());
+          near.add(new Near(new ListCursor(rank, offer.order()), metres.getAsInt(), offer));
+        }
+      }
+    }
+    return near;
+  }
+}

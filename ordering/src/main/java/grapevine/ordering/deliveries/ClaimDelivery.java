@@ -1,0 +1,33 @@
+package grapevine.ordering.deliveries;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderFacts.ClaimFact;
+import java.util.Optional;
+
+/** Forced: gives the delivery to this courier until the courier releases it. */
+public record ClaimDelivery(String orderId, String courier) implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("claim-delivery", ClaimDelivery.class);
+
+  public ClaimDelivery {
+    CanonicalHash.requireOrderId(orderId);
+    Bounds.required("courier", courier, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    String key = OrderFacts.claimKey(orderId);
+    Optional<String> holder = state.find(key, ClaimFact.class).map(ClaimFact::courier);
+    if (holder.isEmpty()) {
+      state.keep(key, new ClaimFact(courier));
+    }
+    return holder.isEmpty() || holder.get().equals(courier)
+        ? ForcedResult.DONE
+        : new ForcedResult.ClaimLost(holder.get());
+  }
+}

@@ -1,0 +1,83 @@
+package grapevine.ordering.deliveries;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.orders.WorkLists;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import java.util.Optional;
+
+/** Lists the work of couriers. A page reads only the orders that it shows. */
+public final class DeliveryAnswers {
+  private final WorkLists lists;
+  private final OrderReader reader;
+  private final OrderAnswers orders;
+  private final AreaAnswers areas;
+  private final FactReader facts;
+
+  public DeliveryAnswers(
+      WorkLists lists,
+      OrderReader reader,
+      OrderAnswers orders,
+      AreaAnswers areas,
+      FactReader facts) {
+    this.lists = lists;
+    this.reader = reader;
+    this.orders = orders;
+    this.areas = areas;
+    this.facts = facts;
+  }
+
+  public Answer answer(DeliveryQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof DeliveryQuery.GetClaim get) {
+      return claim(get);
+    }
+    if (query instanceof DeliveryQuery.ListOffers list) {
+      return offers(list);
+    }
+    if (query instanceof DeliveryQuery.ListOffersNear list) {
+      return areas.answer(list);
+    }
+    return claimed((DeliveryQuery.ListClaimed) query);
+  }
+
+  private Answer claim(DeliveryQuery.GetClaim get) throws CommittedState.Outdated {
+    Optional<Found> order = reader.find(get.orderId());
+    if (order.isEmpty()) {
+      return new Answer.NotFound("ORDER_UNKNOWN", "there is no order with this id");
+    }
+    return new DeliveryQuery.FoundClaim(
+        get.orderId(),
+        order.get().order().service(),
+        order.get().exactStatus(),
+        facts.courierOf(get.orderId()).orElse(null));
+  }
+
+  private Answer offers(DeliveryQuery.ListOffers list) throws CommittedState.Outdated {
+    Optional<ListCursor> after = ListCursor.decodeOrStart(list.cursor());
+    if (after.isEmpty()) {
+      return ListCursor.refusal();
+    }
+    String id = list.restaurantId();
+    long key = id == null ? Subjects.ofDeliveries() : Subjects.ofOffers(id);
+    return orders.page(
+        lists.offers(key, list.atMillis(), after.get(), list.limit() + 1),
+        list.limit(),
+        order -> Optional.of(order.withoutDoor()));
+  }
+
+  private Answer claimed(DeliveryQuery.ListClaimed list) throws CommittedState.Outdated {
+    Optional<ListCursor> after = ListCursor.decodeOrStart(list.cursor());
+    if (after.isEmpty()) {
+      return ListCursor.refusal();
+    }
+    return orders.page(
+        lists.claimed(list.courier(), after.get(), list.limit() + 1),
+        list.limit(),
+        order -> Optional.of(order).filter(own -> list.courier().equals(own.courier())));
+  }
+}

@@ -1,0 +1,34 @@
+package grapevine.ordering.deliveries;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.OrderFacts.ClaimFact;
+import java.util.Optional;
+
+/** Forced: the courier gives the delivery back. */
+public record ReleaseDelivery(String orderId, String courier) implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("release-delivery", ReleaseDelivery.class);
+
+  public ReleaseDelivery {
+    CanonicalHash.requireOrderId(orderId);
+    Bounds.required("courier", courier, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    String key = OrderFacts.claimKey(orderId);
+    Optional<String> holder = state.find(key, ClaimFact.class).map(ClaimFact::courier);
+    if (holder.isPresent() && !holder.get().equals(courier)) {
+      return new ForcedResult.ClaimLost(holder.get());
+    }
+    if (holder.isPresent()) {
+      state.keep(key, new ClaimFact(null));
+    }
+    return ForcedResult.DONE;
+  }
+}

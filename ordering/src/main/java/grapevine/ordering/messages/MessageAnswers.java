@@ -1,0 +1,105 @@
+package grapevine.ordering.messages;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.answer.PageCursor;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderAnswers.Part;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.reviews.ReviewReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import java.util.Optional;
+
+/** Answers queries about notices and messages from one committed state. */
+public final class MessageAnswers {
+  private final NoticeReader notices;
+  private final MessageReader messages;
+  private final InboxReader inboxes;
+  private final ReviewReader reviews;
+  private final OrderAnswers orderAnswers;
+
+  public MessageAnswers(
+      CommittedState committed,
+      OrderReader orders,
+      OrderAnswers orderAnswers,
+      ReviewReader reviews) {
+    this.notices = new NoticeReader(committed);
+    this.messages = new MessageReader(committed);
+    this.inboxes = new InboxReader(committed, orders);
+    this.reviews = reviews;
+    this.orderAnswers = orderAnswers;
+  }
+
+  public Answer answer(MessageQuery<?> query) throws CommittedState.Outdated {
+    try {
+      return list(query);
+    } catch (PageCursor.Refused e) {
+      return ListCursor.refusal();
+    }
+  }
+
+  private Answer list(MessageQuery<?> query) throws CommittedState.Outdated, PageCursor.Refused {
+    if (query instanceof MessageQuery.ListNotices list) {
+      ListCursor before = PageCursor.NOTICES.decode(list.cursor());
+      return new MessageQuery.FoundNotices(notices.list(before, list.limit()));
+    }
+    if (query instanceof MessageQuery.ListOrderMessages list) {
+      return orderAnswers.part(list.orderId(), list.viewer()).isEmpty()
+          ? OrderAnswers.unknown()
+          : thread(Threads.ofOrder(list.orderId()), list.cursor(), list.limit());
+    }
+    if (query instanceof MessageQuery.ListConversation list) {
+      String thread = Threads.between(list.accountId(), list.otherId());
+      return thread(thread, list.cursor(), list.limit());
+    }
+    if (query instanceof MessageQuery.ListMessages list) {
+      ListCursor before = PageCursor.INBOX.decode(list.cursor());
+      return new MessageQuery.FoundMessages(
+          inboxes.list(list.viewer(), list.unread(), before, list.limit()));
+    }
+    return single(query);
+  }
+
+  private Answer thread(String thread, String cursor, int limit)
+      throws CommittedState.Outdated, PageCursor.Refused {
+    ListCursor before = PageCursor.THREAD.decode(cursor);
+    return new MessageQuery.FoundMessages(messages.thread(thread, before, limit));
+  }
+
+  private Answer single(MessageQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof MessageQuery.GetNotice get) {
+      return notices
+          .find(get.id())
+          .<Answer>map(MessageQuery.FoundNotice::new)
+          .orElse(new Answer.NotFound("NOT_FOUND", "there is no notice with this id"));
+    }
+    if (query instanceof MessageQuery.GetMessage get) {
+      return messages
+          .find(get.id())
+          .<Answer>map(found -> new MessageQuery.FoundMessage(found.message()))
+          .orElse(new Answer.NotFound("NOT_FOUND", "there is no message with this id"));
+    }
+    if (query instanceof MessageQuery.FindUnread find) {
+      return new MessageQuery.FoundUnread(inboxes.unread(find.viewer(), find.ids()));
+    }
+    return part((MessageQuery.GetOrderPart) query);
+  }
+
+  private Answer part(MessageQuery.GetOrderPart get) throws CommittedState.Outdated {
+    Optional<Part> part = orderAnswers.part(get.orderId(), get.viewer());
+    if (part.isEmpty()) {
+      return OrderAnswers.unknown();
+    }
+    Found found = part.get().found();
+    return new MessageQuery.FoundOrderPart(
+        get.orderId(),
+        found.order().restaurantId(),
+        found.exactStatus(),
+        part.get().actors(),
+        reviews
+            .find(CanonicalHash.callIdOf(get.orderId()).orElseThrow(), get.orderId())
+            .orElse(null));
+  }
+}

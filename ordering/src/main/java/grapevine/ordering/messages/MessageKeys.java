@@ -1,0 +1,34 @@
+package grapevine.ordering.messages;
+
+import grapevine.ordering.Subjects;
+import grapevine.ordering.state.IndexEntry;
+
+/**
+ * The keys of notices and messages (see {@link IndexEntry}). They are sorted by their Lamport
+ * timestamps, not by the authors' clocks. The author of an answer has seen the question, so the
+ * answer has the higher timestamp, even if a clock is wrong. Disks depend on it: it must never
+ * change.
+ */
+public final class MessageKeys {
+
+  private static final long BOARD = Subjects.of("board/notices");
+
+  private MessageKeys() {}
+
+  public static long board() {
+    return BOARD;
+  }
+
+  public static long thread(String thread) {
+    return Subjects.of("thread/" + thread);
+  }
+
+  public static long inbox(String inbox) {
+    return Subjects.ofInbox(inbox);
+  }
+
+  /** The subject of the marks for messages that the owner of an inbox has read. */
+  public static long readsOf(String inbox) {
+    return Subjects.ofReads(inbox);
+  }
+}

@@ -1,0 +1,58 @@
+package grapevine.ordering.messages;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.Optional;
+
+/**
+ * A message, with the ids of its thread and inbox, as {@link Threads} makes them.
+ *
+ * @param inbox where it is unread at first; null if it is only in its thread
+ * @param about an order or a restaurant, or null
+ * @param as the role in which the author writes
+ */
+public record PostMessage(
+    ThreadKind kind,
+    String thread,
+    String inbox,
+    String about,
+    Author by,
+    Role as,
+    String text,
+    long atMillis)
+    implements Operation {
+  public static final OperationKind KIND = new OperationKind(11, "message");
+  static final OperationType TYPE =
+      new OperationType("post-message", PostMessage.class, KIND, PostMessage::index);
+
+  public PostMessage {
+    if (kind == null || as == null) {
+      throw new IllegalArgumentException("kind and as are required");
+    }
+    Bounds.required("thread", thread, Bounds.THREAD_CHARS);
+    Bounds.optional("inbox", inbox, Bounds.THREAD_CHARS);
+    Bounds.optional("about", about, Bounds.ID_CHARS);
+    Bounds.present("by", by);
+    Bounds.required("text", text, Bounds.TEXT_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return Bounds.levelOf(Bounds.TEXT_CHARS, text);
+  }
+
+  private static Optional<IndexEntry> index(IndexedFields fields) {
+    if (fields.thread() == null) {
+      return Optional.empty();
+    }
+    Long audience = fields.inbox() == null ? null : MessageKeys.inbox(fields.inbox());
+    return Optional.of(
+        new IndexEntry(KIND, MessageKeys.thread(fields.thread()), audience, fields.lamport()));
+  }
+}

@@ -1,0 +1,31 @@
+package grapevine.ordering.messages;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.Optional;
+
+/** A notice that everybody can read. */
+public record PostNotice(Author by, String text, long atMillis) implements Operation {
+  public static final OperationKind KIND = new OperationKind(10, "notice");
+  static final OperationType TYPE =
+      new OperationType("post-notice", PostNotice.class, KIND, PostNotice::index);
+
+  public PostNotice {
+    Bounds.present("by", by);
+    Bounds.required("text", text, Bounds.TEXT_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return Bounds.levelOf(Bounds.TEXT_CHARS, text);
+  }
+
+  private static Optional<IndexEntry> index(IndexedFields fields) {
+    return Optional.of(new IndexEntry(KIND, MessageKeys.board(), null, fields.lamport()));
+  }
+}

@@ -1,0 +1,89 @@
+package grapevine.ordering.orders;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.state.OperationKind;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Token;
+import grapevine.protocol.Update;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Forced: an order gives back what it took, or takes it again (invariant 31). All fields follow
+ * from the order's rows, so all who propose it make the same update.
+ *
+ * @param turn of the {@link Reservation} that is meant. A later one is left as it is
+ * @param left by dish, if the kitchen has taken some off: how many portions are left in the order
+ * @param mayCancel whether the order is cancelled if others have what it needs. Only then this
+ *     operation gets a row, as an event of the order
+ * @param atMillis the time of that event
+ */
+public record AdjustReservation(
+    String orderId,
+    int turn,
+    Reserved to,
+    SortedMap<String, Long> left,
+    boolean mayCancel,
+    long atMillis)
+    implements ForcedOperation {
+  static final OperationType TYPE =
+      new OperationType(
+          "adjust-reservation",
+          AdjustReservation.class,
+          OperationKind.ORDER_EVENT,
+          OrderCommand::index);
+
+  /** The status that its event gives. It wins over a kitchen that goes on cooking. */
+  public static final OrderStatus CANCELLED = OrderStatus.CANCELLED_BY_RESTAURANT;
+
+  public AdjustReservation {
+    Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+    Objects.requireNonNull(to, "to");
+    left = Collections.unmodifiableSortedMap(new TreeMap<>(left));
+  }
+
+  @Override
+  public int level() {
+    return Reservation.LEVEL;
+  }
+
+  /** Its call id, and the hash of its request. */
+  public Hash128 hash() {
+    return Hash128.of("grapevine/call/adjust/1", Json.bytes(this));
+  }
+
+  /** It depends on nothing, because the decision reads only forced facts. */
+  public Update toUpdate() {
+    Hash128 hash = hash();
+    return new Update(hash.toCallId(), Token.EMPTY, 1, hash.low(), Payload.of(Json.bytes(this)));
+  }
+
+  /** The event that people see in the order's history. */
+  public Order.Event event() {
+    return new Order.Event(
+        CANCELLED.publicName(),
+        Rfc3339.ofMillis(atMillis),
+        Actor.SYSTEM.name().toLowerCase(Locale.ROOT),
+        "It had already ended, and its dishes, voucher or time have gone to another order.");
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    return new ReservationRules(state).adjust(this);
+  }
+
+  @Override
+  public boolean getsRow(ForcedResult result) {
+    return !(result instanceof ForcedResult.Done);
+  }
+}

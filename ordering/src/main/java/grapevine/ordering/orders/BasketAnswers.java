@@ -1,0 +1,177 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.places.OfferCell;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.PlaceReader;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.restaurants.KitchenReader.Run;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.vouchers.VoucherReader;
+import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.protocol.CallId;
+import java.util.Optional;
+
+/** Answers what a customer asks before an order: the price, the free times, the last basket. */
+public final class BasketAnswers {
+  private final CommittedState committed;
+  private final KitchenReader kitchens;
+  private final FactReader facts;
+  private final VoucherReader vouchers;
+  private final OrderReader orders;
+  private final OrderAnswers orderAnswers;
+  private final CatalogueQueries catalogue;
+  private final PlaceReader places;
+
+  public BasketAnswers(
+      CommittedState committed,
+      KitchenReader kitchens,
+      FactReader facts,
+      VoucherReader vouchers,
+      OrderReader orders,
+      OrderAnswers orderAnswers,
+      CatalogueQueries catalogue,
+      PlaceReader places) {
+    this.committed = committed;
+    this.kitchens = kitchens;
+    this.facts = facts;
+    this.vouchers = vouchers;
+    this.orders = orders;
+    this.orderAnswers = orderAnswers;
+    this.catalogue = catalogue;
+    this.places = places;
+  }
+
+  Answer quoted(OrderQuery.GetQuote get) throws CommittedState.Outdated {
+    QuoteRequest request = meant(get.request());
+    Optional<Restaurant> restaurant = restaurant(request.restaurantId());
+    if (restaurant.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    Limits limits =
+        facts.limits(request, vouchers.use(request.voucher()), get.customerId(), get.atMillis());
+    return new OrderQuery.Quoted(shownQuote(restaurant.get(), request, limits, get.atMillis()));
+  }
+
+  Answer prepared(OrderQuery.PrepareOrder prepare) throws CommittedState.Outdated {
+    QuoteRequest request = meant(prepare.request());
+    Optional<VoucherUse> voucherUse = vouchers.use(request.voucher());
+    Limits limits = facts.limits(request, voucherUse, prepare.customerId(), prepare.atMillis());
+    Optional<Restaurant> restaurant = restaurant(request.restaurantId());
+    Optional<Quote> quote =
+        restaurant.isEmpty()
+            ? Optional.empty()
+            : Optional.of(quote(restaurant.get(), request, limits, prepare.atMillis()));
+    // If the order exists already, its update finds that out. Only before a refusal must the order
+    // be looked up here. Otherwise a retry would be refused because the restaurant has closed
+    // meanwhile, or the last portion is gone.
+    boolean mustBeForced =
+        limits.touch(request) || voucherUse.isPresent() || isDecided(prepare.orderId());
+    boolean isLookedUp =
+        prepare.thorough() || mustBeForced || quote.isEmpty() || !quote.get().orderable();
+    Optional<Found> existing =
+        isLookedUp ? orderAnswers.own(prepare.orderId(), prepare.customerId()) : Optional.empty();
+    if (existing.isEmpty() && quote.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    return new OrderQuery.Prepared(
+        existing.map(Found::order).orElse(null),
+        existing.map(Found::requestHash).orElse(null),
+        // Null only if the order exists, and its key was used again for an unknown restaurant.
+        quote.orElse(null),
+        restaurant.map(Restaurant::name).orElse(null),
+        mustBeForced,
+        voucherUse.orElse(null),
+        request.equals(prepare.request()) ? null : request.voucher(),
+        pickUp(request, restaurant));
+  }
+
+  /**
+   * Whether the order was decided in the forced sequence. The decision stays valid, even if it was
+   * a refusal and nothing in the basket is limited any more.
+   */
+  private boolean isDecided(String orderId) throws CommittedState.Outdated {
+    Optional<CallId> callId = CanonicalHash.callIdOf(orderId);
+    return callId.isPresent() && facts.isDecided(callId.get());
+  }
+
+  /** The request with the voucher that its customer means, or the same request. */
+  private QuoteRequest meant(QuoteRequest request) throws CommittedState.Outdated {
+    return vouchers.meant(request.voucher()).map(request::withVoucher).orElse(request);
+  }
+
+  /** Where a courier picks the basket up. Null if none does, or orders cannot say it yet (R26). */
+  private Position pickUp(QuoteRequest request, Optional<Restaurant> restaurant) {
+    boolean isSaid = request.service() == Service.DELIVERY && committed.level() >= OfferCell.LEVEL;
+    return isSaid ? restaurant.map(Restaurant::position).orElse(null) : null;
+  }
+
+  /**
+   * The quote whose prices an order keeps. It has the discount even of a voucher that is used up,
+   * because a use can come back before the forced sequence decides the order.
+   */
+  private Quote quote(Restaurant restaurant, QuoteRequest request, Limits limits, long atMillis)
+      throws CommittedState.Outdated {
+    return limits.isVoucherUsedUp()
+        ? shownQuote(restaurant, request, limits.withVoucherLeft(), atMillis)
+            .with(Limits.VOUCHER_USED_UP)
+        : shownQuote(restaurant, request, limits, atMillis);
+  }
+
+  private Quote shownQuote(
+      Restaurant restaurant, QuoteRequest request, Limits limits, long atMillis)
+      throws CommittedState.Outdated {
+    Optional<Postcode> postcode = Postcode.parse(request.postcode());
+    Optional<Place> place =
+        postcode.isEmpty() ? Optional.empty() : places.find(postcode.get(), atMillis).place();
+    Quote quote = catalogue.quote(restaurant, request, place, limits, atMillis);
+    if (quote.orderable() || !limits.quarters().isLimited()) {
+      return quote;
+    }
+    // A refusal may name another time, which can be on any day that takes orders.
+    Quarters all = facts.quarters(restaurant.id(), atMillis, atMillis + Timing.AHEAD_MILLIS_MAX);
+    return catalogue.quote(restaurant, request, place, limits.with(all), atMillis);
+  }
+
+  Answer slots(OrderQuery.ListSlots list) throws CommittedState.Outdated {
+    Optional<Restaurant> restaurant = restaurant(list.restaurantId());
+    if (restaurant.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    Optional<Place> place =
+        list.postcode() == null
+            ? Optional.empty()
+            : places.find(list.postcode(), list.atMillis()).place();
+    Quarters quarters = facts.quarters(list.restaurantId(), list.fromMillis(), list.untilMillis());
+    return new OrderQuery.FoundSlots(
+        list.restaurantId(),
+        quarters.perQuarter(),
+        CatalogueQueries.slots(restaurant.get(), list, place, quarters));
+  }
+
+  Answer basket(OrderQuery.GetBasket get) throws CommittedState.Outdated {
+    Optional<Found> found = orders.find(get.orderId(), get.customerId());
+    if (found.isEmpty()) {
+      return OrderAnswers.unknown();
+    }
+    Order order = found.get().order();
+    Optional<Restaurant> restaurant = restaurant(order.restaurantId());
+    return restaurant.isEmpty()
+        ? CatalogueQueries.restaurantUnknown()
+        : new OrderQuery.FoundBasket(new OrderedAgain(restaurant.get().menu()).basket(order));
+  }
+
+  /** The restaurant as its owner runs it now. Empty if there is no such restaurant. */
+  private Optional<Restaurant> restaurant(String restaurantId) throws CommittedState.Outdated {
+    return kitchens.find(restaurantId).map(Run::restaurant);
+  }
+}

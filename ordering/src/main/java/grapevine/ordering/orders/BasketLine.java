@@ -1,0 +1,33 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import java.util.List;
+
+/**
+ * One line of a basket as the customer sends it; choices are ids. A quantity out of range is an
+ * issue of the quote, not a refusal here.
+ *
+ * @param note what the kitchen should do with the dish, as in "no onions"; null, and then not
+ *     written, if there is none
+ */
+public record BasketLine(
+    String itemId,
+    int quantity,
+    List<String> choices,
+    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL) String note) {
+  public BasketLine {
+    Bounds.required("itemId", itemId, Bounds.ID_CHARS);
+    choices = Bounds.list("choices", choices, Bounds.CHOICES);
+    choices.forEach(choice -> Bounds.required("choices", choice, Bounds.ID_CHARS));
+    note = Bounds.optional("note", note, Bounds.LINE_NOTE_CHARS);
+    note = note == null || note.isBlank() ? null : note;
+  }
+
+  /** A line without a note. */
+  public BasketLine(String itemId, int quantity, List<String> choices) {
+    this(itemId, quantity, choices, null);
+  }
+}

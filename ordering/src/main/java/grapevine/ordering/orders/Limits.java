@@ -1,0 +1,75 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.restaurants.StockFacts.StockFact;
+import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The limits that apply to a basket: portions, vouchers and places that can run out. They are not
+ * part of the catalogue, but of the replicated state.
+ *
+ * @param stock the portions that the restaurant has left
+ * @param voucher the basket's voucher; null unless it is an issued one
+ * @param isVoucherUsedUp whether the voucher cannot be used again, by anybody or by this customer
+ * @param quarters the orders that the restaurant still takes
+ */
+public record Limits(
+    StockFact stock, VoucherFact voucher, boolean isVoucherUsedUp, Quarters quarters) {
+  public static final Limits NONE = new Limits(StockFact.NONE, null, false, Quarters.UNLIMITED);
+
+  public static final QuoteIssue VOUCHER_USED_UP =
+      new QuoteIssue(
+          QuoteIssue.Code.VOUCHER_USED_UP, "/voucher", "it was used as often as it may be");
+
+  public Limits withVoucherLeft() {
+    return new Limits(stock, voucher, false, quarters);
+  }
+
+  public Limits with(Quarters others) {
+    return new Limits(stock, voucher, isVoucherUsedUp, others);
+  }
+
+  /** Whether anything in the basket is limited. */
+  public boolean touch(QuoteRequest request) {
+    return voucher != null
+        || quarters.isLimited()
+        || request.lines().stream().anyMatch(line -> stock.left(line.itemId()) != null);
+  }
+
+  /**
+   * Adds up the lines of each dish. The first line that exceeds the portions left gets an issue.
+   */
+  void check(QuoteRequest request, List<QuoteIssue> issues) {
+    TreeMap<String, Long> ordered = new TreeMap<>();
+    for (int i = 0; i < request.lines().size(); i++) {
+      BasketLine line = request.lines().get(i);
+      Integer left = stock.left(line.itemId());
+      if (left != null && line.quantity() > 0) {
+        long before = ordered.getOrDefault(line.itemId(), 0L);
+        long now = ordered.merge(line.itemId(), (long) line.quantity(), Long::sum);
+        if (before <= left && now > left) {
+          issues.add(soldOut("/lines/" + i + "/itemId", left));
+        }
+      }
+    }
+  }
+
+  private static QuoteIssue soldOut(String pointer, int left) {
+    String detail = left == 0 ? "it is sold out" : "only " + left + " left";
+    return new QuoteIssue(QuoteIssue.Code.SOLD_OUT, pointer, detail);
+  }
+
+  /**
+   * The discount of an issued voucher, or 0 if the voucher is used up. Empty for any other voucher,
+   * or for none.
+   */
+  Optional<Long> discount(long subtotalPence, List<QuoteIssue> issues) {
+    if (isVoucherUsedUp) {
+      issues.add(VOUCHER_USED_UP);
+      return Optional.of(0L);
+    }
+    return Optional.ofNullable(voucher).map(issued -> issued.discountOn(subtotalPence));
+  }
+}

@@ -1,0 +1,254 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Money;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.Service;
+import grapevine.ordering.places.Postcode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An order as API v1 shows it. {@code status} is the public name. {@code settled} and {@code
+ * durability} are not part of the replicated state. Each replica manager adds what it knows, so two
+ * of them can give different values.
+ *
+ * @param wantedAt null, and then not written, for as soon as possible
+ * @param arrival null, and then not written, when it is not on its way any more, and for orders
+ *     that were placed below feature level 3
+ * @param courierName null, and then not written, while no courier has it
+ */
+public record Order(
+    String id,
+    String status,
+    boolean settled,
+    int durability,
+    String restaurantId,
+    String restaurantName,
+    Service service,
+    Postcode postcode,
+    List<QuotedLine> lines,
+    long subtotalPence,
+    long discountPence,
+    long deliveryFeePence,
+    long serviceFeePence,
+    long tipPence,
+    long totalPence,
+    DeliverTo deliverTo,
+    String note,
+    String placedAt,
+    String readyAt,
+    List<Event> events,
+    String courier,
+    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt,
+    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL) Arrival arrival,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        String courierName) {
+  public Order {
+    lines = List.copyOf(lines);
+    events = List.copyOf(events);
+  }
+
+  /**
+   * Something that happened to the order; {@code at} is RFC 3339, {@code by} a role in lower case.
+   *
+   * @param reason the reason that was given; null, and then not written, if there was none
+   */
+  public record Event(
+      String status,
+      String at,
+      String by,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String reason) {
+    /** An event without a reason. */
+    public Event(String status, String at, String by) {
+      this(status, at, by, null);
+    }
+  }
+
+  /** Makes an order from the operation that placed it and from its events. */
+  public static Order of(
+      PlaceOrder facts, OrderStatus status, boolean settled, int durability, List<Event> events) {
+    return new Order(
+        facts.orderId(),
+        status.publicName(),
+        settled,
+        durability,
+        facts.restaurantId(),
+        facts.restaurantName(),
+        facts.service(),
+        facts.postcode(),
+        facts.lines(),
+        facts.subtotalPence(),
+        facts.discountPence(),
+        facts.deliveryFeePence(),
+        facts.serviceFeePence(),
+        facts.tipPence(),
+        facts.totalPence(),
+        facts.deliverTo(),
+        facts.note(),
+        Rfc3339.ofMillis(facts.placedAtMillis()),
+        null,
+        events,
+        null,
+        facts.timing() == null || facts.timing().wantedAtMillis() == null
+            ? null
+            : Rfc3339.ofMillis(facts.timing().wantedAtMillis()),
+        facts.timing() == null
+            ? null
+            : facts.timing().arrival(status, facts.placedAtMillis(), null),
+        null);
+  }
+
+  /** The same order with new values of {@code settled} and {@code durability}. */
+  public Order seenAs(boolean settledNow, int durabilityNow) {
+    return copy(status, settledNow, durabilityNow, readyAt, events, courier, courierName, arrival);
+  }
+
+  /** The same order after one more event. */
+  public Order after(OrderStatus next, Event event) {
+    List<Event> all = new ArrayList<>(events);
+    all.add(event);
+    return copy(
+        next.publicName(), settled, durability, readyAt, all, courier, courierName, arrival);
+  }
+
+  /** The same order with the time at which it will be ready, in RFC 3339. */
+  public Order withReadyAt(String time) {
+    return copy(status, settled, durability, time, events, courier, courierName, arrival);
+  }
+
+  /** The same order with another time of arrival; null when it is not on its way any more. */
+  public Order withArrival(Arrival expected) {
+    return copy(status, settled, durability, readyAt, events, courier, courierName, expected);
+  }
+
+  /** The same order with the courier who has claimed its delivery. */
+  public Order withCourier(String account, String name) {
+    return copy(status, settled, durability, readyAt, events, account, name, arrival);
+  }
+
+  /**
+   * The same order when the kitchen has taken dishes off. The discount is at most the price of the
+   * dishes that are left. Fees and tip stay as agreed, but nobody pays for an order without food.
+   *
+   * @param left the quantities that are left, by the line's place
+   */
+  public Order withLeft(Map<Integer, Integer> left) {
+    if (left.isEmpty()) {
+      return this;
+    }
+    List<QuotedLine> changed = new ArrayList<>();
+    long subtotal = 0;
+    for (int i = 0; i < lines.size(); i++) {
+      QuotedLine line = lines.get(i).withLeft(left.getOrDefault(i, Bounds.QUANTITY));
+      changed.add(line);
+      subtotal = Money.sum(subtotal, line.linePence());
+    }
+    long discount = Math.min(discountPence, subtotal);
+    long deliveryFee = subtotal == 0 ? 0 : deliveryFeePence;
+    long serviceFee = subtotal == 0 ? 0 : serviceFeePence;
+    long tip = subtotal == 0 ? 0 : tipPence;
+    return new Order(
+        id,
+        status,
+        settled,
+        durability,
+        restaurantId,
+        restaurantName,
+        service,
+        postcode,
+        changed,
+        subtotal,
+        discount,
+        deliveryFee,
+        serviceFee,
+        tip,
+        Money.sum(subtotal, deliveryFee, serviceFee, tip) - discount,
+        deliverTo,
+        note,
+        placedAt,
+        readyAt,
+        events,
+        courier,
+        wantedAt,
+        arrival,
+        courierName);
+  }
+
+  /** Whether the kitchen has taken dishes off. */
+  public boolean wasShortened() {
+    return lines.stream().anyMatch(line -> line.ordered() != null);
+  }
+
+  /**
+   * The order as couriers see it before they claim it: without the customer's name, address and
+   * note.
+   */
+  public Order withoutDoor() {
+    return new Order(
+        id,
+        status,
+        settled,
+        durability,
+        restaurantId,
+        restaurantName,
+        service,
+        postcode,
+        lines,
+        subtotalPence,
+        discountPence,
+        deliveryFeePence,
+        serviceFeePence,
+        tipPence,
+        totalPence,
+        null,
+        null,
+        placedAt,
+        readyAt,
+        events,
+        courier,
+        wantedAt,
+        arrival,
+        courierName);
+  }
+
+  private Order copy(
+      String newStatus,
+      boolean newSettled,
+      int newDurability,
+      String newReadyAt,
+      List<Event> newEvents,
+      String newCourier,
+      String newCourierName,
+      Arrival newArrival) {
+    return new Order(
+        id,
+        newStatus,
+        newSettled,
+        newDurability,
+        restaurantId,
+        restaurantName,
+        service,
+        postcode,
+        lines,
+        subtotalPence,
+        discountPence,
+        deliveryFeePence,
+        serviceFeePence,
+        tipPence,
+        totalPence,
+        deliverTo,
+        note,
+        placedAt,
+        newReadyAt,
+        newEvents,
+        newCourier,
+        wantedAt,
+        newArrival,
+        newCourierName);
+  }
+}

@@ -1,0 +1,166 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Service;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Answers queries about orders for those who may see them, such as their customers, restaurants and
+ * couriers.
+ */
+public final class OrderAnswers {
+  private final CommittedState committed;
+  private final OrderReader orders;
+  private final FactReader facts;
+  private final OrderMemory memory;
+
+  public OrderAnswers(
+      CommittedState committed, OrderReader orders, FactReader facts, OrderMemory memory) {
+    this.memory = memory;
+    this.committed = committed;
+    this.orders = orders;
+    this.facts = facts;
+  }
+
+  /** An order, and the roles in which the viewer may act on it. */
+  public record Part(Found found, List<Actor> actors) {}
+
+  /** Finds an order of any customer, with its courier. */
+  public Optional<Found> find(String orderId) throws CommittedState.Outdated {
+    Optional<Found> known = memory.findWatched(orderId, committed, orders.safety());
+    return known.isPresent() ? known : read(orderId);
+  }
+
+  /** The same, and remembers it. */
+  public Optional<Found> findWatched(String orderId) throws CommittedState.Outdated {
+    Optional<Found> known = memory.findWatched(orderId, committed, orders.safety());
+    if (known.isPresent()) {
+      return known;
+    }
+    Optional<Found> found = read(orderId);
+    found.ifPresent(order -> memory.keepWatched(order, committed));
+    return found;
+  }
+
+  private Optional<Found> read(String orderId) throws CommittedState.Outdated {
+    Optional<Found> found = orders.find(orderId);
+    return found.isPresent() ? Optional.of(withCourier(found.get())) : found;
+  }
+
+  /** Empty if there is no such order, or the viewer may not see it. */
+  public Optional<Part> part(String orderId, Viewer viewer) throws CommittedState.Outdated {
+    Optional<Found> found = find(orderId);
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    Found shown = found.get();
+    Set<Actor> actors = actors(viewer, shown);
+    return OrderRights.isSeenBy(viewer, actors)
+        ? Optional.of(new Part(shown, List.copyOf(actors)))
+        : Optional.empty();
+  }
+
+  public Answer order(OrderQuery.GetOrder get) throws CommittedState.Outdated {
+    Optional<Part> part = part(get.orderId(), get.viewer());
+    if (part.isEmpty()) {
+      return unknown();
+    }
+    Found found = part.get().found();
+    return new OrderQuery.FoundOrder(
+        found.order(), found.exactStatus(), found.customerId(), part.get().actors());
+  }
+
+  public static Answer unknown() {
+    return new Answer.NotFound("ORDER_UNKNOWN", "you have no order with this id");
+  }
+
+  /** Finds an order of this customer. Empty if it belongs to another customer. */
+  public Optional<Found> own(String orderId, String customerId) throws CommittedState.Outdated {
+    Optional<Found> found = orders.find(orderId, customerId);
+    return found.isPresent() ? Optional.of(withCourier(found.get())) : found;
+  }
+
+  public Answer own(OrderQuery.ListOrders list) throws CommittedState.Outdated {
+    Optional<ListCursor> after = ListCursor.decodeOrStart(list.cursor());
+    if (after.isEmpty()) {
+      return ListCursor.refusal();
+    }
+    // One more row shows whether there is a next page.
+    List<OperationRow> rows =
+        committed.newest(
+            RowIndex.SUBJECT,
+            Subjects.of(list.customerId()),
+            OperationKind.ORDER,
+            after.get(),
+            list.limit() + 1);
+    List<Order> shown = new ArrayList<>();
+    for (OperationRow row : rows.subList(0, Math.min(list.limit(), rows.size()))) {
+      Optional<Found> found = orders.of(row, Optional.of(list.customerId()));
+      if (found.isPresent()) {
+        shown.add(withCourier(found.get()).order());
+      }
+    }
+    boolean hasMore = rows.size() > list.limit();
+    return new OrderQuery.FoundOrders(
+        new OrderPage(shown, hasMore ? ListCursor.at(rows.get(list.limit() - 1)).encode() : null));
+  }
+
+  /**
+   * The restaurant's owner is looked up only if the viewer could be the owner. Most viewers are
+   * guests.
+   */
+  private Set<Actor> actors(Viewer viewer, Found found) throws CommittedState.Outdated {
+    Order order = found.order();
+    String owner =
+        viewer.is(Role.RESTAURANT) ? facts.ownerOf(order.restaurantId()).orElse(null) : null;
+    return OrderRights.of(viewer, found.customerId(), owner, order.courier());
+  }
+
+  private Found withCourier(Found found) throws CommittedState.Outdated {
+    Order order = found.order();
+    Optional<FactReader.Claim> claim =
+        order.service() == Service.DELIVERY ? facts.claimOf(order.id()) : Optional.empty();
+    if (claim.isEmpty()) {
+      return found;
+    }
+    String courier = claim.get().courier();
+    String name = facts.account(courier).map(Account::name).orElse(null);
+    return found.withCourier(courier, name, claim.get().forced());
+  }
+
+  /**
+   * @param listed one more than the limit, if there is a next page
+   * @param shown the order as the viewer may see it
+   */
+  public Answer page(List<Listing> listed, int limit, Function<Order, Optional<Order>> shown)
+      throws CommittedState.Outdated {
+    List<Order> page = new ArrayList<>();
+    for (Listing listing : listed.subList(0, Math.min(limit, listed.size()))) {
+      find(listing.orderId()).map(Found::order).flatMap(shown).ifPresent(page::add);
+    }
+    return new OrderQuery.FoundOrders(new OrderPage(page, WorkLists.nextCursor(listed, limit)));
+  }
+
+  public static Answer onlyForOwner() {
+    return new Answer.Invalid(
+        "NOT_ALLOWED",
+        "",
+        "Only its owner sees a restaurant's orders: log in with the owner's account.");
+  }
+}

@@ -1,0 +1,73 @@
+package grapevine.ordering.orders;
+
+import grapevine.common.Json;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.CallId;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A row that changes an order: one of its events, the fact that says who has claimed it, or its
+ * reservation.
+ *
+ * @param target the status to join with the order's; the lowest if the row leaves it as it is
+ * @param reserved null unless the row is the order's reservation
+ */
+public record OrderChange(
+    CallId order, OperationRow row, OrderStatus target, Cooking cooking, Reserved reserved) {
+  private static final Set<OrderStatus> COOKED =
+      EnumSet.of(
+          OrderStatus.PREPARING,
+          OrderStatus.READY,
+          OrderStatus.OUT_FOR_DELIVERY,
+          OrderStatus.DELIVERY_FAILED,
+          OrderStatus.COMPLETED);
+
+  /** What an event says about the order's portions. Of two, the later constant counts. */
+  enum Cooking {
+    NOT_BEGUN,
+    BEGUN,
+    /** The kitchen began too late: another order had got the portions. */
+    STOPPED
+  }
+
+  /** Empty for any other row, and for one that this release cannot read. */
+  public static Optional<OrderChange> of(OperationRow row) {
+    if (row.indexEntry().kind() == OperationKind.FACT) {
+      return ofFact(row, Json.readOwn(row.body().bytes(), Fact.class));
+    }
+    if (row.indexEntry().kind() != OperationKind.ORDER_EVENT) {
+      return Optional.empty();
+    }
+    return row.as(Operation.class).flatMap(event -> ofEvent(row, event));
+  }
+
+  private static Optional<OrderChange> ofFact(OperationRow row, Fact fact) {
+    Optional<String> reserving = OrderFacts.orderOfReservation(fact.key());
+    Reserved reserved =
+        reserving.isEmpty()
+            ? null
+            : Json.readOwn(Json.bytes(fact.value()), Reservation.class).reserved();
+    return reserving
+        .or(() -> OrderFacts.orderOfClaim(fact.key()))
+        .flatMap(CanonicalHash::callIdOf)
+        .map(order -> new OrderChange(order, row, OrderStatus.PLACED, Cooking.NOT_BEGUN, reserved));
+  }
+
+  private static Optional<OrderChange> ofEvent(OperationRow row, Operation event) {
+    Optional<CallId> order = CanonicalHash.callIdOf(event.orderId());
+    if (event instanceof AdjustReservation) {
+      return order.map(
+          id -> new OrderChange(id, row, AdjustReservation.CANCELLED, Cooking.STOPPED, null));
+    }
+    OrderStatus target =
+        event instanceof OrderCommand command ? command.target() : OrderStatus.PLACED;
+    Cooking cooking = COOKED.contains(target) ? Cooking.BEGUN : Cooking.NOT_BEGUN;
+    return order.map(id -> new OrderChange(id, row, target, cooking, null));
+  }
+}

@@ -1,0 +1,92 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Timing;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A change of an order, such as accept or cancel. The front end has checked that it is allowed.
+ * Concurrent changes are merged by {@link OrderStatus#join}. {@code customerId} is the order's
+ * owner, {@code by} the role of the person who makes the change.
+ *
+ * @param readyAtMillis when the restaurant expects the order to be ready; null, and then not
+ *     written, if it gave no time
+ * @param dueAtMillis when couriers have to see an order for later that was accepted early; null,
+ *     and then not written, for all others
+ */
+public record OrderCommand(
+    String orderId,
+    String customerId,
+    Actor by,
+    OrderCommandKind kind,
+    String reason,
+    long atMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long readyAtMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis)
+    implements Operation {
+  static final OperationType TYPE =
+      new OperationType(
+          "order-command", OrderCommand.class, OperationKind.ORDER_EVENT, OrderCommand::index);
+
+  public OrderCommand {
+    if (!CommandRuling.isEverAllowed(kind, by)) {
+      throw new IllegalArgumentException(by + " may not " + kind.word() + " an order");
+    }
+    Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
+    if (kind == OrderCommandKind.DELAY && readyAtMillis == null) {
+      throw new IllegalArgumentException("readyAtMillis is required to delay an order");
+    }
+  }
+
+  /** A command without a time at which the order will be ready. */
+  public OrderCommand(
+      String orderId,
+      String customerId,
+      Actor by,
+      OrderCommandKind kind,
+      String reason,
+      long atMillis) {
+    this(orderId, customerId, by, kind, reason, atMillis, null, null);
+  }
+
+  @Override
+  public int level() {
+    boolean isNew = dueAtMillis != null || kind == OrderCommandKind.DECLINE || by == Actor.OPERATOR;
+    return isNew ? Timing.LEVEL : Bounds.levelOf(Bounds.NOTE_CHARS, reason);
+  }
+
+  /** The status to join with the order's. A delay has the lowest, so it changes nothing. */
+  public OrderStatus target() {
+    return OrderMove.of(kind, by).map(OrderMove::to).orElse(OrderStatus.PLACED);
+  }
+
+  /** The event that people see in the order's history. */
+  public Order.Event event() {
+    return new Order.Event(
+        kind == OrderCommandKind.DELAY ? "DELAYED" : target().publicName(),
+        Rfc3339.ofMillis(atMillis),
+        by.name().toLowerCase(Locale.ROOT),
+        reason);
+  }
+
+  /** The entry of any event of an order. */
+  static Optional<IndexEntry> index(IndexedFields fields) {
+    if (fields.orderId() == null || fields.atMillis() == null) {
+      return Optional.empty();
+    }
+    Long audience = "ACCEPT".equals(fields.commandKind()) ? Subjects.ofDeliveries() : null;
+    long at = fields.dueAtMillis() == null ? fields.atMillis() : fields.dueAtMillis();
+    return CanonicalHash.parseOrderId(fields.orderId())
+        .map(id -> new IndexEntry(OperationKind.ORDER_EVENT, id.high(), audience, at));
+  }
+}

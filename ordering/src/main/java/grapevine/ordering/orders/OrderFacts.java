@@ -1,0 +1,81 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.ForcedFacts;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The forced facts about what orders have reserved and who delivers them, and their keys. They are
+ * on disks, so they must never change.
+ */
+public final class OrderFacts {
+
+  private OrderFacts() {}
+
+  /** How many orders a restaurant takes for each quarter of an hour; null for no limit. */
+  public record QuarterLimitFact(Integer perQuarter) {}
+
+  /** The orders for the quarters of one day. They are sorted, so equal facts have equal bytes. */
+  public record QuartersFact(SortedMap<Integer, Integer> orders) {
+    public static final QuartersFact NONE = new QuartersFact(new TreeMap<>());
+
+    public QuartersFact {
+      orders = new TreeMap<>(orders);
+    }
+
+    @Override
+    public SortedMap<Integer, Integer> orders() {
+      return new TreeMap<>(orders);
+    }
+
+    /**
+     * @param quarter a quarter of this day
+     */
+    public int taken(long quarter) {
+      return orders.getOrDefault(Quarter.inDay(quarter), 0);
+    }
+
+    QuartersFact plus(long quarter, int count) {
+      QuartersFact changed = new QuartersFact(orders);
+      changed.orders.merge(Quarter.inDay(quarter), count, Integer::sum);
+      return changed;
+    }
+  }
+
+  public static String reservationKey(String orderId) {
+    return ForcedFacts.key("reservation", orderId);
+  }
+
+  /** The order id in the key of a {@link Reservation}. Empty for any other key. */
+  public static Optional<String> orderOfReservation(String key) {
+    return ForcedFacts.orderOf("reservation", key);
+  }
+
+  public static String quarterLimitKey(String restaurantId) {
+    return ForcedFacts.key("quarters", restaurantId);
+  }
+
+  /**
+   * @param day as {@link Quarter#dayOf} counts it
+   */
+  public static String quartersKey(String restaurantId, long day) {
+    return ForcedFacts.key("quarters", restaurantId, Long.toString(day));
+  }
+
+  /**
+   * The courier who has claimed a delivery.
+   *
+   * @param courier null if the courier has released it
+   */
+  public record ClaimFact(String courier) {}
+
+  public static String claimKey(String orderId) {
+    return ForcedFacts.key("claim", orderId);
+  }
+
+  /** The order id in the key of a claim. Empty for any other key. */
+  public static Optional<String> orderOfClaim(String key) {
+    return ForcedFacts.orderOf("claim", key);
+  }
+}

@@ -1,0 +1,55 @@
+package grapevine.ordering.orders;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.text.TypedText;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The short number of an order, like KD 471, which people can call out and write on a bag. It
+ * follows from the order's id, so every process knows it and nothing has to be stored. There are
+ * 64,000 numbers: two of 20 open orders have the same one in an evening out of 300.
+ */
+public final class OrderNumber {
+  /**
+   * No vowels, so that no number is a word. Of letters that look or sound alike, or look like a
+   * digit, there is one at most.
+   */
+  private static final String LETTERS = "DFHKMRWX";
+
+  private static final int DIGITS = 1_000;
+
+  private static final Pattern TYPED =
+      Pattern.compile("#?([" + LETTERS + "]{2})[ -]?([0-9]{3})", Pattern.CASE_INSENSITIVE);
+
+  private OrderNumber() {}
+
+  /**
+   * @param orderId the id of an order, as {@link CanonicalHash#orderId} makes it
+   */
+  public static String of(String orderId) {
+    Hash128 hash =
+        CanonicalHash.parseOrderId(orderId)
+            .orElseThrow(() -> new IllegalArgumentException("not the id of an order"));
+    int numbers = LETTERS.length() * LETTERS.length() * DIGITS;
+    int number = (int) Long.remainderUnsigned(hash.high(), numbers);
+    int letters = number / DIGITS;
+    String digits = Integer.toString(DIGITS + number % DIGITS).substring(1);
+    return ""
+        + LETTERS.charAt(letters / LETTERS.length())
+        + LETTERS.charAt(letters % LETTERS.length())
+        + ' '
+        + digits;
+  }
+
+  /** The number that was meant by kd471, KD-471 or #kd 471. Empty if the text is no number. */
+  public static Optional<String> parse(String typed) {
+    Matcher number = TYPED.matcher(TypedText.plain(typed));
+    return number.matches()
+        ? Optional.of(number.group(1).toUpperCase(Locale.ROOT) + " " + number.group(2))
+        : Optional.empty();
+  }
+}

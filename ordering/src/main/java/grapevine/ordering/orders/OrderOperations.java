@@ -1,0 +1,18 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.OperationType;
+import java.util.List;
+
+/** The operations of this feature. */
+public final class OrderOperations {
+  public static final List<OperationType> TYPES =
+      List.of(
+          PlaceOrder.TYPE,
+          OrderCommand.TYPE,
+          ShortenOrder.TYPE,
+          AdjustReservation.TYPE,
+          ReservePlaces.TYPE,
+          SetQuarterLimit.TYPE);
+
+  private OrderOperations() {}
+}

@@ -1,0 +1,180 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Service;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Timing;
+import grapevine.ordering.places.OfferCell;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.CallId;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What decides in which lists an order stands. It follows from the order's rows, in whatever
+ * sequence they are added.
+ *
+ * @param acceptedAtMillis the time under which its first acceptance is filed; null before that
+ * @param claim the indexEntry of its claim; null while no courier has it
+ * @param reserved what it has of its reservation; null without one
+ * @param rowsHash the sum of the content hashes of the order and its events
+ */
+public record OrderProgress(
+    Placed placed,
+    OrderStatus status,
+    Long acceptedAtMillis,
+    IndexEntry claim,
+    OrderChange.Cooking cooking,
+    Reserved reserved,
+    long rowsHash) {
+  private static final long DELIVERIES = Subjects.ofDeliveries();
+  private static final long UNANSWERED = Subjects.ofUnanswered();
+  private static final long TO_ADJUST = Subjects.ofAdjustments();
+  private static final Set<OrderStatus> OFFERED =
+      EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
+
+  /**
+   * What the row of the order itself says.
+   *
+   * @param delivery null for a collection
+   */
+  public record Placed(
+      CallId order, IndexEntry indexEntry, boolean isForLater, Delivery delivery) {}
+
+  /**
+   * @param offers the key of its restaurant's offers
+   */
+  record Delivery(long offers, long cell, Position pickUp) {}
+
+  /**
+   * @param rows the order, its events and its facts, as far as they are there
+   * @return empty without the order
+   */
+  public static Optional<OrderProgress> of(CallId order, List<OperationRow> rows) {
+    OrderProgress progress = null;
+    for (OperationRow row : rows) {
+      if (row.callId().equals(order) && row.indexEntry().kind() == OperationKind.ORDER) {
+        progress = placed(row, row.as(PlaceOrder.class));
+      }
+    }
+    for (int i = 0; progress != null && i < rows.size(); i++) {
+      Optional<OrderChange> change = OrderChange.of(rows.get(i));
+      // Two orders can have the same first half of their call ids.
+      if (change.isPresent() && change.get().order().equals(order)) {
+        progress = progress.after(change.get());
+      }
+    }
+    return Optional.ofNullable(progress);
+  }
+
+  /**
+   * An order without events, only for its {@link #listings}. Nobody is offered it yet, so its body
+   * is parsed only if it may be for later.
+   */
+  public static OrderProgress ofNew(OperationRow row) {
+    String body = new String(row.body().bytes(), StandardCharsets.ISO_8859_1);
+    boolean mayBeForLater = body.contains("dueAtMillis");
+    return placed(row, mayBeForLater ? row.as(PlaceOrder.class) : Optional.empty());
+  }
+
+  private static OrderProgress placed(OperationRow row, Optional<PlaceOrder> facts) {
+    boolean isForLater = facts.map(PlaceOrder::timing).map(Timing::dueAtMillis).isPresent();
+    Delivery delivery =
+        facts
+            .filter(order -> order.service() == Service.DELIVERY)
+            .map(
+                order ->
+                    new Delivery(
+                        Subjects.ofOffers(order.restaurantId()),
+                        OfferCell.of(order.pickUp()).key(),
+                        order.pickUp()))
+            .orElse(null);
+    Placed placed = new Placed(row.callId(), row.indexEntry(), isForLater, delivery);
+    return new OrderProgress(
+        placed,
+        OrderStatus.PLACED,
+        null,
+        null,
+        OrderChange.Cooking.NOT_BEGUN,
+        null,
+        row.contentHash());
+  }
+
+  /** With one more event, or with the newest claim or reservation. */
+  public OrderProgress after(OrderChange change) {
+    IndexEntry indexEntry = change.row().indexEntry();
+    if (change.reserved() != null) {
+      return new OrderProgress(
+          placed, status, acceptedAtMillis, claim, cooking, change.reserved(), rowsHash);
+    }
+    if (indexEntry.kind() == OperationKind.FACT) {
+      IndexEntry newClaim = indexEntry.audience() == null ? null : indexEntry;
+      return new OrderProgress(
+          placed, status, acceptedAtMillis, newClaim, cooking, reserved, rowsHash);
+    }
+    boolean isFirstAcceptance =
+        change.target() == OrderStatus.ACCEPTED
+            && (acceptedAtMillis == null || indexEntry.atMillis() < acceptedAtMillis);
+    return new OrderProgress(
+        placed,
+        status.join(change.target()),
+        isFirstAcceptance ? Long.valueOf(indexEntry.atMillis()) : acceptedAtMillis,
+        claim,
+        Collections.max(List.of(cooking, change.cooking())),
+        reserved,
+        rowsHash + change.row().contentHash());
+  }
+
+  /** What the order should have of its reservation (invariant 31). */
+  public Reserved rightlyReserved() {
+    if (!status.isLost()) {
+      return Reserved.ALL;
+    }
+    return cooking == OrderChange.Cooking.BEGUN ? Reserved.PORTIONS : Reserved.NOTHING;
+  }
+
+  /** Where the order stands now: nowhere, once it is finished and its reservation is right. */
+  public List<Listing> listings() {
+    List<Listing> listings = new ArrayList<>();
+    long dueAtMillis = placed.indexEntry.atMillis();
+    if (reserved != null && reserved != rightlyReserved()) {
+      listings.add(listing(TO_ADJUST, dueAtMillis, null));
+    }
+    if (status.isFinal()) {
+      return listings;
+    }
+    if (placed.indexEntry.audience() != null) {
+      listings.add(whenDue(placed.indexEntry.audience(), dueAtMillis, null));
+    }
+    if (status == OrderStatus.PLACED) {
+      listings.add(listing(UNANSWERED, dueAtMillis, null));
+    }
+    if (claim != null) {
+      listings.add(listing(claim.audience(), claim.atMillis(), null));
+    } else if (placed.delivery != null && OFFERED.contains(status)) {
+      long offeredAtMillis = acceptedAtMillis == null ? dueAtMillis : acceptedAtMillis;
+      listings.add(whenDue(DELIVERIES, offeredAtMillis, null));
+      listings.add(whenDue(placed.delivery.cell, offeredAtMillis, placed.delivery.pickUp));
+      listings.add(whenDue(placed.delivery.offers, dueAtMillis, null));
+    }
+    return listings;
+  }
+
+  private Listing whenDue(long list, long atMillis, Position pickUp) {
+    return listing(placed.isForLater ? Subjects.forLater(list) : list, atMillis, pickUp);
+  }
+
+  private Listing listing(long list, long atMillis, Position pickUp) {
+    long version = rowsHash + (claim == null ? 0 : claim.atMillis());
+    return new Listing(list, new ListCursor(atMillis, placed.order), version, pickUp);
+  }
+}

@@ -1,0 +1,88 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Watched;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.Listing;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ObjLongConsumer;
+
+/** Passes each {@link OrderQuery} to its reader, and lists the orders of a kitchen. */
+public final class OrderQueries {
+  private final CommittedState committed;
+  private final BasketAnswers baskets;
+  private final OrderAnswers orders;
+  private final WorkLists lists;
+  private final FactReader facts;
+  private final ObjLongConsumer<String> looks;
+
+  /**
+   * @param looks is told at what time a kitchen looks at its orders
+   */
+  public OrderQueries(
+      CommittedState committed,
+      BasketAnswers baskets,
+      OrderAnswers orders,
+      WorkLists lists,
+      FactReader facts,
+      ObjLongConsumer<String> looks) {
+    this.committed = committed;
+    this.baskets = baskets;
+    this.orders = orders;
+    this.lists = lists;
+    this.facts = facts;
+    this.looks = looks;
+  }
+
+  public Answer answer(OrderQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof OrderQuery.GetOrder get) {
+      return orders.order(get);
+    }
+    if (query instanceof OrderQuery.PrepareOrder prepare) {
+      return baskets.prepared(prepare);
+    }
+    if (query instanceof OrderQuery.GetQuote get) {
+      return baskets.quoted(get);
+    }
+    if (query instanceof OrderQuery.ListOrders list) {
+      return orders.own(list);
+    }
+    if (query instanceof OrderQuery.ListInbox list) {
+      return inbox(list);
+    }
+    if (query instanceof OrderQuery.GetAdjustment get) {
+      return Adjustments.find(get.orderId(), committed);
+    }
+    if (query instanceof OrderQuery.ListSlots list) {
+      return baskets.slots(list);
+    }
+    return baskets.basket((OrderQuery.GetBasket) query);
+  }
+
+  private Answer inbox(OrderQuery.ListInbox list) throws CommittedState.Outdated {
+    if (!facts.isRunBy(list.viewer(), list.restaurantId())) {
+      return OrderAnswers.onlyForOwner();
+    }
+    if (list.atMillis() != null) {
+      looks.accept(list.restaurantId(), list.atMillis());
+    }
+    Optional<ListCursor> after = ListCursor.decodeOrStart(list.cursor());
+    if (after.isEmpty()) {
+      return ListCursor.refusal();
+    }
+    String id = list.restaurantId();
+    // Front ends of the first release know no orders for later, and send no time.
+    long now = list.atMillis() == null ? Long.MAX_VALUE : list.atMillis();
+    Watched.Status due = list.openOnly() ? Watched.Status.OPEN : Watched.Status.ALL;
+    Watched.Status status = Boolean.TRUE.equals(list.later()) ? Watched.Status.LATER : due;
+    List<Listing> listed = lists.board(id, status, now, after.get(), list.limit() + 1);
+    // Two restaurants can have the same fingerprint.
+    return orders.page(
+        listed,
+        list.limit(),
+        order -> Optional.of(order).filter(own -> own.restaurantId().equals(id)));
+  }
+}

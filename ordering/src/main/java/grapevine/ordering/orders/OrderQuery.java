@@ -1,0 +1,206 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import grapevine.common.Hash128;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.vouchers.VoucherUse;
+import java.util.List;
+
+/** Queries about baskets and orders, and their answers. */
+public sealed interface OrderQuery<A extends Answer> extends Query<A> {
+
+  /**
+   * @param customerId whose uses of the voucher count; null, and then not written, without a
+   *     voucher and below {@link #CUSTOMER_LEVEL}
+   */
+  record GetQuote(
+      QuoteRequest request,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String customerId)
+      implements OrderQuery<Quoted> {
+    public static final int CUSTOMER_LEVEL = 6;
+
+    public GetQuote(QuoteRequest request, long atMillis) {
+      this(request, atMillis, null);
+    }
+  }
+
+  @JsonTypeName("quote")
+  record Quoted(Quote quote) implements Answer {}
+
+  /**
+   * Asked before an order is placed. The answer contains the quote whose prices the order will
+   * keep, and the order itself if it exists already. If the basket can be ordered by a causal
+   * update, the existing order is looked up only if {@code thorough} is set. The update itself
+   * would find it, so the front end must know it earlier only if it is about to refuse the order.
+   */
+  record PrepareOrder(
+      String orderId, String customerId, QuoteRequest request, long atMillis, boolean thorough)
+      implements OrderQuery<Prepared> {}
+
+  /**
+   * The answer to {@link OrderQuery.PrepareOrder}. {@code existing} is the order that an earlier
+   * call with the same key has placed. It is null if there is none, or if it was not looked up.
+   * {@code existingRequestHash} distinguishes a retry from a reused key. If there is neither such
+   * an order nor such a restaurant, the answer is {@link NotFound} instead.
+   *
+   * @param mustBeForced whether the basket has limited portions or a limited voucher, so that the
+   *     order must be decided in the forced sequence, or has been already
+   * @param voucherUse how often the basket's built-in voucher may be used. The order will contain
+   *     this. Null, and then not written, if there is no limit, or if the cluster's feature level
+   *     is too low
+   * @param voucher the code of the voucher that was meant, if the basket has it with other dashes;
+   *     null, and then not written, in all other cases
+   * @param pickUp where a courier picks the order up; null, and then not written, for a collection
+   *     and below feature level 6
+   */
+  record Prepared(
+      Order existing,
+      Hash128 existingRequestHash,
+      Quote quote,
+      String restaurantName,
+      boolean mustBeForced,
+      @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String voucher,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp)
+      implements Answer {
+    /** For a basket in which nothing is limited. */
+    public Prepared(
+        Order existing, Hash128 existingRequestHash, Quote quote, String restaurantName) {
+      this(existing, existingRequestHash, quote, restaurantName, false, null, null, null);
+    }
+  }
+
+  /** If the viewer may not see the order, the answer is the same as for an unknown order. */
+  record GetOrder(String orderId, Viewer viewer) implements OrderQuery<FoundOrder> {
+    public GetOrder {
+      if (viewer == null) {
+        throw new IllegalArgumentException("viewer is required");
+      }
+    }
+
+    /** Asks as a customer without an account. */
+    public GetOrder(String orderId, String customerId) {
+      this(orderId, Viewer.guest(customerId));
+    }
+  }
+
+  /**
+   * {@code exactStatus} distinguishes the two cancellations. The public status does not.
+   *
+   * @param customerId the customer who placed the order
+   * @param actors the roles in which the viewer may act on the order, sorted; empty for an operator
+   *     who may only read it
+   */
+  record FoundOrder(Order order, OrderStatus exactStatus, String customerId, List<Actor> actors)
+      implements Answer {
+    public FoundOrder {
+      actors = List.copyOf(actors);
+    }
+  }
+
+  /** A customer's own orders, newest first. */
+  record ListOrders(String customerId, int limit, String cursor)
+      implements OrderQuery<FoundOrders> {
+    public ListOrders {
+      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+      Bounds.limit(limit);
+    }
+  }
+
+  /**
+   * A restaurant's orders, the newest first, for its owner and for operators.
+   *
+   * @param later true for open orders that the kitchen need not see yet, the next one first; else
+   *     null, and then not written
+   * @param atMillis open orders for later than this time are left out; null, and then not written,
+   *     to leave out none
+   */
+  record ListInbox(
+      String restaurantId,
+      Viewer viewer,
+      boolean openOnly,
+      int limit,
+      String cursor,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean later,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long atMillis)
+      implements OrderQuery<FoundOrders> {
+    public ListInbox(
+        String restaurantId, Viewer viewer, boolean openOnly, int limit, String cursor) {
+      this(restaurantId, viewer, openOnly, limit, cursor, null, null);
+    }
+
+    public ListInbox {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      if (viewer == null) {
+        throw new IllegalArgumentException("viewer is required");
+      }
+      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+      Bounds.limit(limit);
+      if (later != null && atMillis == null) {
+        throw new IllegalArgumentException("later needs atMillis");
+      }
+    }
+  }
+
+  record FoundOrders(OrderPage page) implements Answer {}
+
+  /** What has to happen to an order's reservation. Needs {@link Reservation#LEVEL}. */
+  record GetAdjustment(String orderId) implements OrderQuery<FoundAdjustment> {
+    public GetAdjustment {
+      Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+    }
+  }
+
+  /**
+   * What has to happen to an order's reservation (invariant 31).
+   *
+   * @param adjustment null if it is right, or the order has none
+   * @param isReady false while the order has to settle first
+   */
+  record FoundAdjustment(AdjustReservation adjustment, boolean isReady) implements Answer {}
+
+  /** An order of the customer, as a basket of today's menu. */
+  record GetBasket(String orderId, String customerId) implements OrderQuery<FoundBasket> {
+    public GetBasket {
+      Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+      Bounds.required("customerId", customerId, Bounds.ID_CHARS);
+    }
+  }
+
+  record FoundBasket(Basket basket) implements Answer {}
+
+  /**
+   * The quarters of an hour between two times for which a restaurant takes orders.
+   *
+   * @param postcode where the food is delivered to; null if the customer collects it
+   */
+  record ListSlots(
+      String restaurantId,
+      Postcode postcode,
+      long fromMillis,
+      long untilMillis,
+      int limit,
+      long atMillis)
+      implements OrderQuery<FoundSlots> {
+    public ListSlots {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.limit(limit);
+    }
+  }
+
+  /**
+   * @param perQuarter null if the restaurant does not limit its orders
+   */
+  record FoundSlots(String restaurantId, Integer perQuarter, List<Slot> slots) implements Answer {
+    public FoundSlots {
+      slots = List.copyOf(slots);
+    }
+  }
+}

@@ -1,0 +1,202 @@
+package grapevine.ordering.orders;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Dot;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.VectorTimestamp;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Assembles orders from the rows of one committed state. The status of an order is the join of its
+ * events.
+ */
+public final class OrderReader {
+  private static final Comparator<Event> BY_TIME =
+      Comparator.comparingLong((Event event) -> event.atMillis)
+          .thenComparing(event -> event.row.callId());
+
+  private final CommittedState committed;
+  private final Safety safety;
+
+  public OrderReader(CommittedState committed, Safety safety) {
+    this.committed = committed;
+    this.safety = safety;
+  }
+
+  /** How safely the shown data is stored. */
+  public record Safety(VectorTimestamp settled, int durability) {
+    boolean isSettled(Dot dot) {
+      return dot.origin().equals(MemberId.FORCED)
+          ? settled.forced() >= dot.n()
+          : settled.covers(dot);
+    }
+  }
+
+  /**
+   * An order, with data that clients do not see.
+   *
+   * @param version as in a {@link grapevine.ordering.state.Listing}
+   * @param bytes the size of its rows
+   * @param dots of its rows
+   */
+  public record Found(
+      Order order,
+      OrderStatus exactStatus,
+      String customerId,
+      Hash128 requestHash,
+      long version,
+      int bytes,
+      List<Dot> dots) {
+    /**
+     * @param claimed the number of the forced command that gave it to the courier
+     */
+    Found withCourier(String courier, String name, long claimed) {
+      return new Found(
+          order.withCourier(courier, name),
+          exactStatus,
+          customerId,
+          requestHash,
+          version + claimed,
+          bytes,
+          dots);
+    }
+
+    /** The same rows, when they are stored as safely as this. */
+    Found seenWith(Safety safety) {
+      Order seen = order.seenAs(dots.stream().allMatch(safety::isSettled), safety.durability());
+      return new Found(seen, exactStatus, customerId, requestHash, version, bytes, dots);
+    }
+  }
+
+  Safety safety() {
+    return safety;
+  }
+
+  /** Finds an order of this customer. Empty if it belongs to another customer. */
+  public Optional<Found> find(String orderId, String customerId) throws CommittedState.Outdated {
+    return find(orderId, Optional.of(customerId));
+  }
+
+  /** Finds an order of any customer. */
+  public Optional<Found> find(String orderId) throws CommittedState.Outdated {
+    return find(orderId, Optional.empty());
+  }
+
+  private Optional<Found> find(String orderId, Optional<String> customerId)
+      throws CommittedState.Outdated {
+    Optional<CallId> id = CanonicalHash.callIdOf(orderId);
+    if (id.isEmpty()) {
+      return Optional.empty();
+    }
+    CallId callId = id.get();
+    List<OperationRow> events = new ArrayList<>();
+    Optional<OperationRow> order = Optional.empty();
+    for (OperationRow row : committed.orderAndEvents(callId)) {
+      if (!row.callId().equals(callId)) {
+        events.add(row);
+      } else if (row.indexEntry().kind() == OperationKind.ORDER) {
+        order = Optional.of(row);
+      }
+    }
+    return order.flatMap(row -> assemble(row, customerId, events));
+  }
+
+  /** The order that this row placed. Empty if the row is no order, or another customer's order. */
+  public Optional<Found> of(OperationRow row, Optional<String> customerId)
+      throws CommittedState.Outdated {
+    return assemble(
+        row,
+        customerId,
+        committed.ofSubject(Subjects.ofOrder(row.callId()), OperationKind.ORDER_EVENT));
+  }
+
+  /** A command, a {@link ShortenOrder} or an {@link AdjustReservation}. */
+  private record Event(OperationRow row, Operation operation, long atMillis) {}
+
+  private Optional<Found> assemble(
+      OperationRow row, Optional<String> customerId, List<OperationRow> eventRows) {
+    PlaceOrder placed = row.as(PlaceOrder.class).orElse(null);
+    // Two customers can have the same fingerprint.
+    if (placed == null || !customerId.orElse(placed.customerId()).equals(placed.customerId())) {
+      return Optional.empty();
+    }
+    OrderStatus status = OrderStatus.PLACED;
+    Long readyAt = null;
+    long since = placed.placedAtMillis();
+    long version = row.contentHash();
+    List<Dot> dots = new ArrayList<>(List.of(row.dot()));
+    List<Order.Event> shown = new ArrayList<>();
+    shown.add(
+        new Order.Event(
+            OrderStatus.PLACED.publicName(),
+            Rfc3339.ofMillis(placed.placedAtMillis()),
+            "customer"));
+    Map<Integer, Integer> left = new HashMap<>();
+    for (Event event : events(eventRows, placed.orderId())) {
+      dots.add(event.row.dot());
+      version += event.row.contentHash();
+      if (event.operation instanceof ShortenOrder shorten) {
+        shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
+        shown.add(shorten.event());
+        continue;
+      }
+      if (event.operation instanceof AdjustReservation adjust) {
+        status = status.join(AdjustReservation.CANCELLED);
+        shown.add(adjust.event());
+        continue;
+      }
+      OrderCommand command = (OrderCommand) event.operation;
+      status = status.join(command.target());
+      shown.add(command.event());
+      readyAt = command.readyAtMillis() == null ? readyAt : command.readyAtMillis();
+      since = command.kind().isMilestone() ? command.atMillis() : since;
+    }
+    boolean isSettled = dots.stream().allMatch(safety::isSettled);
+    Order order = Order.of(placed, status, isSettled, safety.durability(), shown).withLeft(left);
+    if (placed.timing() != null) {
+      order = order.withArrival(placed.timing().arrival(status, since, readyAt));
+    }
+    return Optional.of(
+        new Found(
+            readyAt == null ? order : order.withReadyAt(Rfc3339.ofMillis(readyAt)),
+            status,
+            placed.customerId(),
+            placed.requestHash(),
+            version,
+            row.body().length() + eventRows.stream().mapToInt(event -> event.body().length()).sum(),
+            dots));
+  }
+
+  private static List<Event> events(List<OperationRow> rows, String orderId) {
+    List<Event> events = new ArrayList<>();
+    for (OperationRow row : rows) {
+      Operation operation = row.as(Operation.class).orElse(null);
+      // Two orders can have the same first half of their call ids.
+      if (operation == null || !operation.orderId().equals(orderId)) {
+        continue;
+      }
+      if (operation instanceof OrderCommand command) {
+        events.add(new Event(row, command, command.atMillis()));
+      } else if (operation instanceof ShortenOrder shorten) {
+        events.add(new Event(row, shorten, shorten.atMillis()));
+      } else if (operation instanceof AdjustReservation adjust) {
+        events.add(new Event(row, adjust, adjust.atMillis()));
+      }
+    }
+    events.sort(BY_TIME);
+    return events;
+  }
+}

@@ -1,0 +1,114 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Service;
+import java.util.List;
+
+/**
+ * The body of {@code POST /v1/orders}. If {@code expectedTotalPence} is null, the customer accepts
+ * any price. {@code deliverTo} is needed only for DELIVERY, which the front end checks.
+ *
+ * @param wantedAt as in {@link QuoteRequest}
+ */
+public record OrderRequest(
+    String restaurantId,
+    Service service,
+    String postcode,
+    List<BasketLine> lines,
+    String voucher,
+    long tipPence,
+    DeliverTo deliverTo,
+    String note,
+    Long expectedTotalPence,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt) {
+  public OrderRequest {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    if (service == null) {
+      throw new IllegalArgumentException("service is required: DELIVERY or COLLECTION");
+    }
+    Bounds.optional("postcode", postcode, Bounds.ID_CHARS);
+    lines = Bounds.list("lines", lines, Bounds.LINES);
+    Bounds.optional("voucher", voucher, Bounds.ID_CHARS);
+    Bounds.pence("tipPence", tipPence);
+    Bounds.optional("note", note, Bounds.NOTE_CHARS);
+    Bounds.time("wantedAt", wantedAt);
+  }
+
+  /** For as soon as possible. */
+  public OrderRequest(
+      String restaurantId,
+      Service service,
+      String postcode,
+      List<BasketLine> lines,
+      String voucher,
+      long tipPence,
+      DeliverTo deliverTo,
+      String note,
+      Long expectedTotalPence) {
+    this(
+        restaurantId,
+        service,
+        postcode,
+        lines,
+        voucher,
+        tipPence,
+        deliverTo,
+        note,
+        expectedTotalPence,
+        null);
+  }
+
+  @JsonCreator
+  static OrderRequest ofJson(
+      @JsonProperty("restaurantId") String restaurantId,
+      @JsonProperty("service") Service service,
+      @JsonProperty("postcode") String postcode,
+      @JsonProperty("lines") List<BasketLine> lines,
+      @JsonProperty("voucher") String voucher,
+      @JsonProperty("tipPence") Long tipPence,
+      @JsonProperty("deliverTo") Recipient deliverTo,
+      @JsonProperty("note") String note,
+      @JsonProperty("expectedTotalPence") Long expectedTotalPence,
+      @JsonProperty("wantedAt") String wantedAt) {
+    long tip = tipPence == null ? 0 : tipPence;
+    return new OrderRequest(
+        restaurantId,
+        service,
+        postcode,
+        lines,
+        voucher,
+        tip,
+        deliverTo == null ? null : deliverTo.toDeliverTo(),
+        note,
+        expectedTotalPence,
+        wantedAt);
+  }
+
+  /** {@code deliverTo} as it is sent: only a delivery needs an address. */
+  record Recipient(String name, String line1, String line2, String phone) {
+    Recipient {
+      line1 = line1 == null || line1.isBlank() ? DeliverTo.NO_ADDRESS : line1;
+      // Here, so that a refusal points into this field.
+      DeliverTo.check(name, line1, line2, phone);
+    }
+
+    DeliverTo toDeliverTo() {
+      return new DeliverTo(name, line1, line2, phone);
+    }
+  }
+
+  /** Distinguishes a repeated request from another request with the same key. */
+  public Hash128 canonicalHash() {
+    return Hash128.of("grapevine/order-request/1", Json.bytes(this));
+  }
+
+  /** The part of the request that has a price. */
+  public QuoteRequest toQuoteRequest() {
+    return new QuoteRequest(restaurantId, service, postcode, lines, voucher, tipPence, wantedAt);
+  }
+}

@@ -1,0 +1,66 @@
+package grapevine.ordering.orders;
+
+import java.util.Locale;
+
+/**
+ * The status of an order. The constants are declared by rank, the lowest first. If commands are
+ * concurrent, the higher status wins at every replica manager. So inserting or moving a constant
+ * changes the meaning of stored logs. Clients see all cancellations as CANCELLED.
+ */
+public enum OrderStatus {
+  PLACED,
+  ACCEPTED,
+  EXPIRED,
+  REJECTED,
+  CANCELLED_BY_CUSTOMER,
+  PREPARING,
+  READY,
+  CANCELLED_BY_RESTAURANT,
+  OUT_FOR_DELIVERY,
+  DELIVERY_FAILED,
+  COMPLETED,
+  CANCELLED_BY_OPERATOR;
+
+  /**
+   * Returns the higher status. This is commutative, associative and idempotent, so the result does
+   * not depend on the sequence in which updates arrive.
+   */
+  public OrderStatus join(OrderStatus other) {
+    return compareTo(other) >= 0 ? this : other;
+  }
+
+  public String publicName() {
+    return isCancelled() ? "CANCELLED" : name();
+  }
+
+  public boolean isCancelled() {
+    return this == CANCELLED_BY_CUSTOMER
+        || this == CANCELLED_BY_RESTAURANT
+        || this == CANCELLED_BY_OPERATOR;
+  }
+
+  /** Whether the order has come to nothing. */
+  public boolean isLost() {
+    return isFinal() && this != COMPLETED;
+  }
+
+  /** No legal move leads out of it. */
+  public boolean isFinal() {
+    return switch (this) {
+      case PLACED, ACCEPTED, PREPARING, READY, OUT_FOR_DELIVERY -> false;
+      case EXPIRED,
+          REJECTED,
+          CANCELLED_BY_CUSTOMER,
+          CANCELLED_BY_RESTAURANT,
+          DELIVERY_FAILED,
+          COMPLETED,
+          CANCELLED_BY_OPERATOR ->
+          true;
+    };
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+}

@@ -1,0 +1,121 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Service;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Timing;
+import grapevine.ordering.places.OfferCell;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.protocol.CallId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A new order with the prices that the customer has agreed to. {@code postcode} and {@code
+ * deliverTo} may be null for COLLECTION.
+ *
+ * @param voucherUse how often the order's built-in voucher may be used; null, and then not written,
+ *     if it has no limit or is not built in
+ * @param timing null, and then not written, below feature level 3
+ * @param pickUp where the restaurant is; null, and then not written, for a collection and below
+ *     feature level 6
+ */
+public record PlaceOrder(
+    String orderId,
+    String customerId,
+    Hash128 requestHash,
+    long placedAtMillis,
+    String restaurantId,
+    String restaurantName,
+    Service service,
+    Postcode postcode,
+    List<QuotedLine> lines,
+    long subtotalPence,
+    long discountPence,
+    long deliveryFeePence,
+    long serviceFeePence,
+    long tipPence,
+    long totalPence,
+    String voucher,
+    DeliverTo deliverTo,
+    String note,
+    @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Timing timing,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp)
+    implements ForcedOperation {
+  static final OperationType TYPE =
+      new OperationType("place-order", PlaceOrder.class, OperationKind.ORDER, PlaceOrder::index);
+
+  public PlaceOrder {
+    lines = List.copyOf(lines);
+  }
+
+  @Override
+  public int level() {
+    if (pickUp != null) {
+      return OfferCell.LEVEL;
+    }
+    int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);
+    if (timing != null) {
+      return Math.max(ofLines, Timing.LEVEL);
+    }
+    if (voucherUse != null) {
+      return VoucherUse.LEVEL;
+    }
+    DeliverTo to = deliverTo;
+    return to == null
+        ? ofLines
+        : Math.max(
+            ofLines,
+            Bounds.levelOf(Bounds.NAME_CHARS, to.name(), to.line1(), to.line2(), to.phone()));
+  }
+
+  /** Only an order that needs something limited is forced. All others are causal updates. */
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    return new ReservationRules(state).place(this);
+  }
+
+  @Override
+  public boolean getsRow(ForcedResult result) {
+    return result instanceof ForcedResult.Done;
+  }
+
+  // The order id must come from this call id. Otherwise two updates could place the same order.
+  @Override
+  public boolean isPossible(CallId callId) {
+    return CanonicalHash.orderId(Hash128.of(callId)).equals(orderId)
+        && customerId != null
+        && restaurantId != null
+        && lines.stream().allMatch(line -> line.itemId() != null && line.quantity() > 0);
+  }
+
+  private static Optional<IndexEntry> index(IndexedFields fields) {
+    if (fields.customerId() == null || fields.placedAtMillis() == null) {
+      return Optional.empty();
+    }
+    String derived = CanonicalHash.orderId(Hash128.of(fields.callId()));
+    // The order id must come from this call id. Otherwise two updates could place the same order.
+    return derived.equals(fields.orderId())
+        ? Optional.of(
+            new IndexEntry(
+                OperationKind.ORDER,
+                Subjects.of(fields.customerId()),
+                fields.restaurantId() == null ? null : Subjects.ofRestaurant(fields.restaurantId()),
+                fields.dueAtMillis() == null ? fields.placedAtMillis() : fields.dueAtMillis()))
+        : Optional.empty();
+  }
+}

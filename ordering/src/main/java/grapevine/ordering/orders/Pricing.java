@@ -1,0 +1,199 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Money;
+import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.orders.QuoteIssue.Code;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.DishFacts;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.vouchers.Voucher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Prices a basket. The result depends only on the arguments and the catalogue. A basket with
+ * problems is not an error. It gets a price for its valid lines, and a list of the problems.
+ */
+public final class Pricing {
+  private static final int SERVICE_FEE_PERCENT = 5;
+  private static final long SERVICE_FEE_MIN_PENCE = 50;
+  private static final long SERVICE_FEE_MAX_PENCE = 199;
+
+  private final Catalogue catalogue;
+
+  public Pricing(Catalogue catalogue) {
+    this.catalogue = catalogue;
+  }
+
+  /** Prices a basket for a restaurant as its owner runs it now. */
+  public Quote quote(
+      Restaurant restaurant,
+      QuoteRequest request,
+      Optional<Place> place,
+      Limits limits,
+      long atMillis) {
+    List<QuoteIssue> issues = new ArrayList<>();
+    boolean isDelivery = request.service() == Service.DELIVERY;
+    int metres = place.map(at -> restaurant.position().metresTo(at.position())).orElse(0);
+    Timing timing = restaurant.timing(isDelivery ? metres : 0, request.wantedAtMillis());
+    List<QuotedLine> lines = pricedLines(restaurant, request, timing.cookAt(atMillis), issues);
+    limits.check(request, issues);
+    long subtotal = 0;
+    for (QuotedLine line : lines) {
+      subtotal = Money.sum(subtotal, line.linePence());
+    }
+    if (!restaurant.offers(request.service())) {
+      issues.add(new QuoteIssue(Code.SERVICE_NOT_OFFERED, "/service", notOffered(restaurant)));
+    } else if (isDelivery) {
+      checkDelivery(restaurant, request, place, subtotal, metres, issues);
+    }
+    boolean isCooked = new TimeCheck(restaurant, timing, limits.quarters(), atMillis).check(issues);
+    long deliveryFee = isDelivery ? restaurant.terms().feeFor(subtotal, metres) : 0;
+    long discount = discount(request, limits, subtotal, deliveryFee, issues);
+    long serviceFee = isDelivery && subtotal > 0 ? serviceFee(subtotal) : 0;
+    long total =
+        Money.minus(Money.sum(subtotal, deliveryFee, serviceFee, request.tipPence()), discount);
+    return new Quote(
+        lines,
+        subtotal,
+        discount,
+        deliveryFee,
+        serviceFee,
+        request.tipPence(),
+        total,
+        issues.isEmpty(),
+        issues,
+        isCooked ? timing.arrival(OrderStatus.PLACED, atMillis, null) : null);
+  }
+
+  private static String notOffered(Restaurant restaurant) {
+    return restaurant.offers(Service.DELIVERY)
+        ? restaurant.name() + " only delivers"
+        : restaurant.name() + " does not deliver; collect the food instead";
+  }
+
+  private static List<QuotedLine> pricedLines(
+      Restaurant restaurant, QuoteRequest request, long atMillis, List<QuoteIssue> issues) {
+    if (request.lines().isEmpty()) {
+      issues.add(new QuoteIssue(Code.BASKET_EMPTY, "/lines", "add at least one dish"));
+    }
+    List<QuotedLine> lines = new ArrayList<>();
+    for (int i = 0; i < request.lines().size(); i++) {
+      pricedLine(restaurant, request.lines().get(i), "/lines/" + i, atMillis, issues)
+          .ifPresent(lines::add);
+    }
+    return lines;
+  }
+
+  private static Optional<QuotedLine> pricedLine(
+      Restaurant restaurant,
+      BasketLine line,
+      String pointer,
+      long atMillis,
+      List<QuoteIssue> issues) {
+    Optional<Menu.Item> found = restaurant.item(line.itemId());
+    if (found.isEmpty()) {
+      String detail = "not on the menu of " + restaurant.name();
+      issues.add(new QuoteIssue(Code.ITEM_UNKNOWN, pointer + "/itemId", detail));
+      return Optional.empty();
+    }
+    Menu.Item item = found.get().at(atMillis);
+    if (!item.inStock()) {
+      issues.add(
+          new QuoteIssue(
+              Code.ITEM_OUT_OF_STOCK, pointer + "/itemId", item.name() + " is sold out"));
+    }
+    if (line.quantity() < 1 || line.quantity() > Bounds.QUANTITY) {
+      String detail = "the quantity must be from 1 to " + Bounds.QUANTITY;
+      issues.add(new QuoteIssue(Code.QUANTITY_INVALID, pointer + "/quantity", detail));
+      return Optional.empty();
+    }
+    ChoiceCheck choices = new ChoiceCheck(item, pointer + "/choices", issues);
+    choices.check(line.choices());
+    long unit = Money.sum(item.pricePence(), choices.pence());
+    long linePence = Money.times(unit, line.quantity());
+    return Optional.of(
+        new QuotedLine(
+            item.id(),
+            item.name(),
+            line.quantity(),
+            unit,
+            linePence,
+            choices.names(),
+            DishFacts.diet(item, choices.chosen()),
+            // Nobody must rely on what was invented for a real place.
+            restaurant.hasInventedMenu() ? null : DishFacts.allergens(item, choices.chosen()),
+            line.note(),
+            null,
+            restaurant.headingIfNameIsShared(item).orElse(null)));
+  }
+
+  private static void checkDelivery(
+      Restaurant restaurant,
+      QuoteRequest request,
+      Optional<Place> place,
+      long subtotal,
+      int metres,
+      List<QuoteIssue> issues) {
+    long minimum = restaurant.terms().minimumAt(metres);
+    if (subtotal < minimum) {
+      String detail = "add " + (minimum - subtotal) + " pence to reach the minimum for delivery";
+      issues.add(new QuoteIssue(Code.BELOW_MINIMUM, "/lines", detail));
+    }
+    if (request.postcode() == null) {
+      issues.add(new QuoteIssue(Code.POSTCODE_REQUIRED, "/postcode", "delivery needs a postcode"));
+      return;
+    }
+    Optional<Postcode> postcode = Postcode.parse(request.postcode());
+    if (postcode.isEmpty()) {
+      issues.add(new QuoteIssue(Code.POSTCODE_INVALID, "/postcode", "write it like DH1 3LE"));
+      return;
+    }
+    if (place.isEmpty()) {
+      issues.add(
+          new QuoteIssue(Code.POSTCODE_UNKNOWN, "/postcode", "no such postcode is known here"));
+    } else if (!restaurant.reaches(postcode.get(), place.get().position())) {
+      String detail = restaurant.name() + " does not deliver to " + postcode.get();
+      issues.add(new QuoteIssue(Code.OUT_OF_AREA, "/postcode", detail));
+    }
+  }
+
+  private long discount(
+      QuoteRequest request,
+      Limits limits,
+      long subtotal,
+      long deliveryFee,
+      List<QuoteIssue> issues) {
+    if (request.voucher() == null || request.voucher().isBlank()) {
+      return 0;
+    }
+    Optional<Long> limited = limits.discount(subtotal, issues);
+    if (limited.isPresent()) {
+      return limited.get();
+    }
+    Optional<Voucher> found = catalogue.voucher(request.voucher());
+    if (found.isEmpty()) {
+      issues.add(
+          new QuoteIssue(Code.VOUCHER_UNKNOWN, "/voucher", "no such voucher; check its spelling"));
+      return 0;
+    }
+    Voucher voucher = found.get();
+    if (subtotal < voucher.minSpendPence()) {
+      String detail = "add " + (voucher.minSpendPence() - subtotal) + " pence to use this voucher";
+      issues.add(new QuoteIssue(Code.VOUCHER_MIN_SPEND, "/voucher", detail));
+      return 0;
+    }
+    return voucher.discountOn(subtotal, deliveryFee);
+  }
+
+  private static long serviceFee(long subtotal) {
+    long fee = Money.percentOf(subtotal, SERVICE_FEE_PERCENT);
+    return Math.max(SERVICE_FEE_MIN_PENCE, Math.min(fee, SERVICE_FEE_MAX_PENCE));
+  }
+}

@@ -1,0 +1,56 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a basket costs and every reason why it cannot be ordered; {@code orderable} is true exactly
+ * when there is none.
+ *
+ * @param arrival null, and then not written, while the restaurant takes no orders for that time,
+ *     and below feature level 3
+ */
+public record Quote(
+    List<QuotedLine> lines,
+    long subtotalPence,
+    long discountPence,
+    long deliveryFeePence,
+    long serviceFeePence,
+    long tipPence,
+    long totalPence,
+    boolean orderable,
+    List<QuoteIssue> issues,
+    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        Arrival arrival) {
+  public Quote {
+    lines = List.copyOf(lines);
+    issues = List.copyOf(issues);
+    if (orderable != issues.isEmpty()) {
+      throw new IllegalArgumentException("orderable means: no issues");
+    }
+  }
+
+  public boolean has(QuoteIssue.Code code) {
+    return issues.stream().anyMatch(issue -> issue.code() == code);
+  }
+
+  /** The same prices with one more reason why the basket cannot be ordered. */
+  public Quote with(QuoteIssue issue) {
+    List<QuoteIssue> all = new ArrayList<>(issues);
+    all.add(issue);
+    return new Quote(
+        lines,
+        subtotalPence,
+        discountPence,
+        deliveryFeePence,
+        serviceFeePence,
+        tipPence,
+        totalPence,
+        false,
+        all,
+        arrival);
+  }
+}

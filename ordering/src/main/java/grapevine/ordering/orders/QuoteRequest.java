@@ -1,0 +1,82 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.text.TypedVoucher;
+import java.util.List;
+
+/**
+ * A request for the price of a basket. If the postcode is invalid, the quote has an issue. It may
+ * be null for COLLECTION. A missing tip is 0.
+ *
+ * @param wantedAt when the customer wants the food, in RFC 3339; null, and then not written, for as
+ *     soon as possible
+ */
+public record QuoteRequest(
+    String restaurantId,
+    Service service,
+    String postcode,
+    List<BasketLine> lines,
+    String voucher,
+    long tipPence,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt) {
+  public QuoteRequest {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    if (service == null) {
+      throw new IllegalArgumentException("service is required: DELIVERY or COLLECTION");
+    }
+    Bounds.optional("postcode", postcode, Bounds.ID_CHARS);
+    // Older replica managers can read only this spelling.
+    postcode = Postcode.parse(postcode).map(Postcode::text).orElse(postcode);
+    lines = Bounds.list("lines", lines, Bounds.LINES);
+    voucher = TypedVoucher.clean(Bounds.optional("voucher", voucher, Bounds.ID_CHARS));
+    Bounds.pence("tipPence", tipPence);
+    Bounds.time("wantedAt", wantedAt);
+  }
+
+  /** For as soon as possible. */
+  public QuoteRequest(
+      String restaurantId,
+      Service service,
+      String postcode,
+      List<BasketLine> lines,
+      String voucher,
+      long tipPence) {
+    this(restaurantId, service, postcode, lines, voucher, tipPence, null);
+  }
+
+  @JsonCreator
+  static QuoteRequest ofJson(
+      @JsonProperty("restaurantId") String restaurantId,
+      @JsonProperty("service") Service service,
+      @JsonProperty("postcode") String postcode,
+      @JsonProperty("lines") List<BasketLine> lines,
+      @JsonProperty("voucher") String voucher,
+      @JsonProperty("tipPence") Long tipPence,
+      @JsonProperty("wantedAt") String wantedAt) {
+    long tip = tipPence == null ? 0 : tipPence;
+    return new QuoteRequest(restaurantId, service, postcode, lines, voucher, tip, wantedAt);
+  }
+
+  public QuoteRequest withVoucher(String code) {
+    return new QuoteRequest(restaurantId, service, postcode, lines, code, tipPence, wantedAt);
+  }
+
+  /** Null for as soon as possible. */
+  public Long wantedAtMillis() {
+    return wantedAt == null ? null : Rfc3339.toMillis(wantedAt);
+  }
+
+  /** The feature level that the cluster must have to understand this (R26). */
+  public int level() {
+    boolean isNew = wantedAt != null || lines.stream().anyMatch(line -> line.note() != null);
+    return isNew ? Timing.LEVEL : FeatureLevel.FIRST;
+  }
+}

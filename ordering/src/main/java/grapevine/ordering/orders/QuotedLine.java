@@ -1,0 +1,86 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Money;
+import grapevine.ordering.Timing;
+import grapevine.ordering.restaurants.KitchenEdit;
+import java.util.List;
+
+/**
+ * A line with its price. The order keeps it, even if the menu changes later. The unit price
+ * includes the choices, which are given by name.
+ *
+ * @param diet the diets that the dish suits with these choices; null from a cluster of feature
+ *     level 1
+ * @param allergens those of the dish and the choices; null if they are not all stated
+ * @param note the customer's note for this dish; null, and then not written, if there is none
+ * @param ordered how many were ordered, if the kitchen has taken some off; else null, and not
+ *     written
+ * @param heading the dish's heading, if another dish of the menu has the same name; else null, and
+ *     not written
+ */
+public record QuotedLine(
+    String itemId,
+    String name,
+    int quantity,
+    long unitPricePence,
+    long linePence,
+    List<String> choices,
+    @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        List<String> diet,
+    @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        List<String> allergens,
+    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL) String note,
+    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL) Integer ordered,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading) {
+  /** The feature level from which on lines have headings. */
+  public static final int HEADING_LEVEL = 6;
+
+  public QuotedLine {
+    choices = Bounds.list("choices", choices, Bounds.CHOICES);
+    diet = diet == null ? null : List.copyOf(diet);
+    allergens = allergens == null ? null : List.copyOf(allergens);
+  }
+
+  /** A line without diets and allergens. */
+  public QuotedLine(
+      String itemId,
+      String name,
+      int quantity,
+      long unitPricePence,
+      long linePence,
+      List<String> choices) {
+    this(itemId, name, quantity, unitPricePence, linePence, choices, null, null, null, null, null);
+  }
+
+  /** The line when only so many are left. The line that was ordered stays as it is. */
+  QuotedLine withLeft(int left) {
+    return left >= quantity
+        ? this
+        : new QuotedLine(
+            itemId,
+            name,
+            left,
+            unitPricePence,
+            Money.times(unitPricePence, left),
+            choices,
+            diet,
+            allergens,
+            note,
+            ordered == null ? quantity : ordered,
+            heading);
+  }
+
+  int level() {
+    if (heading != null) {
+      return HEADING_LEVEL;
+    }
+    if (note != null) {
+      return Timing.LEVEL;
+    }
+    return diet == null && allergens == null ? FeatureLevel.FIRST : KitchenEdit.PROFILE_LEVEL;
+  }
+}

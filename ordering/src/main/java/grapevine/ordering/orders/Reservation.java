@@ -1,0 +1,53 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.vouchers.ReservedVoucher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A fact: the limited things that an order took, and how much of them it still has (invariant 31).
+ *
+ * @param turn how often it was adjusted
+ * @param voucher null unless the order uses a voucher whose uses are counted
+ * @param quarter null unless the order is counted for a {@link Quarter}
+ */
+public record Reservation(
+    int turn,
+    Reserved reserved,
+    String restaurantId,
+    List<Portions> portions,
+    ReservedVoucher voucher,
+    Long quarter) {
+  /** The feature level from which on orders have reservations. */
+  public static final int LEVEL = 6;
+
+  public Reservation {
+    portions = List.copyOf(portions);
+  }
+
+  /**
+   * @param stocktake how often the restaurant had set the dish's portions when these were taken
+   */
+  public record Portions(String itemId, long count, int stocktake) {}
+
+  Reservation after(Reserved now) {
+    return new Reservation(turn + 1, now, restaurantId, portions, voucher, quarter);
+  }
+
+  Reservation withQuarter(long counted) {
+    return new Reservation(turn, reserved, restaurantId, portions, voucher, counted);
+  }
+
+  /**
+   * @param left by dish: how many portions the kitchen has left in the order
+   */
+  Reservation shortened(Map<String, Long> left) {
+    List<Portions> fewer = new ArrayList<>();
+    for (Portions taken : portions) {
+      long count = Math.min(taken.count, left.getOrDefault(taken.itemId, taken.count));
+      fewer.add(new Portions(taken.itemId, count, taken.stocktake));
+    }
+    return new Reservation(turn, reserved, restaurantId, fewer, voucher, quarter);
+  }
+}

@@ -1,0 +1,122 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.vouchers.VoucherRules;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes the limited things that an order needs, and gives them back (invariant 31). Below {@link
+ * Reservation#LEVEL} it writes only the facts that earlier releases write.
+ */
+final class ReservationRules {
+  private static final ForcedResult DONE = ForcedResult.DONE;
+
+  private final ForcedState state;
+  private final StockRules stock;
+  private final VoucherRules vouchers;
+  private final QuarterRules quarters;
+
+  ReservationRules(ForcedState state) {
+    this.state = state;
+    this.stock = new StockRules(state);
+    this.vouchers = new VoucherRules(state);
+    this.quarters = new QuarterRules(state);
+  }
+
+  /** Takes all portions, the voucher and the place of an order, or nothing. */
+  ForcedResult place(PlaceOrder order) {
+    Reservation wanted =
+        new Reservation(
+            0,
+            Reserved.NOTHING,
+            order.restaurantId(),
+            stock.portionsOf(order),
+            vouchers
+                .voucherOf(order.voucher(), order.customerId(), order.voucherUse())
+                .orElse(null),
+            quarters.quarterOf(order).orElse(null));
+    Optional<ForcedResult> refusal =
+        stock
+            .refusal(wanted)
+            .or(() -> vouchers.refusal(wanted.voucher()))
+            .or(
+                () ->
+                    vouchers.otherDiscount(
+                        order.voucher(), order.subtotalPence(), order.discountPence()))
+            .or(() -> quarters.refusal(wanted));
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    change(order.orderId(), wanted, Reserved.ALL);
+    return DONE;
+  }
+
+  ForcedResult adjust(AdjustReservation adjust) {
+    Optional<Reservation> meant =
+        find(adjust.orderId()).filter(found -> found.turn() == adjust.turn());
+    if (meant.isEmpty()) {
+      return DONE;
+    }
+    Reservation before = meant.get().shortened(adjust.left());
+    Optional<ForcedResult> refusal = adjust.mayCancel() ? refusalAgain(before) : Optional.empty();
+    change(adjust.orderId(), before, refusal.isPresent() ? before.reserved() : adjust.to());
+    return refusal.orElse(DONE);
+  }
+
+  private Optional<ForcedResult> refusalAgain(Reservation before) {
+    Optional<ForcedResult> soldOut =
+        before.reserved() == Reserved.NOTHING ? stock.refusal(before) : Optional.empty();
+    return soldOut.or(() -> vouchers.refusal(before.voucher())).or(() -> quarters.refusal(before));
+  }
+
+  ForcedResult reserve(ReservePlaces reserve) {
+    for (ReservePlaces.Place place : reserve.places()) {
+      Optional<Reservation> found = find(place.orderId());
+      if (found.isEmpty() && mayBeCountedEarlier(place.orderId())) {
+        continue;
+      }
+      Reservation before =
+          found.orElse(
+              new Reservation(0, Reserved.ALL, reserve.restaurantId(), List.of(), null, null));
+      if (before.quarter() == null) {
+        Reservation after = before.withQuarter(place.quarter());
+        quarters.take(after, share(after.reserved(), Reserved.ALL));
+        keep(place.orderId(), after);
+      }
+    }
+    return DONE;
+  }
+
+  /** For an order without a reservation: whether a lower feature level has decided it. */
+  private boolean mayBeCountedEarlier(String orderId) {
+    return CanonicalHash.callIdOf(orderId)
+        .map(callId -> state.get(ForcedFacts.decisionKey(callId)).isPresent())
+        .orElse(true);
+  }
+
+  private void change(String orderId, Reservation before, Reserved to) {
+    stock.take(before, share(to, Reserved.PORTIONS) - share(before.reserved(), Reserved.PORTIONS));
+    int times = share(to, Reserved.ALL) - share(before.reserved(), Reserved.ALL);
+    vouchers.take(before.voucher(), times);
+    quarters.take(before, times);
+    keep(orderId, before.after(to));
+  }
+
+  private static int share(Reserved reserved, Reserved part) {
+    return reserved.includes(part) ? 1 : 0;
+  }
+
+  private Optional<Reservation> find(String orderId) {
+    return state.find(OrderFacts.reservationKey(orderId), Reservation.class);
+  }
+
+  private void keep(String orderId, Reservation reservation) {
+    if (state.level() >= Reservation.LEVEL) {
+      state.keep(OrderFacts.reservationKey(orderId), reservation);
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Query;
+import java.util.List;
+
+/**
+ * Forced: counts orders that were placed while their restaurant had no limit for a quarter of an
+ * hour. An order that is counted already is not counted again.
+ */
+public record ReservePlaces(String restaurantId, List<Place> places) implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("reserve-places", ReservePlaces.class);
+
+  public record Place(String orderId, long quarter) {
+    public Place {
+      Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+    }
+  }
+
+  public ReservePlaces {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    places = Bounds.list("places", places, Query.MAX_LIMIT);
+  }
+
+  @Override
+  public int level() {
+    return Reservation.LEVEL;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    return new ReservationRules(state).reserve(this);
+  }
+}

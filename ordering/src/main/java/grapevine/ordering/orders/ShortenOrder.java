@@ -1,0 +1,61 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.state.OperationKind;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The kitchen takes dishes off an order because they have run out. If there are several, the
+ * smallest quantity of each line counts, so their sequence does not matter.
+ *
+ * @param reason null, and then not written, if none was given
+ */
+public record ShortenOrder(
+    String orderId,
+    List<Left> lines,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String reason,
+    long atMillis)
+    implements Operation {
+  static final OperationType TYPE =
+      new OperationType(
+          "shorten-order", ShortenOrder.class, OperationKind.ORDER_EVENT, OrderCommand::index);
+
+  /** The feature level from which on orders can be shortened. */
+  public static final int LEVEL = 3;
+
+  /**
+   * @param line the line's place in the order, from 0
+   * @param quantity how many are left of it
+   */
+  public record Left(int line, int quantity) {
+    public Left {
+      Bounds.number("line", line, 0, Bounds.LINES - 1L);
+      Bounds.number("quantity", quantity, 0, Bounds.QUANTITY);
+    }
+  }
+
+  public ShortenOrder {
+    Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+    lines = Bounds.list("lines", lines, Bounds.LINES);
+    Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return LEVEL;
+  }
+
+  /** The event that people see in the order's history. */
+  public Order.Event event() {
+    return new Order.Event(
+        "SHORTENED",
+        Rfc3339.ofMillis(atMillis),
+        Actor.RESTAURANT.name().toLowerCase(Locale.ROOT),
+        reason);
+  }
+}

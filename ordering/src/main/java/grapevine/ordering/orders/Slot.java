@@ -1,0 +1,11 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+
+/**
+ * A quarter of an hour for which a restaurant takes orders.
+ *
+ * @param at its begin in RFC 3339
+ * @param ordersLeft null, and then not written, if the restaurant has no limit
+ */
+public record Slot(String at, @JsonInclude(JsonInclude.Include.NON_NULL) Integer ordersLeft) {}

@@ -1,0 +1,71 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.orders.Reservation.Portions;
+import grapevine.ordering.restaurants.StockFacts;
+import grapevine.ordering.restaurants.StockFacts.StockFact;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Counts the portions of limited dishes (R23). */
+final class StockRules {
+  private final ForcedState state;
+
+  StockRules(ForcedState state) {
+    this.state = state;
+  }
+
+  /** The limited dishes of an order, in the sequence of its lines. */
+  List<Portions> portionsOf(PlaceOrder order) {
+    StockFact stock = StockFacts.stock(state, order.restaurantId());
+    Map<String, Long> ordered = new LinkedHashMap<>();
+    order.lines().forEach(line -> ordered.merge(line.itemId(), (long) line.quantity(), Long::sum));
+    ordered.keySet().removeIf(itemId -> stock.left(itemId) == null);
+    List<Portions> portions = new ArrayList<>();
+    ordered.forEach(
+        (itemId, count) ->
+            portions.add(
+                new Portions(
+                    itemId, count, StockFacts.stocktake(state, order.restaurantId(), itemId))));
+    return portions;
+  }
+
+  /** Empty if all portions are there. */
+  Optional<ForcedResult> refusal(Reservation wanted) {
+    StockFact stock = StockFacts.stock(state, wanted.restaurantId());
+    for (Portions portions : current(wanted)) {
+      int left = stock.left(portions.itemId());
+      if (left < portions.count()) {
+        return Optional.of(new ForcedResult.SoldOut(portions.itemId(), left));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * @param times 1 to take the portions, -1 to give them back, or 0
+   */
+  void take(Reservation reservation, int times) {
+    StockFact before = StockFacts.stock(state, reservation.restaurantId());
+    Map<String, Long> taken = new LinkedHashMap<>();
+    current(reservation).forEach(each -> taken.put(each.itemId(), times * each.count()));
+    StockFacts.keepIfChanged(state, reservation.restaurantId(), before, before.minus(taken));
+  }
+
+  /**
+   * Leaves out dishes whose portions the restaurant has set since. That number is what it really
+   * has: a kitchen that sets 0 and then rejects an order must not get two portions on its menu.
+   */
+  private List<Portions> current(Reservation reservation) {
+    return reservation.portions().stream()
+        .filter(
+            each ->
+                each.stocktake()
+                    == StockFacts.stocktake(state, reservation.restaurantId(), each.itemId()))
+        .toList();
+  }
+}

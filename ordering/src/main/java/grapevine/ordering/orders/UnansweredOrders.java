@@ -1,0 +1,119 @@
+package grapevine.ordering.orders;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Timing;
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.orders.OrderReader.Safety;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Dot;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Token;
+import grapevine.protocol.Update;
+import grapevine.protocol.VectorTimestamp;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds orders that no restaurant has answered, by the time they are due. Used by one thread. */
+public final class UnansweredOrders implements AutoCloseable {
+  /** It is part of the updates, so it must be the same at every replica manager. */
+  public static final long ANSWER_MILLIS_MAX = Timing.ANSWER_MILLIS_MAX;
+
+  private static final Safety NOT_SHOWN = new Safety(VectorTimestamp.ZERO, 1);
+
+  private final CommittedStates states;
+
+  public UnansweredOrders(CommittedStates states) {
+    this.states = states;
+  }
+
+  /**
+   * An order whose status is still PLACED.
+   *
+   * @param dueAtMillis since when the restaurant can answer: when the order was placed, or later
+   *     for an order for later
+   * @param dot the dot of its record here
+   * @param lamport a Lamport timestamp above all operations executed here
+   */
+  public record Unanswered(
+      String orderId, String customerId, long dueAtMillis, Dot dot, long lamport) {
+    /**
+     * The update that lets the order expire. Its call id and time are derived from the order. So if
+     * several replica managers make it, it is one update.
+     */
+    public Update expiry() {
+      Hash128 hash = Hash128.of("grapevine/call/expire/1", utf8(orderId));
+      Operation command =
+          new OrderCommand(
+              orderId,
+              customerId,
+              Actor.SYSTEM,
+              OrderCommandKind.EXPIRE,
+              null,
+              dueAtMillis + ANSWER_MILLIS_MAX);
+      return new Update(
+          hash.toCallId(),
+          new Token(upTo(dot), List.of(), lamport),
+          lamport,
+          hash.low(),
+          Payload.of(Json.bytes(command)));
+    }
+
+    private static VectorTimestamp upTo(Dot dot) {
+      return dot.origin().equals(MemberId.FORCED)
+          ? VectorTimestamp.ZERO.withForced(dot.n())
+          : VectorTimestamp.of(dot);
+    }
+
+    private static byte[] utf8(String text) {
+      return text.getBytes(StandardCharsets.UTF_8);
+    }
+  }
+
+  /** The next orders behind a place that were due by this time, the oldest first. */
+  public List<Listing> due(ListCursor after, long untilMillis, int limit) {
+    ListRange range = new ListRange(Subjects.ofUnanswered(), after, untilMillis, false);
+    return states.newest(state -> state.listed(range, limit));
+  }
+
+  /** Empty if the order was answered, or does not exist. */
+  public Optional<Unanswered> find(CallId order) {
+    return states.newest(state -> find(order, state));
+  }
+
+  public static Optional<Unanswered> find(CallId callId, CommittedState state)
+      throws CommittedState.Outdated {
+    String orderId = CanonicalHash.orderId(Hash128.of(callId));
+    Optional<Found> found =
+        new OrderReader(state, NOT_SHOWN)
+            .find(orderId)
+            .filter(order -> order.exactStatus() == OrderStatus.PLACED);
+    Optional<OperationRow> row = state.operation(callId);
+    if (found.isEmpty() || row.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Unanswered(
+            orderId,
+            found.get().customerId(),
+            row.get().indexEntry().atMillis(),
+            row.get().dot(),
+            state.timestamps().lamport() + 1));
+  }
+
+  @Override
+  public void close() {
+    states.close();
+  }
+}

@@ -1,0 +1,91 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Subjects;
+import grapevine.ordering.Watched;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.RowIndex;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The lists of open work as kitchens and couriers see them at one time, from one committed state.
+ */
+public final class WorkLists {
+  public static final long OFFERED_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  private final CommittedState committed;
+
+  public WorkLists(CommittedState committed) {
+    this.committed = committed;
+  }
+
+  /** A restaurant's orders: the newest first, but of those for later the next one first. */
+  public List<Listing> board(
+      String restaurantId, Watched.Status status, long atMillis, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    long list = Subjects.ofRestaurant(restaurantId);
+    return switch (status) {
+      case OPEN -> due(list, Long.MIN_VALUE, atMillis, after, limit);
+      case LATER -> later(list, atMillis, after, limit);
+      case ALL -> all(list, after, limit);
+    };
+  }
+
+  /**
+   * Deliveries that nobody has claimed, the newest first.
+   *
+   * @param list the key of all offers, of a restaurant's or of a cell's
+   */
+  public List<Listing> offers(long list, long atMillis, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    return due(list, atMillis - OFFERED_MILLIS, atMillis, after, limit);
+  }
+
+  /** A courier's unfinished deliveries, the newest claim first. */
+  public List<Listing> claimed(String courier, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    return committed.listed(
+        new ListRange(Subjects.ofCourier(courier), after, Long.MIN_VALUE, true), limit);
+  }
+
+  /**
+   * @param listed one more than the limit, if there is a next page
+   * @return null on the last page
+   */
+  public static String nextCursor(List<Listing> listed, int limit) {
+    return listed.size() > limit ? listed.get(limit - 1).place().encode() : null;
+  }
+
+  private List<Listing> later(long list, long atMillis, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    boolean isFromNow = after.equals(ListCursor.START) || after.atMillis() <= atMillis;
+    ListCursor from = isFromNow ? ListCursor.endOf(atMillis) : after;
+    return committed.listed(
+        new ListRange(Subjects.forLater(list), from, Long.MAX_VALUE, false), limit);
+  }
+
+  /** These come from the rows of the orders, so their versions are not known. */
+  private List<Listing> all(long list, ListCursor after, int limit) throws CommittedState.Outdated {
+    return committed.newest(RowIndex.AUDIENCE, list, OperationKind.ORDER, after, limit).stream()
+        .map(row -> new Listing(list, ListCursor.at(row), 0, null))
+        .toList();
+  }
+
+  /** An order for now shows even if its time is ahead, because the clocks of front ends differ. */
+  private List<Listing> due(long list, long sinceMillis, long atMillis, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    ListRange forNow = new ListRange(list, after, sinceMillis, true);
+    ListCursor due = after.atMillis() > atMillis ? ListCursor.endOf(atMillis) : after;
+    List<Listing> both = new ArrayList<>(committed.listed(forNow, limit));
+    both.addAll(
+        committed.listed(new ListRange(Subjects.forLater(list), due, sinceMillis, true), limit));
+    both.sort(Comparator.comparing(Listing::place, forNow.order()));
+    return both.subList(0, Math.min(limit, both.size()));
+  }
+}

@@ -1,0 +1,37 @@
+package grapevine.ordering.places;
+
+import grapevine.ordering.Subjects;
+
+/**
+ * A part of the map, about 11 by 13 km in Britain. Offers are listed by the cell in which they are
+ * picked up. The keys are on disks, so the cells must never change.
+ */
+public record OfferCell(int north, int east) {
+  /** The feature level from which on orders say where they are picked up. */
+  public static final int LEVEL = 6;
+
+  /** For orders that do not say where they are picked up. Every area has to look at them. */
+  public static final OfferCell UNKNOWN = new OfferCell(Integer.MIN_VALUE, 0);
+
+  /** The most offers of one cell that are looked at, the newest first. */
+  public static final int OFFERS_MAX = 5_000;
+
+  private static final double NORTH_DEGREES = 0.1;
+  private static final double EAST_DEGREES = 0.2;
+
+  /**
+   * @param position null if it is not known
+   */
+  public static OfferCell of(Position position) {
+    return position == null
+        ? UNKNOWN
+        : new OfferCell(
+            (int) Math.floor(position.latitude() / NORTH_DEGREES),
+            (int) Math.floor(position.longitude() / EAST_DEGREES));
+  }
+
+  /** The key under which its offers are listed and watched. */
+  public long key() {
+    return Subjects.ofCustomer("offers-in/" + north + "/" + east);
+  }
+}

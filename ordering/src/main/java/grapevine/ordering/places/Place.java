@@ -1,0 +1,45 @@
+package grapevine.ordering.places;
+
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.catalogue.Catalogue;
+import java.util.List;
+
+/**
+ * Where a postcode is taken to be.
+ *
+ * @param isExact false if only the position of the outcode is known
+ * @param fetchedAtMillis null for a built-in position
+ * @param isDegraded whether live data was wanted, but is missing or stale
+ */
+public record Place(
+    Position position,
+    boolean isExact,
+    String source,
+    Long fetchedAtMillis,
+    boolean isDegraded,
+    boolean isRetired) {
+  public static Place builtIn(Position position, boolean isExact, boolean isDegraded) {
+    return new Place(position, isExact, Catalogue.SOURCE, null, isDegraded, false);
+  }
+
+  public Tile tile() {
+    return Tile.at(position.latitude(), position.longitude());
+  }
+
+  /**
+   * @param sources the sources of the position and the addresses
+   */
+  public PostcodePlace shown(Postcode postcode, List<String> addresses, List<String> sources) {
+    return new PostcodePlace(
+        postcode,
+        position.latitude(),
+        position.longitude(),
+        isExact ? "postcode" : "outcode",
+        source,
+        fetchedAtMillis == null ? null : Rfc3339.ofMillis(fetchedAtMillis),
+        isDegraded,
+        isRetired,
+        addresses,
+        Attribution.of(sources));
+  }
+}

@@ -1,0 +1,38 @@
+package grapevine.ordering.places;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+import java.util.List;
+
+/** Queries about postcodes, and their answers. */
+public sealed interface PlaceQuery<A extends Answer> extends Query<A> {
+
+  record GetPostcode(Postcode postcode, long atMillis) implements PlaceQuery<FoundPostcode> {
+    public GetPostcode {
+      if (postcode == null) {
+        throw new IllegalArgumentException("postcode is required");
+      }
+    }
+  }
+
+  record FoundPostcode(PostcodePlace place) implements Answer {}
+
+  /**
+   * Known postcodes that begin with the prefix, in alphabetical order.
+   *
+   * @param prefix capital letters and digits; spaces do not count
+   */
+  record ListPostcodes(String prefix, int limit) implements PlaceQuery<FoundPostcodes> {
+    public ListPostcodes {
+      Bounds.required("prefix", prefix, Bounds.NAME_CHARS);
+      Bounds.limit(limit);
+    }
+  }
+
+  record FoundPostcodes(List<Postcode> items) implements Answer {
+    public FoundPostcodes {
+      items = List.copyOf(items);
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package grapevine.ordering.places;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.answer.FactMemory;
+import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.places.ProviderFact.AreaLoaded;
+import grapevine.ordering.places.ProviderFact.AreaWanted;
+import grapevine.ordering.places.ProviderFact.PostcodeResolved;
+import grapevine.ordering.places.ProviderFact.PostcodeWanted;
+import grapevine.ordering.places.ProviderFact.RatingsWanted;
+import grapevine.ordering.state.CommittedState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Reads from one committed state where postcodes are and which data is loaded around them. It also
+ * decides what to ask providers for.
+ */
+public final class PlaceReader {
+  private final CommittedState committed;
+  private final FactMemory memory;
+  private final ProviderReader provided;
+  private final CatalogueQueries catalogue;
+  private final ProviderMode providers;
+
+  public PlaceReader(
+      CommittedState committed,
+      FactMemory memory,
+      CatalogueQueries catalogue,
+      ProviderMode providers) {
+    this.committed = committed;
+    this.memory = memory;
+    this.provided = new ProviderReader(committed);
+    this.catalogue = catalogue;
+    this.providers = providers;
+  }
+
+  /**
+   * The position of a postcode, if it is known, and requests to providers that could improve the
+   * answer.
+   */
+  public record Found(Postcode postcode, Optional<Place> place, List<ProviderFact.Want> wants) {
+    public Found and(List<ProviderFact.Want> more) {
+      List<ProviderFact.Want> all = new ArrayList<>(wants);
+      all.addAll(more);
+      return new Found(postcode, place, all);
+    }
+
+    /**
+     * The answer if the position is not known. If a provider can be asked, the answer asks the
+     * client to try again.
+     */
+    public Answer unknown() {
+      return awaiting(
+          wants.isEmpty()
+              ? CatalogueQueries.postcodeUnknown(postcode)
+              : CatalogueQueries.postcodeAwaited(postcode));
+    }
+
+    public Answer awaiting(Answer answer) {
+      return wants.isEmpty() ? answer : new Answer.Awaiting(answer, wants);
+    }
+  }
+
+  /**
+   * @param loaded the data of the area, if it is not too old to be used
+   * @param isDegraded whether the map must be asked for new data
+   */
+  public record Area(
+      Optional<AreaLoaded> loaded, boolean isDegraded, List<ProviderFact.Want> wants) {}
+
+  public Found find(Postcode postcode, long atMillis) throws CommittedState.Outdated {
+    PostcodeChain.Known known =
+        catalogue.places().find(postcode, resolved(postcode), atMillis, providers);
+    return new Found(
+        postcode,
+        known.place(),
+        known.isWanted() ? List.of(PostcodeWanted.now(postcode, atMillis)) : List.of());
+  }
+
+  private Optional<PostcodeResolved> resolved(Postcode postcode) throws CommittedState.Outdated {
+    return memory.get(
+        "postcode/" + postcode.text(),
+        () -> ProviderFact.PostcodeResolved.KIND.register(postcode.text()),
+        committed,
+        () -> provided.postcode(postcode));
+  }
+
+  /** Whether restaurants of the catalogue are shown while no real ones are known. */
+  public boolean showsBuiltIn() {
+    return providers.showsBuiltIn();
+  }
+
+  public Area area(Place place, long atMillis) throws CommittedState.Outdated {
+    Tile tile = place.tile();
+    Optional<AreaLoaded> loaded = provided.area(tile);
+    boolean isFresh =
+        loaded.filter(area -> Freshness.AREA.isFresh(area.fetchedAtMillis(), atMillis)).isPresent();
+    // If only the position of the outcode is known, the tile is not known.
+    if (providers.asks() && !isFresh && place.isExact()) {
+      return new Area(usable(loaded, atMillis), true, List.of(AreaWanted.now(tile, atMillis)));
+    }
+    // If the area is not fresh, the ratings are fetched together with the map.
+    boolean areRatingsWanted =
+        providers.asks() && isFresh && !provided.areRatingsFresh(tile, atMillis);
+    return new Area(
+        usable(loaded, atMillis),
+        false,
+        areRatingsWanted ? List.of(RatingsWanted.now(tile, atMillis)) : List.of());
+  }
+
+  private static Optional<AreaLoaded> usable(Optional<AreaLoaded> loaded, long atMillis) {
+    return loaded.filter(area -> Freshness.AREA.isUsable(area.fetchedAtMillis(), atMillis));
+  }
+
+  /** The providers whose data a loaded area contains. */
+  public List<String> sources(AreaLoaded area) throws CommittedState.Outdated {
+    List<String> sources = new ArrayList<>(area.sources());
+    if (provided.ratings(area.tile()).isPresent()) {
+      sources.add(Attribution.FSA.source());
+    }
+    return sources;
+  }
+
+  public Answer answer(PlaceQuery<?> query) throws CommittedState.Outdated {
+    return query instanceof PlaceQuery.GetPostcode get
+        ? postcode(get)
+        : postcodes((PlaceQuery.ListPostcodes) query);
+  }
+
+  private Answer postcode(PlaceQuery.GetPostcode get) throws CommittedState.Outdated {
+    Found where = find(get.postcode(), get.atMillis());
+    if (where.place().isEmpty()) {
+      return where.unknown();
+    }
+    Place place = where.place().get();
+    List<String> told = resolved(get.postcode()).map(PostcodeResolved::addresses).orElse(List.of());
+    List<String> addresses =
+        told.isEmpty() && providers.showsBuiltIn()
+            ? catalogue.catalogue().addresses(get.postcode())
+            : told;
+    List<String> sources =
+        told.isEmpty()
+            ? List.of(place.source())
+            : List.of(place.source(), Attribution.OSM.source());
+    return where.awaiting(
+        new PlaceQuery.FoundPostcode(place.shown(get.postcode(), addresses, sources)));
+  }
+
+  private Answer postcodes(PlaceQuery.ListPostcodes list) throws CommittedState.Outdated {
+    String prefix = list.prefix().replace(" ", "");
+    TreeSet<Postcode> found = new TreeSet<>();
+    for (PostcodeResolved resolved : provided.postcodes(ProviderKeys.areaOf(prefix))) {
+      if (resolved.known()) {
+        found.add(resolved.postcode());
+      }
+    }
+    found.addAll(catalogue.catalogue().postcodes());
+    return new PlaceQuery.FoundPostcodes(
+        found.stream()
+            .filter(postcode -> postcode.text().replace(" ", "").startsWith(prefix))
+            .limit(list.limit())
+            .toList());
+  }
+}

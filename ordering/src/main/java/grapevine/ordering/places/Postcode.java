@@ -1,0 +1,54 @@
+package grapevine.ordering.places;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import grapevine.ordering.text.TypedPostcode;
+import java.util.Optional;
+
+/**
+ * A UK postcode of the right shape, in canonical spelling ("DH1 3LE"). The right shape does not
+ * mean that it exists.
+ */
+public record Postcode(@JsonValue String text) implements Comparable<Postcode> {
+  private static final String GIRO_OUTCODE = "GIR";
+
+  public Postcode {
+    if (!TypedPostcode.parse(text).filter(text::equals).isPresent()) {
+      throw new IllegalArgumentException("not a UK postcode in canonical spelling, like DH1 3LE");
+    }
+  }
+
+  /** Accepts any spelling that {@link TypedPostcode} can read; empty when the shape is wrong. */
+  public static Optional<Postcode> parse(String input) {
+    return TypedPostcode.parse(input).map(Postcode::new);
+  }
+
+  @JsonCreator
+  static Postcode ofJson(String input) {
+    return parse(input)
+        .orElseThrow(
+            () -> new IllegalArgumentException("not a UK postcode; write it like DH1 3LE"));
+  }
+
+  public String outcode() {
+    return text.substring(0, text.indexOf(' '));
+  }
+
+  /**
+   * Whether it can be looked up. GIR 0AA belonged to a bank and not to a place, so no provider
+   * knows it.
+   */
+  public boolean hasPlace() {
+    return !outcode().equals(GIRO_OUTCODE);
+  }
+
+  @Override
+  public int compareTo(Postcode other) {
+    return text.compareTo(other.text);
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

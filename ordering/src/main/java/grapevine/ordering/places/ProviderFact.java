@@ -1,0 +1,347 @@
+package grapevine.ordering.places;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Service;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * A request to providers of open data, or an answer from them. Both are replicated like other
+ * updates. So the cluster asks only once, and all replica managers show the same. If there are
+ * several answers about the same place, the newest by (lamport, call id) counts.
+ */
+public sealed interface ProviderFact extends Operation {
+  /** Derived from the content. So if several processes make the same fact, it is one update. */
+  default Hash128 callId() {
+    return Hash128.of("grapevine/call/provider/1", Json.bytes(this));
+  }
+
+  /** What a cluster on this feature level can read of this fact (R26). */
+  default ProviderFact forLevel(int level) {
+    return this;
+  }
+
+  /**
+   * A request for data. {@code atMillis} is the start of a period, so equal requests within a
+   * period are one update.
+   */
+  sealed interface Want extends ProviderFact {
+    /** A request that was not answered can be repeated after this time. */
+    long PERIOD_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+    /** The tile or postcode that the request is about. */
+    String key();
+
+    long atMillis();
+
+    /** Whether a customer's request should wait a moment for the provider's answer. */
+    default boolean customersWait() {
+      return true;
+    }
+
+    private static long period(long nowMillis) {
+      return Math.floorDiv(nowMillis, PERIOD_MILLIS) * PERIOD_MILLIS;
+    }
+  }
+
+  record AreaWanted(Tile tile, long atMillis) implements Want {
+    public static final OperationKind KIND = new OperationKind(30, "area_wanted");
+    static final OperationType TYPE =
+        ProviderKeys.wanted("area-wanted", AreaWanted.class, KIND, IndexedFields::tile);
+
+    public AreaWanted {
+      Bounds.present("tile", tile);
+    }
+
+    public static AreaWanted now(Tile tile, long nowMillis) {
+      return new AreaWanted(tile, Want.period(nowMillis));
+    }
+
+    @Override
+    public String key() {
+      return tile.text();
+    }
+  }
+
+  /** Asks for the Food Standards Agency's ratings of restaurants that are known already. */
+  record RatingsWanted(Tile tile, long atMillis) implements Want {
+    public static final OperationKind KIND = new OperationKind(36, "ratings_wanted");
+    static final OperationType TYPE =
+        ProviderKeys.wanted("ratings-wanted", RatingsWanted.class, KIND, IndexedFields::tile);
+
+    public RatingsWanted {
+      Bounds.present("tile", tile);
+    }
+
+    public static RatingsWanted now(Tile tile, long nowMillis) {
+      return new RatingsWanted(tile, Want.period(nowMillis));
+    }
+
+    @Override
+    public String key() {
+      return tile.text();
+    }
+
+    @Override
+    public boolean customersWait() {
+      return false;
+    }
+  }
+
+  record PostcodeWanted(Postcode postcode, long atMillis) implements Want {
+    public static final OperationKind KIND = new OperationKind(31, "postcode_wanted");
+    static final OperationType TYPE =
+        ProviderKeys.wanted("postcode-wanted", PostcodeWanted.class, KIND, IndexedFields::postcode);
+
+    public PostcodeWanted {
+      Bounds.present("postcode", postcode);
+    }
+
+    public static PostcodeWanted now(Postcode postcode, long nowMillis) {
+      return new PostcodeWanted(postcode, Want.period(nowMillis));
+    }
+
+    @Override
+    public String key() {
+      return postcode.text();
+    }
+  }
+
+  /**
+   * The position of a postcode, or the answer that it does not exist.
+   *
+   * @param known false if the provider says that there is no such postcode
+   * @param latitude null, like the longitude, if the provider has no position for the postcode
+   * @param retired whether the postcode is no longer in use. Its position is still valid
+   * @param addresses some addresses at the postcode, as suggestions
+   */
+  record PostcodeResolved(
+      Postcode postcode,
+      boolean known,
+      Double latitude,
+      Double longitude,
+      boolean retired,
+      String source,
+      List<String> addresses,
+      long fetchedAtMillis)
+      implements ProviderFact {
+    public static final OperationKind KIND = new OperationKind(34, "postcode_resolved");
+    static final OperationType TYPE =
+        new OperationType(
+            "postcode-resolved", PostcodeResolved.class, KIND, PostcodeResolved::index);
+
+    public PostcodeResolved {
+      Bounds.present("postcode", postcode);
+      if ((latitude == null) != (longitude == null)) {
+        throw new IllegalArgumentException("latitude and longitude come together");
+      }
+      if (latitude != null) {
+        requirePosition(latitude, longitude);
+      }
+      Bounds.required("source", source, Bounds.NAME_CHARS);
+      addresses = Bounds.list("addresses", addresses, Bounds.ADDRESSES);
+      addresses.forEach(line -> Bounds.required("addresses", line, Bounds.NOTE_CHARS));
+    }
+
+    public boolean hasPosition() {
+      return latitude != null;
+    }
+
+    private static Optional<IndexEntry> index(IndexedFields fields) {
+      return fields.postcode() == null
+          ? Optional.empty()
+          : Optional.of(
+              new IndexEntry(
+                  KIND,
+                  KIND.register(fields.postcode()),
+                  ProviderKeys.postcodesOf(ProviderKeys.areaOf(fields.postcode())),
+                  fields.lamport()));
+    }
+  }
+
+  /**
+   * The ids of all restaurants that were found around a tile. Each restaurant has a fact of its
+   * own.
+   */
+  record AreaLoaded(
+      Tile tile, List<String> sources, List<String> restaurantIds, long fetchedAtMillis)
+      implements ProviderFact {
+    public static final OperationKind KIND = new OperationKind(32, "area_loaded");
+    static final OperationType TYPE =
+        ProviderKeys.said("area-loaded", AreaLoaded.class, KIND, IndexedFields::tile);
+
+    public AreaLoaded {
+      Bounds.present("tile", tile);
+      sources = Bounds.list("sources", sources, Bounds.SOURCES);
+      sources.forEach(source -> Bounds.required("sources", source, Bounds.NAME_CHARS));
+      restaurantIds = Bounds.list("restaurantIds", restaurantIds, Bounds.AREA_RESTAURANTS);
+      restaurantIds.forEach(RestaurantFound::requireId);
+    }
+  }
+
+  /** The agency was asked about a tile. The ratings are in the facts of the restaurants. */
+  record RatingsLoaded(Tile tile, long fetchedAtMillis) implements ProviderFact {
+    public static final OperationKind KIND = new OperationKind(37, "ratings_loaded");
+    static final OperationType TYPE =
+        ProviderKeys.said("ratings-loaded", RatingsLoaded.class, KIND, IndexedFields::tile);
+
+    public RatingsLoaded {
+      Bounds.present("tile", tile);
+    }
+  }
+
+  /**
+   * A real restaurant. Its menu and prices are not open data, so they are made up from its id.
+   *
+   * @param cuisines in the provider's words; may be empty
+   * @param hours null if the provider has none, or they are not understood
+   * @param hygiene null if there is no rating
+   * @param fhrsId the agency's id for the restaurant, taken from the map; null if the map has none
+   * @param only the only service that the place offers; null, and then not written, if it offers
+   *     both, or if the map does not say
+   */
+  record RestaurantFound(
+      String restaurantId,
+      String name,
+      double latitude,
+      double longitude,
+      List<String> cuisines,
+      OpeningHours hours,
+      HygieneRating hygiene,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long fhrsId,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Service only,
+      long fetchedAtMillis)
+      implements ProviderFact {
+    public static final OperationKind KIND = new OperationKind(33, "restaurant_found");
+    static final OperationType TYPE =
+        new OperationType("restaurant-found", RestaurantFound.class, KIND, RestaurantFound::index);
+
+    private static final int ONLY_LEVEL = 3;
+    private static final Pattern ID = Pattern.compile("osm-(node|way|relation)-[0-9]{1,19}");
+
+    public RestaurantFound {
+      requireId(restaurantId);
+      Bounds.required("name", name, Bounds.NAME_CHARS);
+      requirePosition(latitude, longitude);
+      cuisines = Bounds.list("cuisines", cuisines, Bounds.CUISINES);
+      cuisines.forEach(cuisine -> Bounds.required("cuisines", cuisine, Bounds.NAME_CHARS));
+      if (hours != null) {
+        hours.week().forEach(day -> Bounds.list("hours", day, Bounds.SPANS_A_DAY));
+      }
+    }
+
+    /** A restaurant for which the map has no id of the agency. */
+    public RestaurantFound(
+        String restaurantId,
+        String name,
+        double latitude,
+        double longitude,
+        List<String> cuisines,
+        OpeningHours hours,
+        HygieneRating hygiene,
+        long fetchedAtMillis) {
+      this(
+          restaurantId,
+          name,
+          latitude,
+          longitude,
+          cuisines,
+          hours,
+          hygiene,
+          null,
+          null,
+          fetchedAtMillis);
+    }
+
+    @Override
+    public int level() {
+      return only == null ? FeatureLevel.FIRST : ONLY_LEVEL;
+    }
+
+    @Override
+    public ProviderFact forLevel(int level) {
+      return level() <= level ? this : copy(hygiene, null, fetchedAtMillis);
+    }
+
+    public boolean offers(Service service) {
+      return only == null || only == service;
+    }
+
+    /** Whether the id has the form that ids of real restaurants have. */
+    public static boolean isId(String id) {
+      return id != null && ID.matcher(id).matches();
+    }
+
+    /** Whether both are equal, apart from the time when they were fetched. */
+    public boolean isSameAs(RestaurantFound other) {
+      return equals(other.copy(other.hygiene, other.only, fetchedAtMillis));
+    }
+
+    public RestaurantFound rated(HygieneRating rating) {
+      return copy(rating, only, fetchedAtMillis);
+    }
+
+    public RestaurantFound serving(Service service) {
+      return copy(hygiene, service, fetchedAtMillis);
+    }
+
+    private RestaurantFound copy(HygieneRating rating, Service service, long fetched) {
+      return new RestaurantFound(
+          restaurantId,
+          name,
+          latitude,
+          longitude,
+          cuisines,
+          hours,
+          rating,
+          fhrsId,
+          service,
+          fetched);
+    }
+
+    private static void requireId(String id) {
+      if (!isId(id)) {
+        throw new IllegalArgumentException("not the id of a real restaurant");
+      }
+    }
+
+    /** The audience is the register too, so that the cache of restaurants notices the change. */
+    private static Optional<IndexEntry> index(IndexedFields fields) {
+      if (fields.restaurantId() == null) {
+        return Optional.empty();
+      }
+      long register = KIND.register(fields.restaurantId());
+      return Optional.of(new IndexEntry(KIND, register, register, fields.lamport()));
+    }
+  }
+
+  /** The provider was asked too often. No member of the cluster asks it again before this time. */
+  record ProviderSilenced(String provider, long untilMillis) implements ProviderFact {
+    public static final OperationKind KIND = new OperationKind(35, "provider_silenced");
+    static final OperationType TYPE =
+        ProviderKeys.said(
+            "provider-silenced", ProviderSilenced.class, KIND, IndexedFields::provider);
+
+    public ProviderSilenced {
+      Bounds.required("provider", provider, Bounds.NAME_CHARS);
+    }
+  }
+
+  private static void requirePosition(double latitude, double longitude) {
+    if (!(Math.abs(latitude) <= 90 && Math.abs(longitude) <= 180)) {
+      throw new IllegalArgumentException("not a position on Earth");
+    }
+  }
+}

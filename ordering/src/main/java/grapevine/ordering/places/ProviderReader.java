@@ -1,0 +1,107 @@
+package grapevine.ordering.places;
+
+import grapevine.ordering.answer.Registers;
+import grapevine.ordering.places.ProviderFact.AreaLoaded;
+import grapevine.ordering.places.ProviderFact.PostcodeResolved;
+import grapevine.ordering.places.ProviderFact.ProviderSilenced;
+import grapevine.ordering.places.ProviderFact.RatingsLoaded;
+import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Reads the answers of providers from one committed state. */
+public final class ProviderReader {
+  /** The most postcodes of one area that are read, to make suggestions. */
+  private static final int LISTED = 500;
+
+  private final CommittedState committed;
+  private final Registers registers;
+
+  public ProviderReader(CommittedState committed) {
+    this.committed = committed;
+    this.registers = new Registers(committed);
+  }
+
+  Optional<AreaLoaded> area(Tile tile) throws CommittedState.Outdated {
+    return newest(
+        AreaLoaded.class,
+        ProviderFact.AreaLoaded.KIND,
+        tile.text(),
+        area -> area.tile().equals(tile));
+  }
+
+  /** The last time when the agency was asked about a tile without the map. */
+  Optional<RatingsLoaded> ratings(Tile tile) throws CommittedState.Outdated {
+    return newest(
+        RatingsLoaded.class,
+        ProviderFact.RatingsLoaded.KIND,
+        tile.text(),
+        ratings -> ratings.tile().equals(tile));
+  }
+
+  /** Whether the ratings were fetched recently, alone or together with the map. */
+  boolean areRatingsFresh(Tile tile, long atMillis) throws CommittedState.Outdated {
+    Optional<RatingsLoaded> alone = ratings(tile);
+    return alone.filter(it -> areFresh(it.fetchedAtMillis(), atMillis)).isPresent()
+        || area(tile)
+            .filter(area -> area.sources().contains(Attribution.FSA.source()))
+            .filter(area -> areFresh(area.fetchedAtMillis(), atMillis))
+            .isPresent();
+  }
+
+  private static boolean areFresh(long fetchedAtMillis, long atMillis) {
+    return Freshness.RATINGS.isFresh(fetchedAtMillis, atMillis);
+  }
+
+  public Optional<RestaurantFound> restaurant(String id) throws CommittedState.Outdated {
+    return newest(
+        RestaurantFound.class,
+        ProviderFact.RestaurantFound.KIND,
+        id,
+        found -> found.restaurantId().equals(id));
+  }
+
+  public Optional<PostcodeResolved> postcode(Postcode postcode) throws CommittedState.Outdated {
+    return newest(
+        PostcodeResolved.class,
+        ProviderFact.PostcodeResolved.KIND,
+        postcode.text(),
+        resolved -> resolved.postcode().equals(postcode));
+  }
+
+  Optional<ProviderSilenced> silenced(String provider) throws CommittedState.Outdated {
+    return newest(
+        ProviderSilenced.class,
+        ProviderFact.ProviderSilenced.KIND,
+        provider,
+        silenced -> silenced.provider().equals(provider));
+  }
+
+  /** The postcodes of an area, such as DH, that were resolved last. */
+  List<PostcodeResolved> postcodes(String area) throws CommittedState.Outdated {
+    List<PostcodeResolved> resolved = new ArrayList<>();
+    for (OperationRow row :
+        committed.newest(
+            RowIndex.AUDIENCE,
+            ProviderKeys.postcodesOf(area),
+            ProviderFact.PostcodeResolved.KIND,
+            ListCursor.START,
+            LISTED)) {
+      row.as(PostcodeResolved.class).ifPresent(resolved::add);
+    }
+    return resolved;
+  }
+
+  private <T extends ProviderFact> Optional<T> newest(
+      Class<T> type, OperationKind kind, String key, Predicate<T> isAsked)
+      throws CommittedState.Outdated {
+    return registers.newest(type, kind.register(key), kind, isAsked);
+  }
+}

@@ -1,0 +1,146 @@
+package grapevine.ordering.places;
+
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.places.ProviderFact.AreaLoaded;
+import grapevine.ordering.places.ProviderFact.AreaWanted;
+import grapevine.ordering.places.ProviderFact.PostcodeResolved;
+import grapevine.ordering.places.ProviderFact.PostcodeWanted;
+import grapevine.ordering.places.ProviderFact.ProviderSilenced;
+import grapevine.ordering.places.ProviderFact.RatingsWanted;
+import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.places.ProviderFact.Want;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads the requests to providers, and the answers that the cluster has already. Each call reads
+ * the newest committed state. Used by one thread.
+ */
+public final class ProviderWants implements AutoCloseable {
+  /** The most requests of each kind that are read at the start. */
+  private static final int LOOKED_AT = 500;
+
+  private final CommittedStates states;
+
+  public ProviderWants(CommittedStates states) {
+    this.states = states;
+  }
+
+  /** The sequence number of the row that was executed last. */
+  public long newest() {
+    return states.newest(CommittedState::sequence);
+  }
+
+  /**
+   * The requests made since this time. Used at the start, and limited to the newest ones of each
+   * kind.
+   */
+  public List<Want> since(long atMillis) {
+    return states.newest(
+        state -> {
+          List<Want> wants = new ArrayList<>();
+          for (OperationKind kind : ProviderOperations.WANTED) {
+            for (OperationRow row :
+                state.newest(
+                    RowIndex.AUDIENCE, ProviderKeys.WANTS, kind, ListCursor.START, LOOKED_AT)) {
+              if (row.indexEntry().atMillis() >= atMillis) {
+                row.as(Want.class).ifPresent(wants::add);
+              }
+            }
+          }
+          return wants;
+        });
+  }
+
+  /**
+   * The requests after one sequence number, up to and including another. The second must not be
+   * above {@link #newest}.
+   */
+  public List<Want> between(long after, long upTo) {
+    return states.newest(
+        state -> {
+          List<Want> wants = new ArrayList<>();
+          for (OperationRow row : state.wanted(after, upTo)) {
+            row.as(Want.class).ifPresent(wants::add);
+          }
+          return wants;
+        });
+  }
+
+  /** Whether the cluster has fresh data already, so that no provider needs to be asked. */
+  public boolean isMet(Want want, long nowMillis) {
+    return states.newest(
+        state -> {
+          ProviderReader provided = new ProviderReader(state);
+          if (want instanceof RatingsWanted ratings) {
+            return provided.areRatingsFresh(ratings.tile(), nowMillis);
+          }
+          return want instanceof AreaWanted area
+              ? isFresh(provided, area.tile(), nowMillis)
+              : isFresh(provided, ((PostcodeWanted) want).postcode(), nowMillis);
+        });
+  }
+
+  private static boolean isFresh(ProviderReader provided, Tile tile, long nowMillis)
+      throws CommittedState.Outdated {
+    return provided
+        .area(tile)
+        .filter(area -> Freshness.AREA.isFresh(area.fetchedAtMillis(), nowMillis))
+        .isPresent();
+  }
+
+  private static boolean isFresh(ProviderReader provided, Postcode postcode, long nowMillis)
+      throws CommittedState.Outdated {
+    return provided
+        .postcode(postcode)
+        .filter(said -> PostcodeChain.isFresh(said, nowMillis))
+        .isPresent();
+  }
+
+  /** Until when the provider must not be asked; 0 if it was never asked too often. */
+  public long silencedUntil(String provider) {
+    return states
+        .newest(state -> new ProviderReader(state).silenced(provider))
+        .map(ProviderSilenced::untilMillis)
+        .orElse(0L);
+  }
+
+  /** The ids of the restaurants that were found when the tile was last loaded. */
+  public List<String> restaurants(Tile tile) {
+    return states
+        .newest(state -> new ProviderReader(state).area(tile))
+        .map(AreaLoaded::restaurantIds)
+        .orElse(List.of());
+  }
+
+  /** The restaurant as it was last found. */
+  public Optional<RestaurantFound> restaurant(String id) {
+    return states.newest(state -> new ProviderReader(state).restaurant(id));
+  }
+
+  /** The postcode as it was last resolved. */
+  public Optional<PostcodeResolved> postcode(Postcode postcode) {
+    return states.newest(state -> new ProviderReader(state).postcode(postcode));
+  }
+
+  /** The feature level that the cluster has agreed on (R26). */
+  public int level() {
+    return states.newest(CommittedState::level);
+  }
+
+  /** A Lamport timestamp above all operations executed here. */
+  public long lamport() {
+    return states.newest(state -> state.timestamps().lamport() + 1);
+  }
+
+  @Override
+  public void close() {
+    states.close();
+  }
+}

@@ -1,0 +1,66 @@
+package grapevine.ordering.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Bounds;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The minimum order, the delivery radius, and the fee by the value of the basket and by distance.
+ * The bands are sorted by amount and the zones by distance, the lowest first.
+ *
+ * @param zones empty, and not written, if the distance does not matter
+ */
+public record DeliveryTerms(
+    long minimumOrderPence,
+    List<Band> bands,
+    int radiusMetres,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Zone> zones) {
+  public DeliveryTerms {
+    bands = List.copyOf(bands);
+    zones = Bounds.list("zones", zones, Bounds.FEE_BANDS);
+  }
+
+  /** Terms that do not depend on the distance. */
+  public DeliveryTerms(long minimumOrderPence, List<Band> bands, int radiusMetres) {
+    this(minimumOrderPence, bands, radiusMetres, List.of());
+  }
+
+  /** From this basket value on, delivery costs this much. */
+  public record Band(long minimumAmountPence, long feePence) {}
+
+  /** From this distance on, delivery costs so much more, and the minimum order is another. */
+  public record Zone(int fromMetres, long extraFeePence, long minimumOrderPence) {}
+
+  /**
+   * A basket below all bands pays the fee of the first one. That does not mean that it can be
+   * ordered.
+   */
+  public long feeFor(long subtotalPence, int metres) {
+    long fee = bands.get(0).feePence();
+    for (Band band : bands) {
+      if (subtotalPence >= band.minimumAmountPence()) {
+        fee = band.feePence();
+      }
+    }
+    return fee + zone(metres).map(Zone::extraFeePence).orElse(0L);
+  }
+
+  public long minimumAt(int metres) {
+    return zone(metres).map(Zone::minimumOrderPence).orElse(minimumOrderPence);
+  }
+
+  private Optional<Zone> zone(int metres) {
+    Optional<Zone> in = Optional.empty();
+    for (Zone zone : zones) {
+      if (metres >= zone.fromMetres()) {
+        in = Optional.of(zone);
+      }
+    }
+    return in;
+  }
+
+  public DeliveryTerms withRadius(int metres) {
+    return new DeliveryTerms(minimumOrderPence, bands, metres, zones);
+  }
+}

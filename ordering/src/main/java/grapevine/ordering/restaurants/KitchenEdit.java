@@ -1,0 +1,267 @@
+package grapevine.ordering.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An edit of a restaurant's menu, hours or terms. Each kind of edit has its own register, for one
+ * dish or for the whole restaurant. If a register is edited several times, the newest edit by
+ * (lamport, call id) counts. So concurrent edits of different registers all count. An edit of a
+ * dish that does not exist has no effect.
+ */
+public sealed interface KitchenEdit extends Operation {
+  /** The feature level from which on restaurants have profiles and whole menus. */
+  int PROFILE_LEVEL = 2;
+
+  String restaurantId();
+
+  /**
+   * Opens a restaurant, or changes what it says of itself. A restaurant whose id {@link
+   * CanonicalHash#restaurantId} has made exists from its first profile on.
+   */
+  record SetProfile(String restaurantId, RestaurantProfile profile, long atMillis)
+      implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(27, "profile");
+    static final OperationType TYPE =
+        new OperationType("set-profile", SetProfile.class, KIND, SetProfile::index);
+
+    public SetProfile {
+      requireRestaurant(restaurantId);
+      Bounds.present("profile", profile);
+    }
+
+    @Override
+    public int level() {
+      return PROFILE_LEVEL;
+    }
+
+    private static Optional<IndexEntry> index(IndexedFields fields) {
+      return Optional.ofNullable(fields.restaurantId())
+          .map(
+              id ->
+                  new IndexEntry(
+                      KIND, KIND.register(id), RestaurantKeys.profiles(), fields.lamport()));
+    }
+  }
+
+  /** Takes a restaurant off the lists, or puts it back. While it is off, it takes no orders. */
+  record SetListed(String restaurantId, boolean listed, long atMillis) implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(28, "listed");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-listed", SetListed.class, KIND);
+
+    public SetListed {
+      requireRestaurant(restaurantId);
+    }
+
+    @Override
+    public int level() {
+      return PROFILE_LEVEL;
+    }
+  }
+
+  /**
+   * Replaces the whole menu, in this order. It contains every dish that was there, also those that
+   * are off the menu. A newer {@link EditDish} still counts for its dish, and so does a dish that
+   * somebody else added at the same time.
+   */
+  record SetMenu(String restaurantId, List<MenuDish> dishes, long atMillis) implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(29, "menu");
+    static final OperationType TYPE = RestaurantKeys.ofRestaurant("set-menu", SetMenu.class, KIND);
+
+    public SetMenu {
+      requireRestaurant(restaurantId);
+      dishes = Bounds.list("dishes", dishes, Bounds.MENU_DISHES);
+    }
+
+    @Override
+    public int level() {
+      return PROFILE_LEVEL;
+    }
+  }
+
+  /** A dish of {@link SetMenu}. */
+  record MenuDish(String itemId, DishDetails dish) {
+    public MenuDish {
+      Bounds.required("itemId", itemId, Bounds.ID_CHARS);
+      Bounds.present("dish", dish);
+    }
+  }
+
+  /** The dish's id is derived from the call id, so a retry adds the same dish. */
+  record AddDish(String restaurantId, String itemId, DishDetails dish, long atMillis)
+      implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(20, "dish_added");
+    static final OperationType TYPE =
+        new OperationType("add-dish", AddDish.class, KIND, AddDish::index);
+
+    public AddDish {
+      requireDish(restaurantId, itemId);
+      Bounds.present("dish", dish);
+    }
+
+    @Override
+    public int level() {
+      return Math.max(
+          dish.level(), Bounds.levelOf(Bounds.NAME_CHARS, dish.name(), dish.category()));
+    }
+
+    /**
+     * The dish's id must be derived from this call id. Otherwise two updates could add the same
+     * dish.
+     */
+    private static Optional<IndexEntry> index(IndexedFields fields) {
+      String derived = CanonicalHash.dishId(Hash128.of(fields.callId()));
+      return fields.restaurantId() != null && derived.equals(fields.itemId())
+          ? Optional.of(
+              new IndexEntry(
+                  KIND,
+                  RestaurantKeys.dish(fields.restaurantId(), fields.itemId()),
+                  RestaurantKeys.dishesOf(fields.restaurantId()),
+                  fields.lamport()))
+          : Optional.empty();
+    }
+  }
+
+  /** Replaces the details of a dish. It does not change whether the dish is in stock. */
+  record EditDish(String restaurantId, String itemId, DishDetails dish, long atMillis)
+      implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(21, "dish_edited");
+    static final OperationType TYPE =
+        RestaurantKeys.ofDish("edit-dish", EditDish.class, KIND, RestaurantKeys::dish);
+
+    public EditDish {
+      requireDish(restaurantId, itemId);
+      Bounds.present("dish", dish);
+    }
+
+    @Override
+    public int level() {
+      return Math.max(
+          dish.level(), Bounds.levelOf(Bounds.NAME_CHARS, dish.name(), dish.category()));
+    }
+  }
+
+  /**
+   * Switches a dish in or out of stock, until it is switched again.
+   *
+   * @param untilMillis when a dish that has run out is in stock again by itself; null, and then not
+   *     written, if it is switched by hand
+   */
+  record SwitchDish(
+      String restaurantId,
+      String itemId,
+      boolean inStock,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long untilMillis)
+      implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(22, "dish_switched");
+    static final OperationType TYPE =
+        RestaurantKeys.ofDish("switch-dish", SwitchDish.class, KIND, RestaurantKeys::dishSwitch);
+
+    public SwitchDish {
+      requireDish(restaurantId, itemId);
+    }
+
+    public SwitchDish(String restaurantId, String itemId, boolean inStock, long atMillis) {
+      this(restaurantId, itemId, inStock, atMillis, null);
+    }
+
+    @Override
+    public int level() {
+      return untilMillis == null ? FeatureLevel.FIRST : PROFILE_LEVEL;
+    }
+  }
+
+  record SetHours(String restaurantId, OpeningHours hours, long atMillis) implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(23, "hours");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-hours", SetHours.class, KIND);
+
+    public SetHours {
+      requireRestaurant(restaurantId);
+      Bounds.present("hours", hours);
+    }
+
+    @Override
+    public int level() {
+      return hours.level();
+    }
+  }
+
+  /**
+   * Until this time the restaurant takes no orders, even during its opening hours.
+   *
+   * @param untilMillis null to end the pause
+   */
+  record SetPause(String restaurantId, Long untilMillis, long atMillis) implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(24, "pause");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-pause", SetPause.class, KIND);
+
+    public SetPause {
+      requireRestaurant(restaurantId);
+    }
+  }
+
+  /**
+   * Sets the minimum order and the delivery fees. The delivery radius stays the same.
+   *
+   * @param zones empty, and then not written, if the distance does not matter
+   */
+  record SetTerms(
+      String restaurantId,
+      long minimumOrderPence,
+      List<DeliveryTerms.Band> bands,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DeliveryTerms.Zone> zones)
+      implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(25, "terms");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-terms", SetTerms.class, KIND);
+
+    public SetTerms {
+      requireRestaurant(restaurantId);
+      Bounds.pence("minimumOrderPence", minimumOrderPence);
+      bands = Bounds.list("bands", bands, Bounds.FEE_BANDS);
+      if (bands.isEmpty()) {
+        throw new IllegalArgumentException("bands is required");
+      }
+      zones = Bounds.list("zones", zones, Bounds.FEE_BANDS);
+    }
+
+    /** Terms that do not depend on the distance. */
+    public SetTerms(
+        String restaurantId,
+        long minimumOrderPence,
+        List<DeliveryTerms.Band> bands,
+        long atMillis) {
+      this(restaurantId, minimumOrderPence, bands, atMillis, List.of());
+    }
+
+    @Override
+    public int level() {
+      return zones.isEmpty() ? FeatureLevel.FIRST : PROFILE_LEVEL;
+    }
+  }
+
+  private static void requireRestaurant(String restaurantId) {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+  }
+
+  private static void requireDish(String restaurantId, String itemId) {
+    requireRestaurant(restaurantId);
+    Bounds.required("itemId", itemId, Bounds.ID_CHARS);
+  }
+}

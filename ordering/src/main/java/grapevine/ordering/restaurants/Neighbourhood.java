@@ -1,0 +1,33 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+
+/**
+ * The postcodes of one district that lie in one square of the map. They share the restaurants that
+ * may deliver to them, so that a search need not look at those of the whole country.
+ */
+public record Neighbourhood(String outcode, Position middle) {
+  private static final double SQUARE_DEGREES = 0.05;
+
+  /** No place of a square is further from its middle. */
+  private static final int CORNER_METRES = 4_000;
+
+  public static Neighbourhood of(Postcode postcode, Position place) {
+    return new Neighbourhood(
+        postcode.outcode(), new Position(rounded(place.latitude()), rounded(place.longitude())));
+  }
+
+  /** False only if the restaurant delivers to none of these postcodes. */
+  public boolean mayBeReachedBy(Restaurant restaurant) {
+    RestaurantProfile profile = restaurant.profile();
+    return (profile == null || profile.outcodes().isEmpty())
+        ? middle.metresTo(restaurant.position())
+            <= restaurant.terms().radiusMetres() + CORNER_METRES
+        : profile.outcodes().contains(outcode);
+  }
+
+  private static double rounded(double degrees) {
+    return Math.rint(degrees / SQUARE_DEGREES) * SQUARE_DEGREES;
+  }
+}

@@ -1,0 +1,296 @@
+package grapevine.ordering.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import grapevine.ordering.OpeningHours;
+import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.text.FoldedText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * A restaurant, either with its built-in data or with its owner's changes. For a real restaurant,
+ * the built-in data is made up from what providers have found. {@code preparationMinutes} is the
+ * shorter end of the range.
+ *
+ * @param pausedUntilMillis 0 in the built-in data, and not part of the catalogue's content hash
+ * @param real what providers have found; null for a restaurant that is not from the map
+ * @param profile what its owner says of it; null if the owner has said nothing
+ * @param isListed false while it is off the lists and takes no orders
+ */
+public record Restaurant(
+    String id,
+    String name,
+    String cuisine,
+    Position position,
+    DeliveryTerms terms,
+    OpeningHours hours,
+    int preparationMinutes,
+    Menu menu,
+    @JsonIgnore long pausedUntilMillis,
+    @JsonIgnore RestaurantFound real,
+    @JsonIgnore RestaurantProfile profile,
+    @JsonIgnore boolean isListed) {
+  private static final int METRES_A_MINUTE = 250;
+  private static final int ETA_SPREAD_MINUTES = 10;
+
+  /** Delivery is free until the owner sets terms. */
+  private static final DeliveryTerms FIRST_TERMS =
+      new DeliveryTerms(0, List.of(new DeliveryTerms.Band(0, 0)), 0);
+
+  /** A restaurant as the catalogue or a provider has it. */
+  public Restaurant(
+      String id,
+      String name,
+      String cuisine,
+      Position position,
+      DeliveryTerms terms,
+      OpeningHours hours,
+      int preparationMinutes,
+      Menu menu,
+      long pausedUntilMillis,
+      RestaurantFound real) {
+    this(
+        id,
+        name,
+        cuisine,
+        position,
+        terms,
+        hours,
+        preparationMinutes,
+        menu,
+        pausedUntilMillis,
+        real,
+        null,
+        true);
+  }
+
+  /** A restaurant that its owner has just opened: closed, and without dishes. */
+  public static Restaurant opened(String id, RestaurantProfile profile) {
+    Position position = new Position(profile.latitude(), profile.longitude());
+    return new Restaurant(
+            id,
+            profile.name(),
+            "",
+            position,
+            FIRST_TERMS,
+            OpeningHours.never(),
+            profile.preparationMinutes(),
+            new Menu(id, false, List.of()),
+            0,
+            null)
+        .called(profile);
+  }
+
+  /** The same restaurant with the name, place and delivery area that its owner states. */
+  public Restaurant called(RestaurantProfile stated) {
+    return new Restaurant(
+        id,
+        stated.name(),
+        cuisine,
+        new Position(stated.latitude(), stated.longitude()),
+        terms.withRadius(stated.radiusMetres()),
+        hours,
+        stated.preparationMinutes(),
+        menu,
+        pausedUntilMillis,
+        real,
+        stated,
+        isListed);
+  }
+
+  /** The same restaurant before anybody has told its menu. */
+  public Restaurant withoutMenu() {
+    return new Restaurant(
+        id,
+        name,
+        cuisine,
+        position,
+        terms,
+        hours,
+        preparationMinutes,
+        new Menu(id, false, List.of()),
+        pausedUntilMillis,
+        real,
+        profile,
+        isListed);
+  }
+
+  /** Whether it is a real place whose owner has not told its menu. */
+  public boolean hasInventedMenu() {
+    return real != null && menu.demo();
+  }
+
+  /** Whether there is anything to eat: a place from the map can be without a menu. */
+  public boolean hasMenu() {
+    return real == null || !menu.categories().isEmpty();
+  }
+
+  /** The built-in data in the form that the owner edits. */
+  public Kitchen kitchen() {
+    List<KitchenDish> dishes = new ArrayList<>();
+    for (Menu.Category category : menu.categories()) {
+      category.items().forEach(item -> dishes.add(KitchenDish.of(category.name(), item)));
+    }
+    return new Kitchen(id, dishes, 0, hours, null, terms, shownProfile(), isListed);
+  }
+
+  /** The owner's profile, or what the built-in data says in its place. */
+  public RestaurantProfile shownProfile() {
+    return profile != null
+        ? profile
+        : new RestaurantProfile(
+            name,
+            cuisines(),
+            null,
+            null,
+            null,
+            null,
+            position.latitude(),
+            position.longitude(),
+            offers(Service.DELIVERY),
+            offers(Service.COLLECTION),
+            terms.radiusMetres(),
+            List.of(),
+            preparationMinutes);
+  }
+
+  /**
+   * @param isDemo whether the menu still contains invented dishes
+   */
+  public Restaurant runAs(Kitchen kitchen, boolean isDemo) {
+    return new Restaurant(
+        id,
+        name,
+        cuisine,
+        position,
+        kitchen.terms(),
+        kitchen.hours(),
+        preparationMinutes,
+        new Menu(id, isDemo, kitchen.categories()),
+        kitchen.pausedUntilMillis() == null ? 0 : kitchen.pausedUntilMillis(),
+        real,
+        profile,
+        kitchen.listed() == null);
+  }
+
+  /**
+   * The cuisines of a real restaurant come from the provider, unless its owner states others. Its
+   * made-up menu can differ from them.
+   */
+  List<String> cuisines() {
+    if (profile != null) {
+      return profile.cuisines();
+    }
+    return real == null ? List.of(cuisine) : real.cuisines();
+  }
+
+  public boolean offers(Service service) {
+    return profile == null ? real == null || real.offers(service) : profile.offers(service);
+  }
+
+  List<Service> services() {
+    return Stream.of(Service.values()).filter(this::offers).toList();
+  }
+
+  /** Whether the postcode at this place belongs to the delivery area. */
+  public boolean reaches(Postcode postcode, Position place) {
+    return metresIfReached(postcode, place).isPresent();
+  }
+
+  /** The distance of a place in the delivery area. Empty for any other place. */
+  OptionalInt metresIfReached(Postcode postcode, Position place) {
+    if (profile == null || profile.outcodes().isEmpty()) {
+      return metresIfReached(place);
+    }
+    return profile.outcodes().contains(postcode.outcode())
+        ? OptionalInt.of(position.metresTo(place))
+        : OptionalInt.empty();
+  }
+
+  private OptionalInt metresIfReached(Position place) {
+    if (position.isSurelyBeyond(terms.radiusMetres(), place)) {
+      return OptionalInt.empty();
+    }
+    int metres = position.metresTo(place);
+    return metres <= terms.radiusMetres() ? OptionalInt.of(metres) : OptionalInt.empty();
+  }
+
+  public boolean reaches(Position place) {
+    return metresIfReached(place).isPresent();
+  }
+
+  public boolean isOpenAt(long atMillis) {
+    return isListed && atMillis >= pausedUntilMillis && hours.isOpenAt(atMillis);
+  }
+
+  /** When it takes orders again. Empty if it takes them now, or will not for weeks. */
+  public Optional<Long> opensAfter(long atMillis) {
+    if (!isListed || isOpenAt(atMillis)) {
+      return Optional.empty();
+    }
+    long from = Math.max(atMillis, pausedUntilMillis);
+    return hours.isOpenAt(from) ? Optional.of(from) : hours.nextOpening(from);
+  }
+
+  public Optional<Menu.Item> item(String itemId) {
+    for (Menu.Category category : menu.categories()) {
+      for (Menu.Item item : category.items()) {
+        if (item.id().equals(itemId)) {
+          return Optional.of(item);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The dish's heading, if only that tells it from another dish of the menu. */
+  public Optional<String> headingIfNameIsShared(Menu.Item dish) {
+    String name = FoldedText.of(dish.name());
+    String heading = null;
+    boolean isShared = false;
+    for (Menu.Category category : menu.categories()) {
+      for (Menu.Item item : category.items()) {
+        if (item.id().equals(dish.id())) {
+          heading = category.name();
+        } else if (mayFoldTo(name, item.name())) {
+          isShared |= FoldedText.of(item.name()).equals(name);
+        }
+      }
+    }
+    return isShared ? Optional.ofNullable(heading) : Optional.empty();
+  }
+
+  /** Saves folding the whole menu for each line: most names differ in their first letter. */
+  private static boolean mayFoldTo(String folded, String name) {
+    char first = name.isEmpty() ? ' ' : name.charAt(0);
+    return first < 'A' || first > 'Z' || folded.regionMatches(true, 0, name, 0, 1);
+  }
+
+  /** The delivery fee of the smallest order that is accepted at this distance. */
+  long smallestOrderFeePence(int metres) {
+    return terms.feeFor(terms.minimumAt(metres), metres);
+  }
+
+  /**
+   * How long an order takes.
+   *
+   * @param metres the way to the customer; 0 for an order that the customer collects
+   */
+  public Timing timing(int metres, Long wantedAtMillis) {
+    return new Timing(preparationMinutes, metres / METRES_A_MINUTE, wantedAtMillis);
+  }
+
+  /** [from, to] minutes, rounded up to five. */
+  List<Integer> etaMinutes(int metres) {
+    int minutes = preparationMinutes + metres / METRES_A_MINUTE;
+    int from = (minutes + 4) / 5 * 5;
+    return List.of(from, from + ETA_SPREAD_MINUTES);
+  }
+}

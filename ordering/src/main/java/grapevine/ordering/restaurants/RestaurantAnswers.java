@@ -1,0 +1,174 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.catalogue.CatalogueQueries.Shown;
+import grapevine.ordering.places.Attribution;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.PlaceReader;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.ProviderFact.AreaLoaded;
+import grapevine.ordering.restaurants.KitchenReader.Run;
+import grapevine.ordering.restaurants.StockFacts.StockFact;
+import grapevine.ordering.reviews.ReviewReader;
+import grapevine.ordering.state.CommittedState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Answers queries about restaurants, as their owners run them now, from one committed state. */
+public final class RestaurantAnswers {
+  private final KitchenReader kitchens;
+  private final ReviewReader reviews;
+  private final FavouriteReader favourites;
+  private final FactReader facts;
+  private final CatalogueQueries catalogue;
+  private final PlaceReader places;
+
+  public RestaurantAnswers(
+      KitchenReader kitchens,
+      ReviewReader reviews,
+      FavouriteReader favourites,
+      FactReader facts,
+      CatalogueQueries catalogue,
+      PlaceReader places) {
+    this.kitchens = kitchens;
+    this.reviews = reviews;
+    this.favourites = favourites;
+    this.facts = facts;
+    this.catalogue = catalogue;
+    this.places = places;
+  }
+
+  public Answer answer(RestaurantQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof RestaurantQuery.FindRestaurants find) {
+      return search(find);
+    }
+    if (query instanceof RestaurantQuery.GetRestaurant get) {
+      return restaurant(get);
+    }
+    if (query instanceof RestaurantQuery.GetMenu get) {
+      return menu(get);
+    }
+    if (query instanceof RestaurantQuery.GetKitchen get) {
+      return kitchen(get);
+    }
+    if (query instanceof RestaurantQuery.GetStock get) {
+      return facts.stock(get.restaurantId(), get.itemIds());
+    }
+    return listed((RestaurantQuery.ListFavourites) query);
+  }
+
+  /**
+   * Lists real restaurants if the area is loaded. Otherwise it lists those of the catalogue, if
+   * this replica manager shows them.
+   */
+  private Answer search(RestaurantQuery.FindRestaurants find) throws CommittedState.Outdated {
+    PlaceReader.Found where = places.find(find.postcode(), find.atMillis());
+    if (where.place().isEmpty()) {
+      return where.unknown();
+    }
+    Place place = where.place().get();
+    PlaceReader.Area area = places.area(place, find.atMillis());
+    boolean isDegraded = place.isDegraded() || area.isDegraded();
+    // By id, because a restaurant of the area or the catalogue can have a profile, too.
+    Map<String, RestaurantCard> candidates = new HashMap<>();
+    for (RestaurantCard card :
+        area.loaded().isPresent() ? real(area.loaded().get()) : standIns(find.postcode(), place)) {
+      candidates.put(card.id(), card);
+    }
+    for (String id : kitchens.profiled(Neighbourhood.of(find.postcode(), place.position()))) {
+      if (!candidates.containsKey(id)) {
+        kitchens.card(id).ifPresent(card -> candidates.put(id, card));
+      }
+    }
+    List<String> sources = new ArrayList<>(List.of(place.source()));
+    if (area.loaded().isPresent()) {
+      sources.addAll(places.sources(area.loaded().get()));
+    }
+    Shown shown = new Shown(isDegraded, Attribution.of(sources));
+    return where
+        .and(area.wants())
+        .awaiting(catalogue.answer(find, place, candidates.values(), reviews::rating, shown));
+  }
+
+  private List<RestaurantCard> real(AreaLoaded area) throws CommittedState.Outdated {
+    List<RestaurantCard> real = new ArrayList<>();
+    for (String id : area.restaurantIds()) {
+      kitchens.card(id).filter(RestaurantCard::hasMenu).ifPresent(real::add);
+    }
+    return real;
+  }
+
+  /**
+   * The restaurants to show while no real ones are known: those of the catalogue that are near. If
+   * there are none, restaurants are made up for the postcode.
+   */
+  private List<RestaurantCard> standIns(Postcode postcode, Place place)
+      throws CommittedState.Outdated {
+    List<RestaurantCard> cards = new ArrayList<>();
+    if (!places.showsBuiltIn()) {
+      return cards;
+    }
+    for (Restaurant near : catalogue.near(place)) {
+      kitchens.card(near.id()).ifPresent(cards::add);
+    }
+    if (cards.isEmpty() && place.isExact()) {
+      for (Restaurant placed : catalogue.catalogue().placedAt(postcode, place.position())) {
+        cards.add(kitchens.card(kitchens.read(placed)));
+      }
+    }
+    return cards;
+  }
+
+  private Answer menu(RestaurantQuery.GetMenu get) throws CommittedState.Outdated {
+    Optional<Run> run = kitchens.find(get.restaurantId());
+    if (run.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    StockFact stock = facts.stockOf(get.restaurantId());
+    return new RestaurantQuery.FoundMenu(
+        stock.applyTo(run.get().restaurant().menu().at(get.atMillis())));
+  }
+
+  private Answer restaurant(RestaurantQuery.GetRestaurant get) throws CommittedState.Outdated {
+    Optional<Run> run = kitchens.find(get.restaurantId());
+    return run.isEmpty()
+        ? CatalogueQueries.restaurantUnknown()
+        : new RestaurantQuery.FoundRestaurant(
+            summary(run.get(), get.atMillis()), run.get().restaurant().shownProfile());
+  }
+
+  private RestaurantSummary summary(Run run, long atMillis) throws CommittedState.Outdated {
+    Restaurant restaurant = run.restaurant();
+    return CatalogueQueries.summary(restaurant, reviews.rating(restaurant.id()), atMillis);
+  }
+
+  private Answer kitchen(RestaurantQuery.GetKitchen get) throws CommittedState.Outdated {
+    Optional<Run> run = kitchens.find(get.restaurantId());
+    if (run.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    String owner = facts.ownerOf(get.restaurantId()).orElse(null);
+    return get.viewer().runs(owner)
+        ? new RestaurantQuery.FoundKitchen(run.get().kitchen())
+        : new Answer.Invalid(
+            "NOT_ALLOWED",
+            "",
+            "Only its owner runs a restaurant: log in with the owner's account.");
+  }
+
+  private Answer listed(RestaurantQuery.ListFavourites list) throws CommittedState.Outdated {
+    List<RestaurantSummary> items = new ArrayList<>();
+    for (String id : favourites.of(list.customerId())) {
+      Optional<Run> run = kitchens.find(id);
+      if (run.isPresent()) {
+        items.add(summary(run.get(), list.atMillis()));
+      }
+    }
+    return new RestaurantQuery.FoundRestaurants(new RestaurantPage(items, null));
+  }
+}

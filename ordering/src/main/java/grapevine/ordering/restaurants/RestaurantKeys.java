@@ -1,0 +1,86 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.OperationKind;
+import java.util.Optional;
+import java.util.function.ToLongBiFunction;
+
+/**
+ * The keys of the edits of restaurants (see {@link IndexEntry}). The subject is the register that
+ * is edited, such as a dish, and lists the newest edit by (lamport, call id) first. The audience is
+ * the restaurant. Favourites are registers too, but their audience is the customer. Disks depend on
+ * it: it must never change.
+ */
+public final class RestaurantKeys {
+
+  private RestaurantKeys() {}
+
+  /** The audience of a restaurant's edits, except new dishes and profiles. */
+  public static long editsOf(String restaurantId) {
+    return Subjects.of("kitchen/" + restaurantId);
+  }
+
+  /** The audience of all profiles. The restaurants that owners have opened are found by it. */
+  public static long profiles() {
+    return Subjects.of("profiles");
+  }
+
+  public static long dishesOf(String restaurantId) {
+    return Subjects.of("dishes/" + restaurantId);
+  }
+
+  /** The subject of a dish's edits. */
+  public static long dish(String restaurantId, String itemId) {
+    return Subjects.of("dish/" + restaurantId + "/" + itemId);
+  }
+
+  /**
+   * The subject of updates that switch a dish in or out of stock. It is not {@link #dish}, so that
+   * rows of one kind do not hide those of the other.
+   */
+  public static long dishSwitch(String restaurantId, String itemId) {
+    return Subjects.of("switch/" + restaurantId + "/" + itemId);
+  }
+
+  public static long favouritesOf(String customerId) {
+    return Subjects.of("favourites/" + customerId);
+  }
+
+  static OperationType ofDish(
+      String op,
+      Class<? extends Operation> type,
+      OperationKind kind,
+      ToLongBiFunction<String, String> register) {
+    return new OperationType(
+        op,
+        type,
+        kind,
+        fields ->
+            fields.restaurantId() == null || fields.itemId() == null
+                ? Optional.empty()
+                : Optional.of(
+                    new IndexEntry(
+                        kind,
+                        register.applyAsLong(fields.restaurantId(), fields.itemId()),
+                        editsOf(fields.restaurantId()),
+                        fields.lamport())));
+  }
+
+  static OperationType ofRestaurant(
+      String op, Class<? extends Operation> type, OperationKind kind) {
+    return new OperationType(
+        op,
+        type,
+        kind,
+        fields ->
+            Optional.ofNullable(fields.restaurantId())
+                .map(id -> new IndexEntry(kind, kind.register(id), editsOf(id), fields.lamport())));
+  }
+
+  static long favourite(String customerId, String restaurantId) {
+    return Subjects.of("favourite/" + customerId + "/" + restaurantId);
+  }
+}

@@ -1,0 +1,28 @@
+package grapevine.ordering.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+
+/**
+ * One page of restaurants; {@code nextCursor} is null on the last.
+ *
+ * @param degraded whether live data was wanted, but is missing or stale. Then the list can be
+ *     incomplete
+ * @param attributions the texts that providers require next to their data; not written if there are
+ *     none
+ */
+public record RestaurantPage(
+    List<RestaurantSummary> items,
+    String nextCursor,
+    boolean degraded,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> attributions) {
+  public RestaurantPage {
+    items = List.copyOf(items);
+    attributions = attributions == null ? List.of() : List.copyOf(attributions);
+  }
+
+  /** A page that contains only our own data. */
+  public RestaurantPage(List<RestaurantSummary> items, String nextCursor) {
+    this(items, nextCursor, false, List.of());
+  }
+}

@@ -1,0 +1,65 @@
+package grapevine.ordering.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Service;
+import grapevine.ordering.places.Postcode;
+import java.util.List;
+
+/**
+ * What a restaurant says of itself, and where it delivers.
+ *
+ * @param description null if there is none, like address, phone and postcode
+ * @param phone as its owner writes it
+ * @param radiusMetres how far it delivers, unless it names outcodes
+ * @param outcodes the first halves of the postcodes to which it delivers; empty if the radius
+ *     decides
+ * @param preparationMinutes how long an order usually takes
+ */
+public record RestaurantProfile(
+    String name,
+    List<String> cuisines,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String description,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String address,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String phone,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Postcode postcode,
+    double latitude,
+    double longitude,
+    boolean delivery,
+    boolean collection,
+    int radiusMetres,
+    List<String> outcodes,
+    int preparationMinutes) {
+  private static final double POLE = 90;
+  private static final double DATE_LINE = 180;
+
+  public RestaurantProfile {
+    Bounds.required("name", name, Bounds.NAME_CHARS);
+    cuisines = Bounds.list("cuisines", cuisines, Bounds.CUISINES);
+    cuisines.forEach(cuisine -> Bounds.required("cuisines", cuisine, Bounds.NAME_CHARS));
+    Bounds.optional("description", description, Bounds.TEXT_CHARS);
+    Bounds.optional("address", address, Bounds.NOTE_CHARS);
+    Bounds.optional("phone", phone, Bounds.NAME_CHARS);
+    if (!(Math.abs(latitude) <= POLE && Math.abs(longitude) <= DATE_LINE)) {
+      throw new IllegalArgumentException("latitude and longitude must be degrees");
+    }
+    if (!delivery && !collection) {
+      throw new IllegalArgumentException("delivery or collection must be true");
+    }
+    requireRange("radiusMetres", radiusMetres, Bounds.DELIVERY_METRES);
+    outcodes = Bounds.list("outcodes", outcodes, Bounds.OUTCODES);
+    outcodes.forEach(outcode -> Bounds.required("outcodes", outcode, Bounds.ID_CHARS));
+    requireRange("preparationMinutes", preparationMinutes, Bounds.PREPARATION_MINUTES);
+  }
+
+  private static void requireRange(String field, int value, int max) {
+    if (value < 0 || value > max) {
+      throw new IllegalArgumentException(field + " must be from 0 to " + max);
+    }
+  }
+
+  /** Whether the food can reach the customer in this way. */
+  public boolean offers(Service service) {
+    return service == Service.DELIVERY ? delivery : collection;
+  }
+}

@@ -1,0 +1,94 @@
+package grapevine.ordering.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.places.Postcode;
+import java.util.List;
+
+/** Queries about restaurants as their owners run them now, and their answers. */
+public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
+
+  /**
+   * Restaurants that deliver to a postcode. {@code cuisine}, {@code q} and {@code cursor} may be
+   * null: no filter, first page.
+   */
+  record FindRestaurants(
+      Postcode postcode,
+      String cuisine,
+      String q,
+      boolean openNow,
+      RestaurantSort sort,
+      int limit,
+      String cursor,
+      long atMillis)
+      implements RestaurantQuery<FoundRestaurants> {
+    public FindRestaurants {
+      if (postcode == null || sort == null) {
+        throw new IllegalArgumentException("postcode and sort are required");
+      }
+      Bounds.optional("cuisine", cuisine, Bounds.NAME_CHARS);
+      Bounds.optional("q", q, Bounds.NAME_CHARS);
+      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+      Bounds.limit(limit);
+    }
+  }
+
+  record FoundRestaurants(RestaurantPage page) implements Answer {}
+
+  record GetRestaurant(String restaurantId, long atMillis)
+      implements RestaurantQuery<FoundRestaurant> {}
+
+  /**
+   * @param profile null from a replica manager of feature level 1
+   */
+  record FoundRestaurant(
+      RestaurantSummary restaurant,
+      @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          RestaurantProfile profile)
+      implements Answer {}
+
+  record GetMenu(String restaurantId, long atMillis) implements RestaurantQuery<FoundMenu> {}
+
+  record FoundMenu(Menu menu) implements Answer {}
+
+  /** How a restaurant is run, for its owner and for operators. */
+  record GetKitchen(String restaurantId, Viewer viewer) implements RestaurantQuery<FoundKitchen> {
+    public GetKitchen {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.present("viewer", viewer);
+    }
+  }
+
+  record FoundKitchen(Kitchen kitchen) implements Answer {}
+
+  /** All favourites of a customer, the newest first. They are few, so there are no pages. */
+  record ListFavourites(String customerId, long atMillis)
+      implements RestaurantQuery<FoundRestaurants> {
+    public ListFavourites {
+      Bounds.required("customerId", customerId, Bounds.ID_CHARS);
+    }
+  }
+
+  /** How many portions are left of these dishes. Without ids: of all dishes that are limited. */
+  record GetStock(String restaurantId, List<String> itemIds)
+      implements RestaurantQuery<FoundStock> {
+    public GetStock {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      itemIds = Bounds.list("itemIds", itemIds, Bounds.LIMITED_ITEMS);
+    }
+  }
+
+  record FoundStock(String restaurantId, List<StockLevel> items) implements Answer {
+    public FoundStock {
+      items = List.copyOf(items);
+    }
+  }
+
+  /** {@code portions} is null if the dish is not limited. */
+  record StockLevel(String itemId, Integer portions) {}
+}

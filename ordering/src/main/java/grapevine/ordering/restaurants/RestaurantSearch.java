@@ -1,0 +1,220 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.catalogue.CatalogueQueries.Shown;
+import grapevine.ordering.places.Attribution;
+import grapevine.ordering.places.Place;
+import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.reviews.Rating;
+import grapevine.ordering.text.IndexedWords.Sought;
+import grapevine.ordering.text.SearchWords;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.PriorityQueue;
+import java.util.Queue;
+
+/**
+ * Lists the restaurants that deliver to a postcode, page by page; those that are open come first. A
+ * cursor contains a fingerprint of the search, the time of the first page and the id of the last
+ * restaurant shown. All pages are sorted for the first one's time, so none is missing or repeated
+ * if some open or close in between.
+ */
+public final class RestaurantSearch {
+  private static final String OWN = "own";
+
+  private final Catalogue catalogue;
+
+  public RestaurantSearch(Catalogue catalogue) {
+    this.catalogue = catalogue;
+  }
+
+  public <E extends Exception> Answer find(
+      RestaurantQuery.FindRestaurants query,
+      Place place,
+      Collection<RestaurantCard> candidates,
+      Rating.Reader<E> ratings,
+      Shown shown)
+      throws E {
+    SearchCursor cursor = SearchCursor.of(query);
+    Wanted wanted = wanted(query);
+    // A city has thousands, of which one page is shown: only those are put in order.
+    Queue<Found> inOrder = new PriorityQueue<>(comparator(query.sort()));
+    for (RestaurantCard card : candidates) {
+      Restaurant restaurant = card.restaurant();
+      OptionalInt metres = restaurant.metresIfReached(query.postcode(), place.position());
+      boolean isFound =
+          restaurant.isListed()
+              && metres.isPresent()
+              // It can have changed since it was shown, but the next page still starts after it.
+              && (wanted.matches(card) || cursor.isAfter(card.id()));
+      if (isFound) {
+        inOrder.add(
+            new Found(
+                card,
+                metres.getAsInt(),
+                restaurant.isOpenAt(cursor.atMillis()),
+                query.sort() == RestaurantSort.RATING ? ratings.of(card.id()) : Rating.NONE));
+      }
+    }
+    if (!cursor.isStart() && !skipTo(cursor, inOrder)) {
+      return lost(cursor);
+    }
+    return new RestaurantQuery.FoundRestaurants(page(query, cursor, inOrder, ratings, shown));
+  }
+
+  /**
+   * A restaurant that delivers to the place, and its distance.
+   *
+   * @param rating only read if it decides the order
+   */
+  private record Found(RestaurantCard card, int metres, boolean isOpen, Rating rating) {
+    String id() {
+      return card.id();
+    }
+  }
+
+  public static RestaurantSummary summary(
+      Restaurant restaurant, Rating rating, Integer metres, long atMillis, boolean isDegraded) {
+    RestaurantFound real = restaurant.real();
+    return new RestaurantSummary(
+        restaurant.id(),
+        restaurant.name(),
+        restaurant.cuisines(),
+        metres,
+        restaurant.isOpenAt(atMillis),
+        rating.average(),
+        rating.count(),
+        restaurant.smallestOrderFeePence(metres == null ? 0 : metres),
+        restaurant.terms().minimumAt(metres == null ? 0 : metres),
+        restaurant.etaMinutes(metres == null ? 0 : metres),
+        source(restaurant),
+        isDegraded,
+        real == null ? null : Rfc3339.ofMillis(real.fetchedAtMillis()),
+        real == null ? null : real.hygiene(),
+        restaurant.opensAfter(atMillis).map(Rfc3339::ofMillis).orElse(null),
+        restaurant.services());
+  }
+
+  private static String source(Restaurant restaurant) {
+    if (restaurant.real() != null) {
+      return Attribution.OSM.source();
+    }
+    return CanonicalHash.isOwnRestaurant(restaurant.id()) ? OWN : Catalogue.SOURCE;
+  }
+
+  private <E extends Exception> RestaurantPage page(
+      RestaurantQuery.FindRestaurants query,
+      SearchCursor cursor,
+      Queue<Found> rest,
+      Rating.Reader<E> ratings,
+      Shown shown)
+      throws E {
+    List<RestaurantSummary> items = new ArrayList<>();
+    for (Found found = rest.poll(); found != null; found = rest.poll()) {
+      if (items.size() == query.limit()) {
+        return new RestaurantPage(
+            items,
+            cursor.after(items.get(items.size() - 1).id()),
+            shown.isDegraded(),
+            shown.attributions());
+      }
+      items.add(
+          summary(
+              found.card.restaurant(),
+              ratings.of(found.id()),
+              found.metres,
+              query.atMillis(),
+              shown.isDegraded()));
+    }
+    return new RestaurantPage(items, null, shown.isDegraded(), shown.attributions());
+  }
+
+  private Wanted wanted(RestaurantQuery.FindRestaurants query) {
+    return new Wanted(
+        isAbsent(query.cuisine()) ? null : catalogue.soughtCuisine(query.cuisine()),
+        isAbsent(query.q()) ? null : readings(query.q()),
+        query.openNow() ? query.atMillis() : null);
+  }
+
+  /** The words as they are, for a place called "Burger Bar", and without those like "bar". */
+  private List<Reading> readings(String typed) {
+    SearchWords words = SearchWords.of(typed);
+    Reading asTyped = new Reading(new Sought(words), catalogue.soughtCuisine(typed));
+    String food = words.food();
+    SearchWords ofFood = SearchWords.of(food);
+    return food.isEmpty() || ofFood.equals(words)
+        ? List.of(asTyped)
+        : List.of(asTyped, new Reading(new Sought(ofFood), catalogue.soughtCuisine(food)));
+  }
+
+  /**
+   * @param kind the words as a cuisine, because "sushi" also means all Japanese restaurants
+   */
+  private record Reading(Sought words, String kind) {
+    boolean matches(RestaurantCard card) {
+      return card.kinds().contains(kind) || words.isIn(card.words());
+    }
+  }
+
+  /** What somebody searches for, prepared once for all restaurants. Null is for anything. */
+  private record Wanted(String cuisine, List<Reading> readings, Long openAtMillis) {
+    boolean matches(RestaurantCard card) {
+      return (cuisine == null || card.kinds().contains(cuisine))
+          && (readings == null || readings.stream().anyMatch(reading -> reading.matches(card)))
+          && (openAtMillis == null || card.restaurant().isOpenAt(openAtMillis));
+    }
+  }
+
+  private static Comparator<Found> comparator(RestaurantSort sort) {
+    return Comparator.comparing(Found::isOpen).reversed().thenComparing(bySort(sort));
+  }
+
+  /** When sorted by rating, restaurants without reviews come last. */
+  private static Comparator<Found> bySort(RestaurantSort sort) {
+    Comparator<Found> byDistance = Comparator.comparingInt(Found::metres).thenComparing(Found::id);
+    return switch (sort) {
+      case DISTANCE -> byDistance;
+      case FEE ->
+          Comparator.<Found>comparingLong(
+                  found -> found.card.restaurant().smallestOrderFeePence(found.metres))
+              .thenComparing(byDistance);
+      case RATING ->
+          Comparator.<Found>comparingDouble(
+                  found -> found.rating.average() == null ? 0 : -found.rating.average())
+              .thenComparing(Comparator.comparingInt(found -> -found.rating.count()))
+              .thenComparing(byDistance);
+    };
+  }
+
+  /**
+   * The cursor's restaurant is not in the list. Either real restaurants have replaced the samples,
+   * or the restaurant has left the map, or the cursor belongs to another search.
+   */
+  private static Answer lost(SearchCursor cursor) {
+    return cursor.isOfThisSearch()
+        ? new Answer.Invalid(
+            "CURSOR_EXPIRED", "cursor", "the list is another by now; begin again without cursor")
+        : new Answer.Invalid(
+            "PARAMETER_INVALID", "cursor", "not a cursor of this search; begin again without one");
+  }
+
+  /** Removes all up to the cursor's restaurant. Returns false if that is not in the list. */
+  private static boolean skipTo(SearchCursor cursor, Queue<Found> inOrder) {
+    for (Found found = inOrder.poll(); found != null; found = inOrder.poll()) {
+      if (cursor.isAfter(found.id())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isAbsent(String filter) {
+    return filter == null || filter.isBlank();
+  }
+}

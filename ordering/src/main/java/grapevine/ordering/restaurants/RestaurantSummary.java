@@ -1,0 +1,79 @@
+package grapevine.ordering.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Service;
+import grapevine.ordering.places.HygieneRating;
+import java.util.List;
+
+/**
+ * A restaurant in a list. {@code distanceMetres} is null when no postcode was given, {@code rating}
+ * while there are no reviews; {@code etaMinutes} is [from, to].
+ *
+ * @param source own for a restaurant that its owner has opened here, osm for one from the map,
+ *     whose menu is made up; else catalogue
+ * @param degraded whether live data was wanted, but is missing or stale
+ * @param fetchedAt when a real restaurant was last found; null, and not written, for others
+ * @param hygiene the hygiene rating of a real restaurant, if it has one
+ * @param opensAt when a closed restaurant takes orders again; null, and not written, if it is open
+ *     or that is not known
+ * @param services how the food reaches the customer; null from a replica manager of feature level 1
+ */
+public record RestaurantSummary(
+    String id,
+    String name,
+    List<String> cuisines,
+    Integer distanceMetres,
+    boolean openNow,
+    Double rating,
+    int reviewCount,
+    long deliveryFeePence,
+    long minimumOrderPence,
+    List<Integer> etaMinutes,
+    String source,
+    boolean degraded,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String fetchedAt,
+    @JsonInclude(JsonInclude.Include.NON_NULL) HygieneRating hygiene,
+    @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL) String opensAt,
+    @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        List<Service> services) {
+  public RestaurantSummary {
+    cuisines = List.copyOf(cuisines);
+    etaMinutes = List.copyOf(etaMinutes);
+    services = services == null ? null : List.copyOf(services);
+  }
+
+  /** A restaurant of the catalogue. */
+  public RestaurantSummary(
+      String id,
+      String name,
+      List<String> cuisines,
+      Integer distanceMetres,
+      boolean openNow,
+      Double rating,
+      int reviewCount,
+      long deliveryFeePence,
+      long minimumOrderPence,
+      List<Integer> etaMinutes,
+      String source,
+      boolean degraded) {
+    this(
+        id,
+        name,
+        cuisines,
+        distanceMetres,
+        openNow,
+        rating,
+        reviewCount,
+        deliveryFeePence,
+        minimumOrderPence,
+        etaMinutes,
+        source,
+        degraded,
+        null,
+        null,
+        null,
+        null);
+  }
+}

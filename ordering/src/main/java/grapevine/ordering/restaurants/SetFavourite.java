@@ -1,0 +1,36 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.Optional;
+
+/**
+ * Marks or unmarks a customer's favourite restaurant. If there are several, the newest by (lamport,
+ * call id) counts.
+ */
+public record SetFavourite(String customerId, String restaurantId, boolean on, long atMillis)
+    implements Operation {
+  public static final OperationKind KIND = new OperationKind(26, "favourite");
+  static final OperationType TYPE =
+      new OperationType("set-favourite", SetFavourite.class, KIND, SetFavourite::index);
+
+  public SetFavourite {
+    Bounds.required("customerId", customerId, Bounds.ID_CHARS);
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+  }
+
+  private static Optional<IndexEntry> index(IndexedFields fields) {
+    return fields.customerId() == null || fields.restaurantId() == null
+        ? Optional.empty()
+        : Optional.of(
+            new IndexEntry(
+                KIND,
+                RestaurantKeys.favourite(fields.customerId(), fields.restaurantId()),
+                RestaurantKeys.favouritesOf(fields.customerId()),
+                fields.lamport()));
+  }
+}

@@ -1,0 +1,43 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.restaurants.StockFacts.StockFact;
+import grapevine.ordering.restaurants.StockFacts.StocktakeFact;
+
+/**
+ * Forced: sets how many portions of a dish are left.
+ *
+ * @param portions null for no limit
+ */
+public record SetStock(String restaurantId, String itemId, Integer portions)
+    implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("set-stock", SetStock.class);
+
+  public SetStock {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    Bounds.required("itemId", itemId, Bounds.ID_CHARS);
+    if (portions != null && (portions < 0 || portions > Bounds.PORTIONS)) {
+      throw new IllegalArgumentException("portions must be from 0 to " + Bounds.PORTIONS);
+    }
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    StockFact before = StockFacts.stock(state, restaurantId);
+    StockFact after = before.with(itemId, portions);
+    if (after.portions().size() > Bounds.LIMITED_ITEMS) {
+      return new ForcedResult.NotUnderstood();
+    }
+    StockFacts.keepIfChanged(state, restaurantId, before, after);
+    if (state.level() >= StockFacts.STOCKTAKE_LEVEL) {
+      state.keep(
+          StockFacts.stocktakeKey(restaurantId, itemId),
+          new StocktakeFact(StockFacts.stocktake(state, restaurantId, itemId) + 1));
+    }
+    return ForcedResult.DONE;
+  }
+}

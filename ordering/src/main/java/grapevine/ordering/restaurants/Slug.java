@@ -1,0 +1,42 @@
+package grapevine.ordering.restaurants;
+
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+
+/** Makes ids that people can read out of names: "Crème brûlée" is cr-me-br-l-e. */
+public final class Slug {
+  private static final int CHARS_MAX = 80;
+
+  private final Set<String> taken = new HashSet<>();
+
+  /** Ids that {@link #unique} must not give again. */
+  public Slug(Set<String> taken) {
+    this.taken.addAll(taken);
+  }
+
+  /** Keeps letters and digits, and puts one dash in place of anything between them. */
+  public static String of(String name) {
+    StringBuilder slug = new StringBuilder(name.length());
+    boolean isBetween = false;
+    for (char c : name.toLowerCase(Locale.ROOT).toCharArray()) {
+      boolean isKept = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
+      if (isKept) {
+        slug.append(isBetween && !slug.isEmpty() ? "-" : "").append(c);
+      }
+      isBetween = !isKept;
+    }
+    return slug.toString();
+  }
+
+  /** The slug of a name, with a number behind it if the slug is taken. */
+  public String unique(String name) {
+    String slug = of(name);
+    String base = slug.isEmpty() ? "x" : slug.substring(0, Math.min(slug.length(), CHARS_MAX));
+    String id = base;
+    for (int number = 2; !taken.add(id); number++) {
+      id = base + "-" + number;
+    }
+    return id;
+  }
+}

@@ -1,0 +1,56 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.state.CommittedState;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The restaurants that are new or have changed since their cards were read. A list would have to
+ * read them all, so whoever has nothing else to do reads them before. Safe for any number of
+ * threads.
+ */
+public final class UnreadCards {
+  /** The restaurant of each key under which rows that change its card are filed. */
+  private final Map<Long, String> restaurantOf = new ConcurrentHashMap<>();
+
+  /** The last change of each restaurant that is unread, and the one that waits longest first. */
+  private final Map<String, Long> lastChange = new LinkedHashMap<>();
+
+  /** Rows that are filed under these keys change the card. */
+  public void watch(String restaurantId, List<Long> keys) {
+    keys.forEach(key -> restaurantOf.put(key, restaurantId));
+  }
+
+  /** A row was filed under this key. */
+  public void changed(Long key, long sequence) {
+    String restaurantId = restaurantOf.get(key);
+    if (restaurantId != null) {
+      add(restaurantId, sequence);
+    }
+  }
+
+  public synchronized void add(String restaurantId, long sequence) {
+    lastChange.merge(restaurantId, sequence, Math::max);
+  }
+
+  public synchronized boolean isAny() {
+    return !lastChange.isEmpty();
+  }
+
+  /** Returns and forgets a restaurant whose changes this state has. Empty if there is none. */
+  public synchronized Optional<String> next(CommittedState committed) {
+    Iterator<Map.Entry<String, Long>> waiting = lastChange.entrySet().iterator();
+    while (waiting.hasNext()) {
+      Map.Entry<String, Long> each = waiting.next();
+      if (each.getValue() <= committed.sequence()) {
+        waiting.remove();
+        return Optional.of(each.getKey());
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,130 @@
+package grapevine.ordering.reviews;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.answer.PageCursor;
+import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import grapevine.protocol.CallId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Reads reviews from one committed state. If an order has several reviews, the newest by (lamport,
+ * call id) counts. The index lists them newest first, too.
+ */
+public final class ReviewReader {
+  /** The average of a restaurant is made from at most this many of its newest rows. */
+  private static final int COUNTED = 500;
+
+  /**
+   * How many rows are read to find an order's newest review. Some can belong to other orders, whose
+   * call ids have the same first half.
+   */
+  private static final int NEWEST = 3;
+
+  private final CommittedState committed;
+  private final RestaurantMemory memory;
+
+  public ReviewReader(CommittedState committed, RestaurantMemory memory) {
+    this.committed = committed;
+    this.memory = memory;
+  }
+
+  private record Written(OperationRow row, WriteReview facts) {}
+
+  /** The review of an order that counts. */
+  public Optional<Review> find(CallId order, String orderId) throws CommittedState.Outdated {
+    return newest(order, orderId).map(written -> Review.of(written.facts));
+  }
+
+  public ReviewPage list(String restaurantId, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    List<OperationRow> rows = rows(restaurantId, after, limit + 1);
+    List<ReviewPage.Item> items = new ArrayList<>();
+    for (OperationRow row : rows.subList(0, Math.min(limit, rows.size()))) {
+      Optional<Written> written = read(row, restaurantId);
+      if (written.isPresent() && counts(written.get())) {
+        items.add(ReviewPage.Item.of(Review.of(written.get().facts)));
+      }
+    }
+    String next = rows.size() > limit ? PageCursor.REVIEWS.after(rows.get(limit - 1)) : null;
+    return page(restaurantId, items, next);
+  }
+
+  private ReviewPage page(String restaurantId, List<ReviewPage.Item> items, String next)
+      throws CommittedState.Outdated {
+    Rating rating = readRating(restaurantId);
+    return new ReviewPage(restaurantId, rating.average(), rating.count(), items, next);
+  }
+
+  /**
+   * The rating of a restaurant, which is cached. The restaurant must exist, because otherwise the
+   * cache could grow without limit.
+   */
+  public Rating rating(String restaurantId) throws CommittedState.Outdated {
+    return memory.rating(restaurantId, committed, () -> readRating(restaurantId));
+  }
+
+  private Rating readRating(String restaurantId) throws CommittedState.Outdated {
+    TreeSet<String> orders = new TreeSet<>();
+    long stars = 0;
+    for (OperationRow row : rows(restaurantId, ListCursor.START, COUNTED)) {
+      Optional<Written> written = read(row, restaurantId);
+      // The newest review of an order comes first. Older ones are not counted.
+      if (written.isPresent() && orders.add(written.get().facts.orderId())) {
+        stars += written.get().facts.stars();
+      }
+    }
+    int count = orders.size();
+    Double average = count == 0 ? null : Double.valueOf(Math.round(10.0 * stars / count) / 10.0);
+    return new Rating(average, count);
+  }
+
+  private List<OperationRow> rows(String restaurantId, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    return committed.newest(
+        RowIndex.AUDIENCE, WriteReview.audienceOf(restaurantId), WriteReview.KIND, after, limit);
+  }
+
+  private boolean counts(Written written) throws CommittedState.Outdated {
+    CallId order = CanonicalHash.callIdOf(written.facts.orderId()).orElseThrow();
+    return newest(order, written.facts.orderId())
+        .filter(newest -> newest.row.callId().equals(written.row.callId()))
+        .isPresent();
+  }
+
+  private Optional<Written> newest(CallId order, String orderId) throws CommittedState.Outdated {
+    List<OperationRow> rows =
+        committed.newest(
+            RowIndex.SUBJECT, Subjects.ofOrder(order), WriteReview.KIND, ListCursor.START, NEWEST);
+    return rows.stream()
+        .flatMap(row -> written(row).stream())
+        .filter(written -> written.facts.orderId().equals(orderId))
+        .findFirst();
+  }
+
+  private static Optional<Written> read(OperationRow row, String restaurantId) {
+    // Two restaurants can have the same fingerprint.
+    return written(row).filter(written -> written.facts.restaurantId().equals(restaurantId));
+  }
+
+  private static Optional<Written> written(OperationRow row) {
+    return row.as(WriteReview.class).map(facts -> new Written(row, facts));
+  }
+
+  public Answer answer(ListReviews list) throws CommittedState.Outdated {
+    try {
+      ListCursor after = PageCursor.REVIEWS.decode(list.cursor());
+      return new ListReviews.FoundReviews(list(list.restaurantId(), after, list.limit()));
+    } catch (PageCursor.Refused e) {
+      return ListCursor.refusal();
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package grapevine.ordering.reviews;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.Optional;
+
+/** A review of an order. If there are several, the newest by (lamport, call id) counts. */
+public record WriteReview(
+    String orderId, String restaurantId, Author by, int stars, String text, long atMillis)
+    implements Operation {
+  public static final OperationKind KIND = new OperationKind(13, "review");
+  public static final OperationType TYPE =
+      new OperationType("write-review", WriteReview.class, KIND, WriteReview::index);
+
+  public WriteReview {
+    CanonicalHash.requireOrderId(orderId);
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    Bounds.present("by", by);
+    if (stars < 1 || stars > Bounds.STARS) {
+      throw new IllegalArgumentException("stars must be from 1 to " + Bounds.STARS);
+    }
+    Bounds.optional("text", text, Bounds.TEXT_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return Bounds.levelOf(Bounds.TEXT_CHARS, text);
+  }
+
+  public static long audienceOf(String restaurantId) {
+    return Subjects.of("reviews/" + restaurantId);
+  }
+
+  private static Optional<IndexEntry> index(IndexedFields fields) {
+    if (fields.orderId() == null || fields.restaurantId() == null) {
+      return Optional.empty();
+    }
+    return CanonicalHash.parseOrderId(fields.orderId())
+        .map(
+            id ->
+                new IndexEntry(
+                    KIND, id.high(), audienceOf(fields.restaurantId()), fields.lamport()));
+  }
+}

@@ -1,0 +1,31 @@
+package grapevine.ordering.state;
+
+/** The two indexes by which rows are listed ({@link IndexEntry}). */
+public enum RowIndex {
+  SUBJECT("subject"),
+  AUDIENCE("audience");
+
+  private final String column;
+
+  RowIndex(String column) {
+    this.column = column;
+  }
+
+  public String column() {
+    return column;
+  }
+
+  public String index() {
+    return "operation_by_" + column;
+  }
+
+  /** The key in this index; null if the row is not in it. */
+  public Long of(IndexEntry indexEntry) {
+    return this == SUBJECT ? indexEntry.subject() : indexEntry.audience();
+  }
+
+  public boolean has(long key, OperationRow row) {
+    Long under = of(row.indexEntry());
+    return under != null && under == key;
+  }
+}

@@ -1,0 +1,34 @@
+package grapevine.ordering.takings;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Viewer;
+
+/**
+ * What a restaurant took on some days in a row, for its owner and for operators.
+ *
+ * @param from the first {@link BusinessDay}, such as 2026-12-24
+ * @param atMillis now, because only past days are remembered
+ */
+public record GetTakings(String restaurantId, Viewer viewer, String from, int days, long atMillis)
+    implements Query<GetTakings.FoundTakings> {
+  /** The feature level from which on replica managers know this query. */
+  public static final int LEVEL = 3;
+
+  /** More would keep a reader from other queries for too long. */
+  public static final int DAYS_MAX = 31;
+
+  public GetTakings {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    if (viewer == null) {
+      throw new IllegalArgumentException("viewer is required");
+    }
+    Bounds.required("from", from, Bounds.NAME_CHARS);
+    if (days < 1 || days > DAYS_MAX) {
+      throw new IllegalArgumentException("days must be from 1 to " + DAYS_MAX);
+    }
+  }
+
+  public record FoundTakings(Takings takings) implements Answer {}
+}

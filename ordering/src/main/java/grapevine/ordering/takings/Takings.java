@@ -1,0 +1,165 @@
+package grapevine.ordering.takings;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Service;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.QuotedLine;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a restaurant took in a time. Only completed orders count; the others are only numbers.
+ *
+ * @param open orders that are not finished yet
+ * @param lost orders that expired, or were rejected, cancelled or not delivered
+ * @param services one entry for each service with completed orders
+ * @param dishes the dish that was sold most comes first
+ */
+public record Takings(
+    int orders,
+    long totalPence,
+    long tipPence,
+    long deliveryFeePence,
+    long discountPence,
+    int open,
+    int lost,
+    List<OfService> services,
+    List<Dish> dishes) {
+  /** Menus can change every day, so their number is limited. */
+  public static final int DISHES_MAX = 2_000;
+
+  public static final Takings NONE = new Takings(0, 0, 0, 0, 0, 0, 0, List.of(), List.of());
+
+  private static final Comparator<Dish> MOST_SOLD =
+      Comparator.comparingLong(Dish::quantity).reversed().thenComparing(Dish::name);
+
+  public Takings {
+    services = List.copyOf(services);
+    dishes = List.copyOf(dishes);
+  }
+
+  public record OfService(Service service, int orders, long totalPence) {}
+
+  /**
+   * @param itemId null, and then not written, below feature level 6
+   * @param name as in its newest order
+   * @param heading as in {@link QuotedLine}
+   */
+  public record Dish(
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String itemId,
+      String name,
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading,
+      long quantity,
+      long totalPence) {
+    /** The texts are shared, because the takings of many days are remembered. */
+    private static Dish of(QuotedLine line) {
+      return new Dish(
+          line.itemId().intern(),
+          line.name().intern(),
+          line.heading(),
+          line.quantity(),
+          line.linePence());
+    }
+
+    private String key() {
+      return itemId == null ? name : itemId;
+    }
+
+    private Dish plus(Dish older) {
+      return new Dish(
+          itemId,
+          name,
+          heading == null ? older.heading : heading,
+          quantity + older.quantity,
+          totalPence + older.totalPence);
+    }
+  }
+
+  /** The same with the first dishes only. */
+  public Takings withTop(int count) {
+    return new Takings(
+        orders,
+        totalPence,
+        tipPence,
+        deliveryFeePence,
+        discountPence,
+        open,
+        lost,
+        services,
+        dishes.subList(0, Math.min(count, dishes.size())));
+  }
+
+  /**
+   * Adds up orders, or the takings of several days: the newest first, for the names. Used by one
+   * thread.
+   */
+  public static final class Sum {
+    private final Map<Service, long[]> services = new EnumMap<>(Service.class);
+    private final Map<String, Dish> dishes = new TreeMap<>();
+    private long tipPence;
+    private long deliveryFeePence;
+    private long discountPence;
+    private int open;
+    private int lost;
+
+    public Sum add(Order order, OrderStatus status) {
+      if (status != OrderStatus.COMPLETED) {
+        lost += status.isFinal() ? 1 : 0;
+        open += status.isFinal() ? 0 : 1;
+        return this;
+      }
+      tipPence += order.tipPence();
+      deliveryFeePence += order.deliveryFeePence();
+      discountPence += order.discountPence();
+      count(order.service(), 1, order.totalPence());
+      order.lines().stream().filter(line -> line.quantity() > 0).map(Dish::of).forEach(this::count);
+      return this;
+    }
+
+    public Sum add(Takings other) {
+      open += other.open;
+      lost += other.lost;
+      tipPence += other.tipPence;
+      deliveryFeePence += other.deliveryFeePence;
+      discountPence += other.discountPence;
+      other.services.forEach(one -> count(one.service, one.orders, one.totalPence));
+      other.dishes.forEach(this::count);
+      return this;
+    }
+
+    private void count(Dish sold) {
+      dishes.merge(sold.key(), sold, Dish::plus);
+    }
+
+    private void count(Service service, long number, long pence) {
+      long[] sum = services.computeIfAbsent(service, unused -> new long[2]);
+      sum[0] += number;
+      sum[1] += pence;
+    }
+
+    public Takings takings() {
+      List<OfService> byService = new ArrayList<>();
+      services.forEach(
+          (service, sum) -> byService.add(new OfService(service, (int) sum[0], sum[1])));
+      List<Dish> sold = new ArrayList<>(dishes.values());
+      sold.sort(MOST_SOLD);
+      return new Takings(
+          byService.stream().mapToInt(OfService::orders).sum(),
+          byService.stream().mapToLong(OfService::totalPence).sum(),
+          tipPence,
+          deliveryFeePence,
+          discountPence,
+          open,
+          lost,
+          byService,
+          sold.subList(0, Math.min(DISHES_MAX, sold.size())));
+    }
+  }
+}

@@ -1,0 +1,15 @@
+package grapevine.ordering.vouchers;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+
+public record GetVoucher(String code) implements Query<GetVoucher.FoundVoucher> {
+  public GetVoucher {
+    Bounds.required("code", code, Bounds.ID_CHARS);
+  }
+
+  /** For a built-in voucher only the code is filled in, because its terms are of another kind. */
+  public record FoundVoucher(String code, boolean builtIn, long discountPence, int limit, int used)
+      implements Answer {}
+}

@@ -1,0 +1,71 @@
+package grapevine.ordering.vouchers;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Forced: creates a voucher that all customers together may use {@code limit} times.
+ *
+ * @param each how often one customer may use it; null, and then not written, for no limit
+ * @param spelled true if the code is also kept without its dashes; else null, and not written
+ */
+public record IssueVoucher(
+    String code,
+    long discountPence,
+    int limit,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer each,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean spelled)
+    implements ForcedOperation {
+  public static final OperationType TYPE = new OperationType("issue-voucher", IssueVoucher.class);
+
+  public static final int SPELLED_LEVEL = 6;
+
+  public IssueVoucher {
+    code = VoucherCode.require(code);
+    Bounds.number("discountPence", discountPence, 1, Bounds.PENCE);
+    Bounds.number("limit", limit, 1, Bounds.VOUCHER_USES);
+    VoucherUse.requireUses("each", each);
+  }
+
+  public IssueVoucher(String code, long discountPence, int limit) {
+    this(code, discountPence, limit, null);
+  }
+
+  public IssueVoucher(String code, long discountPence, int limit, Integer each) {
+    this(code, discountPence, limit, each, null);
+  }
+
+  @Override
+  public int level() {
+    if (spelled != null) {
+      return SPELLED_LEVEL;
+    }
+    return each == null ? FeatureLevel.FIRST : VoucherUse.LEVEL;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    String key = VoucherFacts.voucherKey(code);
+    Optional<VoucherFact> before = state.find(key, VoucherFact.class);
+    if (before.isEmpty()) {
+      if (spelled != null && !VoucherSpelling.claim(state, code)) {
+        return new ForcedResult.VoucherTaken(code);
+      }
+      state.keep(key, new VoucherFact(discountPence, limit, 0, each));
+      return ForcedResult.DONE;
+    }
+    boolean isSame =
+        before.get().discountPence() == discountPence
+            && before.get().limit() == limit
+            && Objects.equals(before.get().each(), each);
+    return isSame ? ForcedResult.DONE : new ForcedResult.VoucherTaken(code);
+  }
+}

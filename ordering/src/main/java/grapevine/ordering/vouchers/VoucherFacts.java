@@ -1,0 +1,57 @@
+package grapevine.ordering.vouchers;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.ForcedFacts;
+
+/**
+ * The forced facts about vouchers, and their keys. They are on disks, so they must never change.
+ */
+public final class VoucherFacts {
+
+  private VoucherFacts() {}
+
+  /**
+   * A voucher that was issued, and how often it was used.
+   *
+   * @param each how often one customer may use it; null, and then not written, for no limit
+   */
+  public record VoucherFact(
+      long discountPence,
+      int limit,
+      int used,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer each) {
+    public int left() {
+      return limit - used;
+    }
+
+    /** The discount is never more than the price of the food. */
+    public long discountOn(long subtotalPence) {
+      return Math.min(discountPence, subtotalPence);
+    }
+
+    VoucherFact plus(int uses) {
+      return new VoucherFact(discountPence, limit, used + uses, each);
+    }
+  }
+
+  /** How often a voucher was used, by all or by one customer. */
+  public record UsesFact(int uses) {}
+
+  /**
+   * @param code as {@link VoucherCode} spells it
+   */
+  public static String voucherKey(String code) {
+    return ForcedFacts.key("voucher", code);
+  }
+
+  /**
+   * @param code as {@link VoucherCode} spells it
+   */
+  public static String usesKey(String code) {
+    return ForcedFacts.key("uses", code);
+  }
+
+  public static String usesKey(String code, String customerId) {
+    return ForcedFacts.key("uses", code, customerId);
+  }
+}

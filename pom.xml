@@ -5,7 +5,7 @@
 
   <groupId>grapevine</groupId>
   <artifactId>grapevine</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Grapevine</name>
   <description>A food-ordering backend on the gossip architecture (lazy replication)</description>
@@ -13,6 +13,7 @@
   <modules>
     <module>protocol</module>
     <module>common</module>
+    <module>launcher</module>
     <module>menus</module>
     <module>ordering</module>
     <module>database</module>
@@ -28,6 +29,9 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <test.jvms>1</test.jvms>
+    <!-- Most tests are over before the JVM's second compiler pays off. -->
+    <test.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.compilers>
+    <argLine/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <jackson.version>2.21.9</jackson.version>
@@ -69,6 +73,7 @@
     <dependencies>
       <dependency><groupId>grapevine</groupId><artifactId>protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>grapevine</groupId><artifactId>common</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>grapevine</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>grapevine</groupId><artifactId>menus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>grapevine</groupId><artifactId>ordering</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>grapevine</groupId><artifactId>database</artifactId><version>${project.version}</version></dependency>
@@ -129,7 +134,7 @@
   </dependencies>
 
   <build>
-    <finalName>grapevine-${project.artifactId}</finalName>
+    <!-- The jars keep Maven's names. Running processes use target/grapevine-PART.jar, which only the launcher's Build writes. -->
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
@@ -141,16 +146,7 @@
             <manifestEntries><Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access></manifestEntries></archive></configuration></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
-        <!-- A runnable module lists this plugin and so gets target/lib beside its jar, as its manifest expects. -->
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version>
-          <executions>
-            <execution><id>copy-libraries</id><phase>package</phase><goals><goal>copy-dependencies</goal></goals>
-              <configuration>
-                <includeScope>runtime</includeScope>
-                <outputDirectory>${project.build.directory}/lib</outputDirectory>
-                <overWriteSnapshots>true</overWriteSnapshots>
-              </configuration></execution>
-          </executions></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version>
           <configuration><outputFormat>json</outputFormat><outputReactorProjects>false</outputReactorProjects></configuration>
@@ -183,6 +179,7 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- Test classes with clusters mostly wait: several run at a time, each in a JVM of its own. -->
           <forkCount>${test.jvms}</forkCount>
+          <argLine>-XX:+UseSerialGC ${test.compilers} ${argLine}</argLine>
         </configuration></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.3</version>
         <executions>
@@ -215,6 +212,38 @@
   </build>
 
   <profiles>
+    <!-- For the launcher's Build: writes each module's libraries to a file, and builds nothing. -->
+    <profile>
+      <id>class-path</id>
+      <properties><enforcer.skip>true</enforcer.skip></properties>
+      <build>
+        <plugins>
+          <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId>
+            <executions><execution><id>rules</id><phase>none</phase></execution></executions></plugin>
+          <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution><id>default-resources</id><phase>none</phase></execution>
+              <execution><id>default-testResources</id><phase>none</phase></execution>
+            </executions></plugin>
+          <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution><id>default-compile</id><phase>none</phase></execution>
+              <execution><id>default-testCompile</id><phase>none</phase></execution>
+            </executions></plugin>
+          <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/class-path.txt</outputFile>
+              <regenerateFile>true</regenerateFile>
+            </configuration>
+            <!-- A module finds another one only if something has run there in both phases. -->
+            <executions>
+              <execution><id>main</id><phase>compile</phase><goals><goal>build-classpath</goal></goals></execution>
+              <execution><id>test</id><phase>test-compile</phase><goals><goal>build-classpath</goal></goals></execution>
+            </executions></plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Only the simulator's tests, with all seeds and all mutants instead of a sample. -->
     <profile>
       <id>all-seeds</id>

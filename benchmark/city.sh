@@ -13,6 +13,7 @@ main() {
   trap 'exit 130' INT
   trap 'exit 143' TERM HUP
   "$root/grapevine" build
+  "$root/grapevine" bench --version >/dev/null
   work=$(mktemp -d)
   launch
   log_in

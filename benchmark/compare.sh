@@ -28,7 +28,7 @@ main() {
   trap 'exit 130' INT
   trap 'exit 143' TERM HUP
   install_programs
-  "$root/grapevine" build || exit
+  "$root/grapevine" build && "$root/grapevine" bench --version >/dev/null || exit
   refuse_busy_ports
   make_directory
   write_notes

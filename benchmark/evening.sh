@@ -11,6 +11,7 @@ readonly root
 
 find_java
 "$root/grapevine" build
+build_if_stale benchmark
 # Unlike ./grapevine bench, with the JVM's second compiler: only that one searches the events' text many bytes at a time.
 exec "$java" -Xmx1g -Xmn96m -XX:+UseSerialGC -XX:+ExitOnOutOfMemoryError -Xshare:auto -Dgrapevine.project="$root" \
   -cp "$(jar_of benchmark)" grapevine.benchmark.evening.EveningMain "$@"

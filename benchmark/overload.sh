@@ -16,7 +16,7 @@ main() {
   trap end EXIT
   trap 'exit 130' INT
   trap 'exit 143' TERM HUP
-  "$root/grapevine" build || exit
+  "$root/grapevine" build && "$root/grapevine" bench --version >/dev/null || exit
   work=$(mktemp -d)
   "$root/launch.sh" --detach --data "$work/data" --port "$base" 1 3 0 >&2 || exit
   read_pids

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.3.0</version></parent>
   <artifactId>benchmark</artifactId>
   <name>Grapevine benchmark</name>
   <description>Measures a running cluster, and its parts</description>
@@ -15,6 +15,8 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
+    <!-- The build of ./grapevine looks for annotation processors among the libraries. -->
+    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>io.undertow</groupId><artifactId>undertow-core</artifactId></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
@@ -42,8 +44,6 @@
         </configuration></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration><archive><manifest><mainClass>grapevine.benchmark.BenchMain</mainClass><addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix></manifest></archive></configuration></plugin>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
-      <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
 </project>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.3.0</version></parent>
   <artifactId>client</artifactId>
   <name>Grapevine client</name>
   <description>The terminal client</description>
@@ -22,6 +22,7 @@
     <dependency><groupId>grapevine</groupId><artifactId>frontend</artifactId><scope>test</scope></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>frontend</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>grapevine</groupId><artifactId>launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
@@ -34,20 +35,6 @@
           <!-- The tests in a browser run against the same clusters. -->
           <execution><id>running-cluster</id><goals><goal>test-jar</goal></goals>
             <configuration><includes><include>grapevine/client/endtoend/*Cluster*</include></includes></configuration></execution>
-        </executions></plugin>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
-      <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
-      <!-- Here all the parts that a cluster needs are built. Whatever goes wrong, they run without archives too. -->
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution><id>class-archives</id><phase>package</phase><goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <exec executable="bash" osfamily="unix" failonerror="false" failifexecutionfails="false" timeout="120000">
-                  <arg file="${project.basedir}/../scripts/class-archives.sh"/>
-                </exec>
-              </target>
-            </configuration></execution>
         </executions></plugin>
     </plugins>
   </build>

@@ -8,7 +8,7 @@ umask 022
 readonly version=$1 timestamp=$2
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 readonly root out=$root/dist/target
-readonly tree=$out/grapevine-$version parts="replica frontend client simulator faults benchmark"
+readonly tree=$out/grapevine-$version parts="launcher replica frontend client simulator faults benchmark"
 
 main() {
   # Taken from the commit, so that packages of later commits are newer for apt too.
@@ -21,22 +21,24 @@ main() {
 
 # The files lie as in a checkout, only in lib. So a release of either kind can replace the other while a cluster runs.
 copy_files() {
-  local part script
+  local part script commit
   rm -rf "$tree" "$out"/grapevine*.tar.gz "$out"/grapevine*.deb
-  mkdir -p "$tree/bin" "$tree/lib/scripts" "$tree/lib/jars"
+  mkdir -p "$tree/bin" "$tree/lib/scripts"
+  # Most parts have the same libraries. They are moved, so that no later package gets an old one.
+  mv "$out/jars" "$tree/lib/jars"
   cp "$root/grapevine" "$root/launch.sh" "$tree/lib"
   for script in "$root"/scripts/*.sh; do
     case $script in */keep-released-data.sh) ;; *) cp "$script" "$tree/lib/scripts" ;; esac
   done
   for part in $parts; do
     mkdir -p "$tree/lib/$part/target"
-    cp "$root/$part/target/grapevine-$part.jar" "$tree/lib/$part/target"
-    # Most parts have the same libraries.
-    cp "$root/$part"/target/lib/*.jar "$tree/lib/jars"
+    cp "$root/$part/target/$part-$version.jar" "$tree/lib/$part/target/grapevine-$part.jar"
     ln -s ../../jars "$tree/lib/$part/target/lib"
   done
   ln -s ../lib/grapevine "$tree/bin/grapevine"
-  "$root/grapevine" --version >"$tree/lib/release"
+  commit=$(git -C "$root" describe --always --dirty --abbrev=8 --exclude='*' 2>/dev/null) || commit=unknown
+  GRAPEVINE_COMMIT=$commit "$tree/lib/grapevine" client --version >"$out/release"
+  mv "$out/release" "$tree/lib"
   cp "$root"/dist/*.md "$out/THIRD-PARTY.txt" "$tree"
   # Maven makes it only when it is online.
   cp "$out/bom.json" "$tree" || echo "package.sh: the packages lack the list of libraries (bom.json)" >&2
@@ -65,8 +67,8 @@ pack_deb() {
   cp "$root"/dist/debian/{control,conffiles,postinst,prerm,postrm} "$deb/DEBIAN"
   chmod 755 "$deb"/DEBIAN/p*
 
-  # Packages of one SNAPSHOT are ordered by their commits, and come before the release.
-  newer=${version/-SNAPSHOT/\~$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y%m%d.%H%M%S)}
+  # Packages of one version are ordered by their commits.
+  newer=$version-$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y%m%d.%H%M%S)
   sed -i -e "s/@VERSION@/$newer/" -e "s/@KILOBYTES@/$(du -sk --apparent-size "$deb" | cut -f1)/" "$deb/DEBIAN/control"
   file=$out/grapevine_${newer}_all.deb
   # The jars are compressed already.

@@ -2,13 +2,14 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.3.0</version></parent>
   <artifactId>dist</artifactId>
   <packaging>pom</packaging>
   <name>Grapevine packages</name>
   <description>A tar file and a Debian package, which need no sources and no Maven</description>
   <!-- The parts that are packed. So they are built first, and the list of licences has the libraries of all of them. -->
   <dependencies>
+    <dependency><groupId>grapevine</groupId><artifactId>launcher</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>replica</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>frontend</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>client</artifactId></dependency>
@@ -18,6 +19,17 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution><id>libraries</id><phase>package</phase><goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <!-- No other part needs these. -->
+              <excludeArtifactIds>launcher,replica,client,faults,benchmark</excludeArtifactIds>
+              <outputDirectory>${project.build.directory}/jars</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration></execution>
+        </executions></plugin>
       <!-- 2.8 and later need Maven 3.9. -->
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version>
         <executions>

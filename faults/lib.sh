@@ -11,16 +11,15 @@ root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 readonly root hung_seconds=900 report_seconds=10 acknowledged_a_cycle=5
 host=127.0.0.1 base=19080 replica_port_offset=100 witness_port_offset=200
 frontends=2 replicas=3 fan_out=2 rate=60 patience=10 convergence=600
-cycles='' option_values=0 work='' keep=false only_one=false at_once=1 checker='' script=$(basename "$0") stop_seconds=10
+cycles='' option_values=0 work='' keep=false only_one=false at_once=1 checker='' script=$(basename "$0")
 added=() retired=() # numbers of the replica managers that joined later, and of those that left or were retired
 rejoined=() # names of founders that joined again
-started=() live=0 demo=1 chaos=0 # read by scripts/processes.sh
 checker_options=() replica_options=()
 release='' # directory of the version to start processes from; empty for this one
 client=() # command that runs the commands of clients, such as "ip netns exec ..."
 
-# shellcheck source=scripts/processes.sh
-. "$root/scripts/processes.sh"
+# shellcheck source=faults/processes.sh
+. "$root/faults/processes.sh"
 
 # --- hooks that a script may replace ------------------------------------------------------------------------------
 
@@ -111,7 +110,8 @@ main() {
   [ -r /proc/self/stat ] || lacks "needs Linux"
   need_command curl curl
   need_more
-  "$root/grapevine" build || exit 1
+  # The checker is built on its first use, which must not be while the cluster runs.
+  "$root/grapevine" build && "$root/grapevine" check --version >/dev/null || exit 1
   work=$(mktemp -d "${TMPDIR:-/tmp}/grapevine-faults.XXXXXX") || exit 1
   trap end_run EXIT
   trap 'exit 130' INT TERM HUP
@@ -162,7 +162,7 @@ end_run() {
   exit "$code"
 }
 
-# Unlike known_names, with the witnesses.
+# With the witnesses.
 spawned_names() { for f in "$data"/run/*.pid; do [ ! -e "$f" ] || basename "$f" .pid; done; }
 
 # --- processes ----------------------------------------------------------------------------------------------------

@@ -141,7 +141,7 @@ share_a_session_file() {
 }
 
 use_the_library() {
-  local libraries="$old/client/target/lib/*"
+  local libraries="$old/client/target/grapevine-client.jar"
   find_java
   "$java" -cp "$libraries" "$old/api/sample/src/main/java/sample/OrderLunch.java" "$GRAPEVINE_FRONT_ENDS" >"$work/out" 2>&1 ||
     failed "the sample program of $commit failed"

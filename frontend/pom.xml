@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.3.0</version></parent>
   <artifactId>frontend</artifactId>
   <name>Grapevine frontend</name>
   <description>The front end's process: public API, links to replica managers</description>
@@ -28,8 +28,8 @@
     <resources>
       <resource><directory>src/main/resources</directory></resource>
       <!-- Served as /openapi.json. -->
-      <resource><directory>${project.basedir}/../docs</directory><includes><include>openapi.yaml</include></includes></resource>
-      <resource><directory>${project.basedir}/../docs/gallery</directory><targetPath>web/gallery</targetPath></resource>
+      <resource><directory>../docs</directory><includes><include>openapi.yaml</include></includes></resource>
+      <resource><directory>../docs/gallery</directory><targetPath>web/gallery</targetPath></resource>
     </resources>
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
@@ -39,8 +39,6 @@
           <execution><id>contract-check</id><goals><goal>test-jar</goal></goals>
             <configuration><includes><include>grapevine/frontend/contract/*</include></includes><excludes><exclude>**/*Test.class</exclude></excludes></configuration></execution>
         </executions></plugin>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
-      <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
 </project>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.3.0</version></parent>
   <artifactId>replica</artifactId>
   <name>Grapevine replica</name>
   <description>The replica manager's process</description>
@@ -33,8 +33,6 @@
           <execution><id>examples</id><goals><goal>test-jar</goal></goals>
             <configuration><includes><include>grapevine/replica/provider/Example.class</include><include>grapevine/replica/provider/**/*.json</include></includes></configuration></execution>
         </executions></plugin>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
-      <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
 </project>

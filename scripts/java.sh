@@ -1,49 +1,82 @@
-# shellcheck shell=bash
-# Part of grapevine, launch.sh and class-archives.sh: finds the JVM, the jars and the class archives that speed up the start.
+# shellcheck shell=sh
+# Sourced by the scripts that start Java: finds the JVM, the jars and the class archives, and builds the jars. Needs root.
 
-readonly oldest_java=17
+oldest_java=17
 
 # Sets java and java_version. Reading the JVM's release file is faster than starting a JVM to get its version.
 find_java() {
-  local release
-  java_version=''
-  java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-  command -v "$java" >/dev/null || no_java "no java found"
-  release=$(dirname "$(readlink -f "$(command -v "$java")")")/../release
-  [ ! -r "$release" ] || java_version=$(sed -n 's/^JAVA_VERSION="\([^"]*\)".*/\1/p' "$release")
+  java=${JAVA_HOME:+$JAVA_HOME/bin/}java java_version=''
+  java_file=$(command -v "$java") || no_java "no java found"
+  while [ -L "$java_file" ]; do
+    link=$(readlink "$java_file")
+    case $link in /*) java_file=$link ;; *) java_file=${java_file%/*}/$link ;; esac
+  done
+  java_release=${java_file%/*}/../release
+  [ ! -r "$java_release" ] || java_version=$(sed -n 's/^JAVA_VERSION="\([^"]*\)".*/\1/p' "$java_release")
   [ -n "$java_version" ] || java_version=$("$java" -version 2>&1 | sed -n 's/.* version "\([^"]*\)".*/\1/p')
-  local major=${java_version%%[!0-9]*}
-  [ "${major:-0}" -ge "$oldest_java" ] || no_java "$java is version ${java_version:-unknown}"
+  [ "0${java_version%%[!0-9]*}" -ge "$oldest_java" ] || no_java "$java is version ${java_version:-unknown}"
 }
 
 no_java() {
-  local what=JDK
-  ! is_installed || what=JRE
-  echo "grapevine: $1: install a $what $oldest_java or newer, or set JAVA_HOME" >&2
+  if is_installed; then kit=JRE; else kit=JDK; fi
+  echo "grapevine: $1: install a $kit $oldest_java or newer, or set JAVA_HOME" >&2
   exit 2
 }
 
-jar_of() { echo "$root/$1/target/grapevine-$1.jar"; }
+jar_of() { echo_path "$root/$1/target/grapevine-$1.jar"; }
 
 # A package has this file instead of the sources.
 is_installed() { [ -e "$root/release" ]; }
 
-# The same for every release, so that a new one finds the cluster of the old one. Fails if there is no home directory.
+# The same for every release, so that a new one finds the cluster of the old one. Empty if there is no home directory.
 default_data() {
-  if ! is_installed; then echo "$root/data"
-  elif [[ ${XDG_DATA_HOME-} == /* ]]; then echo "$XDG_DATA_HOME/grapevine"
-  elif [ -n "${HOME-}" ]; then echo "$HOME/.local/share/grapevine"
-  else return 1; fi
+  if ! is_installed; then echo_path "$root/data"; return; fi
+  case ${XDG_DATA_HOME-} in
+    /*) echo_path "$XDG_DATA_HOME/grapevine" ;;
+    *) echo_path "${HOME:+$HOME/.local/share/grapevine}" ;;
+  esac
 }
 
-# The class archive of one part; each version of the JVM needs its own.
-archive_of() { echo "$(archive_folder "$1")/grapevine-$1-$java_version.jsa"; }
-
-# A package may be read-only, so its archives are with the data. The JVM only takes an archive if the jars still have the same
-# path, so each release in each place has a folder of its own.
-archive_folder() { # part
-  local key
-  if ! is_installed; then echo "$root/$1/target"; return; fi
-  key=$({ cat "$root/release"; echo "$root"; } | cksum)
-  echo "${GRAPEVINE_ARCHIVES:-$(default_data)/archives}/${key%% *}"
+# The class archive of one part; each version of the JVM needs its own. A package may be read-only, so its archives are with the
+# data. The JVM only takes an archive if the jars still have the same path, so each release in each place has a folder of its own.
+archive_of() { # part
+  folder=$root/$1/target
+  if is_installed; then
+    checksum=$({ cat "$root/release"; echo_path "$root"; } | cksum)
+    folder=${GRAPEVINE_ARCHIVES:-$(default_data)/archives}/${checksum%% *}
+  fi
+  echo_path "$folder/grapevine-$1-$java_version.jsa"
 }
+
+has_archive() { [ -n "$(find "$(archive_of "$1")" -newer "$(jar_of "$1")" 2>/dev/null)" ]; } # part
+
+# Whether the jar of one of these parts is missing, or older than a source. The launcher needs no other module.
+is_stale() {
+  for stale in "$@"; do
+    stale_jar=$(jar_of "$stale")
+    [ -e "$stale_jar" ] || return 0
+    [ -e "$root/pom.xml" ] || continue
+    case $stale in
+      launcher) newer=$(find "$root/launcher/src/main" -newer "$stale_jar") ;;
+      *) newer=$(find "$root"/pom.xml "$root"/*/pom.xml "$root"/*/src/main "$root"/docs/openapi.yaml "$root"/docs/gallery -newer "$stale_jar") ;;
+    esac
+    [ -z "$newer" ] || return 0
+  done
+  return 1
+}
+
+build_if_stale() { # parts
+  is_stale "$@" || return 0
+  if [ ! -e "$root/pom.xml" ]; then
+    echo "grapevine: jars are missing in $root, and there are no sources to build them from; unpack the package again" >&2
+    exit 1
+  fi
+  [ -e "${java_file%/*}/javac" ] || no_java "$java has no compiler"
+  [ "$*" = launcher ] || echo "Building Grapevine (the first time downloads its libraries) ..." >&2
+  # It runs for seconds, so the JVM's second compiler would cost more than it saves.
+  "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xms512m -Xmx1g -Xmn256m \
+    "$root/launcher/src/main/java/grapevine/launcher/Build.java" "$root" "$@" </dev/null >&2 || exit 1
+}
+
+# The echo of some shells changes backslashes.
+echo_path() { printf '%s\n' "$1"; }

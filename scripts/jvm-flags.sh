@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=sh
 # Part of grapevine: the JVM's flags for each part.
 
 # shellcheck disable=SC2034 # the caller reads flags
@@ -32,7 +32,7 @@ server_flags() {
   # processes reach their speed sooner.
   echo -XX:MaxInlineLevel=9 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-UseSuperWord -XX:-PartialPeelLoop -XX:-LoopUnswitching
   # Gives the memory that the compilers have freed back to the system. Some updates of Java 17 call this experimental.
-  [[ $OSTYPE != linux-gnu* ]] || echo -XX:+UnlockExperimentalVMOptions -XX:TrimNativeHeapInterval=5000
+  ! getconf GNU_LIBC_VERSION >/dev/null 2>&1 || echo -XX:+UnlockExperimentalVMOptions -XX:TrimNativeHeapInterval=5000
   huge_pages_flag
 }
 

@@ -21,6 +21,8 @@ main() {
   git clone -q --no-checkout "$root" "$release"
   git -C "$release" checkout -q --detach "$commit"
   mkdir -p "$kept" "$work/sessions"
+  # The program that fills the cluster is one of the tests' classes.
+  (cd "$release" && ./mvnw --quiet --batch-mode -pl client -am test-compile)
 
   launch --port "$port" 2 3 0
   live

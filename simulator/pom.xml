@@ -2,10 +2,13 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>grapevine</groupId><artifactId>grapevine</artifactId><version>0.3.0</version></parent>
   <artifactId>simulator</artifactId>
   <name>Grapevine simulator</name>
   <description>Runs the real cores and the real database under one seed</description>
+  <!-- Seeds run long enough for the JVM's second compiler. -->
+  <properties><test.compilers>-XX:+TieredCompilation</test.compilers></properties>
+
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>
@@ -18,8 +21,6 @@
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration><archive><manifest><mainClass>grapevine.simulator.SimulatorMain</mainClass><addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix></manifest></archive></configuration></plugin>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
-      <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
   <profiles>

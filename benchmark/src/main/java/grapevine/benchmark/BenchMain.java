@@ -9,6 +9,7 @@ import grapevine.benchmark.report.LatencyPlot;
 import grapevine.benchmark.report.RunResult;
 import grapevine.benchmark.report.TextReport;
 import grapevine.common.Json;
+import grapevine.common.release.VersionText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "grapevine bench",
     mixinStandardHelpOptions = true,
-    version = "grapevine 0.1.0",
+    versionProvider = VersionText.class,
     sortOptions = false,
     usageHelpAutoWidth = true,
     description = {

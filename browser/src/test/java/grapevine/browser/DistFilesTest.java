@@ -24,7 +24,6 @@ class DistFilesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "launch.sh",
         "dist/debian/postinst",
         "dist/container/compose.yaml",
         "dist/container/kubernetes.yaml",

@@ -1,5 +1,6 @@
 package grapevine.faults;
 
+import grapevine.common.release.VersionText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "grapevine check",
     mixinStandardHelpOptions = true,
-    version = "grapevine 0.1.0",
+    versionProvider = VersionText.class,
     sortOptions = false,
     description = {
       "Act as customers of a running cluster, record every answer, and read everything back at the "

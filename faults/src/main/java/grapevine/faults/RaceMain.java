@@ -1,5 +1,6 @@
 package grapevine.faults;
 
+import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "grapevine check race",
     mixinStandardHelpOptions = true,
-    version = "grapevine 0.1.0",
+    versionProvider = VersionText.class,
     sortOptions = false,
     description = {
       "Many clients race for one delivery, one name, ten portions of one dish and the last place of "

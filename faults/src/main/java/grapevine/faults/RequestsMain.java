@@ -3,6 +3,7 @@ package grapevine.faults;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
+import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
 import grapevine.faults.requests.Caller;
 import grapevine.faults.requests.Traffic;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "grapevine check requests",
     mixinStandardHelpOptions = true,
-    version = "grapevine 0.1.0",
+    versionProvider = VersionText.class,
     sortOptions = false,
     description = {
       "Send requests that are made from the contract, half of them with something wrong. Each must be "

@@ -1,6 +1,7 @@
 package grapevine.frontend;
 
 import grapevine.common.HostPort;
+import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.frontend.cluster.LinkedReplicas;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Spec;
     description =
         "Runs a front end: the public HTTP API in front of a cluster of replica managers.",
     mixinStandardHelpOptions = true,
-    version = "Grapevine front end 0.1",
+    versionProvider = VersionText.class,
     sortOptions = false)
 public final class FrontEndMain implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(FrontEndMain.class);

@@ -1,5 +1,6 @@
 package grapevine.simulator;
 
+import grapevine.common.release.VersionText;
 import grapevine.simulator.diagram.Diagram;
 import grapevine.simulator.diagram.DiagramPage;
 import grapevine.simulator.mutant.Mutant;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "grapevine simulate",
     mixinStandardHelpOptions = true,
-    version = "grapevine 0.1.0",
+    versionProvider = VersionText.class,
     description = {
       "Run the real replica managers and front ends in virtual time with all kinds of faults, and "
           + "check every promise of the protocol after every step.",

@@ -1,12 +1,12 @@
 package grapevine.client.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.ClientMain;
 import grapevine.common.Json;
 import grapevine.frontend.FrontEndMain;
+import grapevine.launcher.LauncherMain;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.replica.ReplicaMain;
 import java.io.File;
@@ -22,10 +22,12 @@ import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.AfterEach;
@@ -45,10 +47,6 @@ class LaunchTest {
 
   @BeforeEach
   void copyTheScriptsBesideJars() throws IOException {
-    assumeTrue(
-        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "curl"))),
-        "curl is not installed: launch.sh is not tested");
     data = root.resolve("data");
     Path project = Path.of("..").toAbsolutePath().normalize();
     Files.createDirectory(root.resolve("scripts"));
@@ -59,6 +57,7 @@ class LaunchTest {
         Files.copy(script, copy, StandardCopyOption.COPY_ATTRIBUTES);
       }
     }
+    writeJar("launcher", LauncherMain.class);
     writeJar("replica", ReplicaMain.class);
     writeJar("frontend", FrontEndMain.class);
     writeJar("client", ClientMain.class);
@@ -169,17 +168,15 @@ class LaunchTest {
     return output;
   }
 
-  /** The first port of a cluster with two front ends and one replica manager. */
-  private static int freePorts() throws IOException {
-    InetAddress here = InetAddress.getLoopbackAddress();
-    while (true) {
-      try (ServerSocket first = new ServerSocket(0, 1, here)) {
-        int base = first.getLocalPort();
-        if (base < 65_000 && isFree(base + 1) && isFree(base + REPLICA_PORT_OFFSET)) {
-          return base;
-        }
-      }
-    }
+  /**
+   * The first port of a cluster with two front ends and one replica manager. The system gives other
+   * tests higher ports, so none of them takes these before the cluster does.
+   */
+  private static int freePorts() {
+    return IntStream.generate(() -> ThreadLocalRandom.current().nextInt(14_000, 18_000))
+        .filter(base -> isFree(base) && isFree(base + 1) && isFree(base + REPLICA_PORT_OFFSET))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static boolean isFree(int port) {

@@ -1,0 +1,278 @@
+package grapevine.launcher;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
+import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathFactory;
+import org.w3c.dom.Document;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
+
+/**
+ * Builds the jars that {@code ./grapevine} runs, with one run of plain javac. Maven only finds the
+ * libraries that the poms name. This shares no output with Maven's own build, so neither takes the
+ * other's work for done.
+ *
+ * <p>A build never harms a running process. A part's jar has all of Grapevine's classes that it
+ * needs, and is replaced by renaming. Libraries have their version in their name, and are only
+ * added.
+ *
+ * <p>Java runs this file from its source, so it must not use another class of the launcher.
+ */
+public final class Build {
+  private static final String LAUNCHER = "launcher";
+  private static final String CLASS_PATH = "target/class-path.txt";
+  private static final long DOWNLOAD_REPORT_NANOS = 5_000_000_000L;
+
+  private final Path root;
+  private final FileTime began = FileTime.from(Instant.now());
+  private final StringWriter output = new StringWriter();
+
+  Build(Path root) {
+    this.root = root;
+  }
+
+  /** The arguments are the root of the checkout, and the parts. */
+  public static void main(String[] arguments) throws Exception {
+    Build build = new Build(Path.of(arguments[0]));
+    if (!build.run(List.of(arguments).subList(1, arguments.length))) {
+      Path log = Files.writeString(build.root.resolve("target/build.log"), build.output.toString());
+      List<String> lines = build.output.toString().lines().toList();
+      List<String> errors =
+          lines.stream().filter(line -> line.matches("(?i).*error[\\]:].*")).toList();
+      (errors.isEmpty() ? lines : errors).stream().limit(5).forEach(System.err::println);
+      System.err.println("grapevine: the build failed; see its output in " + log);
+      System.exit(1);
+    }
+  }
+
+  boolean run(List<String> parts) throws Exception {
+    Path target = Files.createDirectories(root.resolve("target"));
+    try (FileOutputStream lock = new FileOutputStream(target.resolve("build.lock").toFile())) {
+      lock.getChannel().lock();
+      if (!findLibraries(parts.stream().filter(part -> !part.equals(LAUNCHER)).toList())) {
+        return false;
+      }
+      Path classes = target.resolve("compiled");
+      for (Path old : files(classes)) {
+        Files.delete(old);
+      }
+      if (!compile(parts, Files.createDirectories(classes))) {
+        return false;
+      }
+      for (String part : parts) {
+        pack(part, classes);
+      }
+      return true;
+    }
+  }
+
+  /** Asks Maven again only if a pom has changed, or a library is gone. */
+  private boolean findLibraries(List<String> parts) throws Exception {
+    long pomsChanged =
+        Stream.concat(Stream.of(root.toFile()), Stream.of(root.toFile().listFiles()))
+            .mapToLong(folder -> new File(folder, "pom.xml").lastModified())
+            .max()
+            .orElseThrow();
+    boolean areKnown = true;
+    for (String part : parts) {
+      areKnown =
+          areKnown
+              && root.resolve(part).resolve(CLASS_PATH).toFile().lastModified() > pomsChanged
+              && libraries(part).stream().allMatch(Files::exists);
+    }
+    if (areKnown) {
+      return true;
+    }
+    System.err.println("  finding libraries with Maven");
+    Process maven =
+        new ProcessBuilder(
+                "./mvnw",
+                "--batch-mode",
+                "-Pclass-path",
+                "-pl",
+                String.join(",", parts),
+                "-am",
+                "test-compile")
+            .directory(root.toFile())
+            .redirectErrorStream(true)
+            .start();
+    long reported = System.nanoTime();
+    int downloads = 0;
+    BufferedReader lines = maven.inputReader(StandardCharsets.UTF_8);
+    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+      output.append(line).append('\n');
+      if (line.contains("Downloaded from ")) {
+        downloads++;
+        if (System.nanoTime() - reported > DOWNLOAD_REPORT_NANOS) {
+          reported = System.nanoTime();
+          System.err.println("  " + downloads + " files downloaded");
+        }
+      }
+    }
+    return maven.waitFor() == 0;
+  }
+
+  private boolean compile(List<String> parts, Path classes) throws IOException {
+    Set<String> modules = new TreeSet<>();
+    for (String part : parts) {
+      modules.addAll(modules(part));
+    }
+    Set<String> classPath = new LinkedHashSet<>(List.of(classes.toString()));
+    List<String> sources = new ArrayList<>();
+    for (String module : modules) {
+      libraries(module).forEach(jar -> classPath.add(jar.toString()));
+      files(root.resolve(module + "/src/main/java")).stream()
+          .map(Path::toString)
+          .filter(file -> file.endsWith(".java"))
+          .forEach(sources::add);
+    }
+    if (!parts.equals(List.of(LAUNCHER))) {
+      System.err.println("  compiling " + String.join(", ", modules));
+    }
+    String path = String.join(File.pathSeparator, classPath);
+    // The same code as Maven's build makes: see pom.xml. JMH has an annotation processor.
+    List<String> arguments =
+        new ArrayList<>(List.of("-g", "-encoding", "UTF-8", "-XDstringConcat=inline", "-nowarn"));
+    arguments.addAll(List.of("-d", classes.toString(), "-cp", path, "-processorpath", path));
+    if (Runtime.version().feature() > 17) {
+      arguments.addAll(List.of("--release", "17"));
+    }
+    arguments.addAll(sources);
+    PrintWriter log = new PrintWriter(output);
+    return ToolProvider.findFirst("javac")
+            .orElseThrow()
+            .run(log, log, arguments.toArray(String[]::new))
+        == 0;
+  }
+
+  private void pack(String part, Path classes) throws Exception {
+    Path lib = Files.createDirectories(root.resolve(part + "/target/lib"));
+    StringJoiner classPath = new StringJoiner(" ");
+    for (Path library : libraries(part)) {
+      Path copy = lib.resolve(library.getFileName());
+      if (!Files.exists(copy)) {
+        Files.move(Files.copy(library, lib.resolve("next"), REPLACE_EXISTING), copy, ATOMIC_MOVE);
+      }
+      classPath.add("lib/" + copy.getFileName());
+    }
+    Manifest manifest = new Manifest();
+    Attributes says = manifest.getMainAttributes();
+    says.putValue("Manifest-Version", "1.0");
+    says.putValue("Main-Class", text(pom(part), "//mainClass"));
+    says.putValue("Implementation-Version", text(pom(part), "/project/parent/version"));
+    says.putValue("Enable-Native-Access", "ALL-UNNAMED");
+    says.putValue("Class-Path", classPath.toString());
+
+    Path jar = lib.resolveSibling("grapevine-" + part + ".jar");
+    Path next = Path.of(jar + ".new");
+    try (JarOutputStream out =
+        new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(next)), manifest)) {
+      out.setLevel(Deflater.NO_COMPRESSION);
+      for (Map.Entry<String, Path> entry : content(part, classes).entrySet()) {
+        out.putNextEntry(new JarEntry(entry.getKey()));
+        Files.copy(entry.getValue(), out);
+      }
+    }
+    // A source that was saved during the build is newer than the jar, and causes another build.
+    Files.move(Files.setLastModifiedTime(next, began), jar, ATOMIC_MOVE);
+  }
+
+  /** If two modules have a file of one name, the first counts, as on a class path. */
+  private Map<String, Path> content(String part, Path classes) throws Exception {
+    Map<String, Path> content = new TreeMap<>();
+    add(content, classes.resolve("META-INF"), "META-INF");
+    for (String module : modules(part)) {
+      add(content, classes.resolve("grapevine/" + module), "grapevine/" + module);
+      add(content, root.resolve(module + "/src/main/resources"), "");
+      NodeList more = pom(module).getElementsByTagName("resource");
+      for (int i = 0; i < more.getLength(); i++) {
+        // A resource of a pom is a folder, or one file in it.
+        String file = text(more.item(i), "includes/include");
+        Path folder = root.resolve(module).resolve(text(more.item(i), "directory"));
+        add(
+            content,
+            folder.resolve(file),
+            Path.of(text(more.item(i), "targetPath"), file).toString());
+      }
+    }
+    return content;
+  }
+
+  private static void add(Map<String, Path> content, Path source, String name) throws IOException {
+    for (Path file : files(source)) {
+      content.putIfAbsent(Path.of(name).resolve(source.relativize(file)).toString(), file);
+    }
+  }
+
+  /** The part's own module comes first. */
+  private List<String> modules(String part) throws IOException {
+    Stream<String> others =
+        classPath(part)
+            .filter(Build::isModule)
+            .map(classes -> classes.getParent().getParent().getFileName().toString());
+    return Stream.concat(Stream.of(part), others).toList();
+  }
+
+  private List<Path> libraries(String module) throws IOException {
+    return classPath(module).filter(entry -> !isModule(entry)).toList();
+  }
+
+  private static boolean isModule(Path entry) {
+    return entry.getParent().endsWith("target");
+  }
+
+  private Stream<Path> classPath(String module) throws IOException {
+    String path =
+        module.equals(LAUNCHER)
+            ? ""
+            : Files.readString(root.resolve(module).resolve(CLASS_PATH)).strip();
+    return Stream.of(path.split(File.pathSeparator))
+        .filter(entry -> !entry.isEmpty())
+        .map(Path::of);
+  }
+
+  private Document pom(String module) throws Exception {
+    return DocumentBuilderFactory.newInstance()
+        .newDocumentBuilder()
+        .parse(root.resolve(module + "/pom.xml").toFile());
+  }
+
+  private static String text(Node node, String path) throws Exception {
+    return XPathFactory.newInstance().newXPath().evaluate(path, node);
+  }
+
+  private static List<Path> files(Path folder) throws IOException {
+    try (Stream<Path> files = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
+      return files.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package grapevine.launcher;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Makes the class archives that let a replica manager, a front end and a client start faster. It
+ * never fails: without an archive, a process only starts more slowly.
+ */
+public final class ClassArchives {
+  private static final List<String> PARTS = List.of("replica", "frontend", "client");
+  private static final int STEP_SECONDS_MAX = 300;
+  private static final Pattern READY = Pattern.compile(" ready at http://(\\S+) in ");
+
+  /** Postcode, restaurant, two of a dish, checkout, name and address, yes. */
+  private static final String TYPED =
+      "DH1 3LE\n1\n1 2\nc\n\nAda\n1 North Road\n\n0191 496 0000\n\n\n\ny\n";
+
+  private final Path root;
+  private final Path work = Files.createTempDirectory("grapevine-archives");
+  private final List<Process> processes = new ArrayList<>();
+
+  private ClassArchives(Path root) throws IOException {
+    this.root = root;
+  }
+
+  /** The arguments are the root of the release, and the archive of each of the three parts. */
+  public static void main(String[] arguments) throws IOException {
+    Signals.defer();
+    ClassArchives archives = new ClassArchives(Path.of(arguments[0]));
+    try {
+      archives.make(Stream.of(arguments).skip(1).map(Path::of).toList());
+    } catch (IOException | Failure e) {
+      System.err.println("no class archives: " + e.getMessage());
+    } finally {
+      archives.processes.forEach(process -> process.destroyForcibly().onExit().join());
+      Shell.run(Shell.command("rm", "-rf", archives.work));
+    }
+    Signals.exit(0);
+  }
+
+  private void make(List<Path> archives) throws IOException {
+    if (Files.exists(root.resolve("release"))) {
+      removeOldReleases(archives.get(0).getParent().getParent());
+    }
+    learnClasses();
+    for (int i = 0; i < PARTS.size(); i++) {
+      dump(PARTS.get(i), archives.get(i));
+    }
+  }
+
+  /** A package keeps the archives of the last release, which runs until it is replaced. */
+  private static void removeOldReleases(Path folder) throws IOException {
+    File[] releases = folder.toFile().listFiles(file -> file.getName().matches("[0-9]+"));
+    if (releases != null && releases.length > 1) {
+      Arrays.sort(releases, Comparator.comparing(File::lastModified).reversed());
+      Shell.run(Shell.command("rm", "-rf", List.of(releases).subList(1, releases.length)));
+    }
+  }
+
+  /** Places a real order, from the terminal to the disk, while each JVM lists what it loads. */
+  private void learnClasses() throws IOException {
+    Path key = Files.writeString(Files.createTempFile(work, "key", ""), Start.newKey());
+    List<Object> common = List.of("--listen", Settings.HOST + ":0", "--cluster-key", key);
+    String replica = serve("replica", "--name", "rm1", "--data", work.resolve("rm1"), common);
+    String frontEnd =
+        "http://" + serve("frontend", "--name", "fe1", "--replicas", "rm1=" + replica, common);
+    await("frontend", () -> Http.get(frontEnd + "/readyz").isPresent());
+    Path typed = Files.writeString(work.resolve("typed"), TYPED);
+    // It does not matter whether the order succeeds.
+    Process client =
+        start(
+            "client",
+            learning(
+                    "client",
+                    "order",
+                    "--front-end",
+                    frontEnd,
+                    "--session",
+                    work.resolve("session.json"))
+                .redirectInput(typed.toFile()));
+    await("client", () -> !client.isAlive());
+    processes.forEach(Process::destroy);
+    await("replica", () -> processes.stream().noneMatch(Process::isAlive));
+  }
+
+  /** Returns the address at which the process listens. */
+  private String serve(String part, Object... options) throws IOException {
+    Process process = start(part, learning(part, options));
+    await(part, () -> !process.isAlive() || READY.matcher(log(part)).find());
+    return READY.matcher(log(part)).results().findFirst().orElseThrow(() -> failure(part)).group(1);
+  }
+
+  private ProcessBuilder learning(String part, Object... arguments) {
+    String list = "-XX:DumpLoadedClassList=" + work.resolve(part + ".classes");
+    return java(part, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", list), arguments);
+  }
+
+  private void dump(String part, Path archive) throws IOException {
+    // An archive counts while it is newer than its jar. So the next build outdates this one, even
+    // if that build has begun already.
+    Instant built = Files.getLastModifiedTime(jar(part)).toInstant();
+    Path dumped = work.resolve(part + ".jsa");
+    // Only the G1 collector can also store objects, such as class mirrors, in an archive.
+    List<String> flags =
+        List.of(
+            "-Xshare:dump",
+            "-XX:+UseG1GC",
+            "-XX:SharedClassListFile=" + work.resolve(part + ".classes"),
+            "-XX:SharedArchiveFile=" + dumped);
+    Process dump = start(part, java(part, flags));
+    await(part, () -> !dump.isAlive());
+    if (dump.exitValue() != 0) {
+      throw failure(part);
+    }
+    Path folder = Files.createDirectories(archive.getParent());
+    try (DirectoryStream<Path> old =
+        Files.newDirectoryStream(folder, "grapevine-" + part + "-*.jsa")) {
+      for (Path file : old) {
+        Files.deleteIfExists(file);
+      }
+    }
+    // Renamed when complete, because a process may start meanwhile.
+    Path next = Files.copy(dumped, Path.of(archive + "." + ProcessHandle.current().pid()));
+    Files.setLastModifiedTime(next, FileTime.from(built.plusSeconds(1)));
+    Files.move(next, archive, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private ProcessBuilder java(String part, List<String> flags, Object... arguments) {
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    return Shell.command(java, flags, "-jar", jar(part), List.of(arguments));
+  }
+
+  private Path jar(String part) {
+    return root.resolve(part + "/target/grapevine-" + part + ".jar");
+  }
+
+  private Process start(String part, ProcessBuilder command) throws IOException {
+    Process process =
+        command
+            .redirectErrorStream(true)
+            .redirectOutput(work.resolve(part + ".log").toFile())
+            .start();
+    processes.add(process);
+    return process;
+  }
+
+  private void await(String part, BooleanSupplier isDone) {
+    for (Stopwatch waited = new Stopwatch(); !isDone.getAsBoolean(); Signals.pause()) {
+      if (Signals.hasArrived()) {
+        throw new Failure("stopped before they were finished");
+      }
+      if (waited.seconds() >= STEP_SECONDS_MAX) {
+        throw failure(part);
+      }
+    }
+  }
+
+  private Failure failure(String part) {
+    return new Failure(log(part).lines().reduce(part + " failed", (earlier, last) -> last));
+  }
+
+  private String log(String part) {
+    return Processes.read(work.resolve(part + ".log"));
+  }
+}

@@ -1,0 +1,19 @@
+package grapevine.launcher;
+
+/** Ends the launcher with an exit code. The message is null if the reason is printed already. */
+final class Failure extends RuntimeException {
+  static final int USAGE = 2;
+  static final int INTERRUPTED = 130;
+  private static final long serialVersionUID = 1;
+
+  final int exitCode;
+
+  Failure(String message) {
+    this(1, message);
+  }
+
+  Failure(int exitCode, String message) {
+    super(message);
+    this.exitCode = exitCode;
+  }
+}

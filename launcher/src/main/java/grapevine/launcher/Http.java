@@ -1,0 +1,54 @@
+package grapevine.launcher;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+
+/** Asks processes on this machine. The JDK's newer client would take longer to load than to ask. */
+final class Http {
+  static final int PATIENT_MILLIS = 10_000;
+  private static final int QUICK_MILLIS = 2_000;
+  private static final int ANSWER_BYTES_MAX = 16 << 20;
+
+  private Http() {}
+
+  static boolean isListening(int port) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(
+          new InetSocketAddress(InetAddress.getAllByName(Settings.HOST)[0], port), QUICK_MILLIS);
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
+  /** The body of a successful answer. */
+  static Optional<String> get(String url) {
+    return get(url, QUICK_MILLIS, Map.of());
+  }
+
+  static Optional<String> get(String url, int millis, Map<String, String> headers) {
+    try {
+      URLConnection connection = URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
+      connection.setConnectTimeout(millis);
+      connection.setReadTimeout(millis);
+      connection.setRequestProperty("Accept", "*/*");
+      // An idle connection would delay the stop of a process.
+      connection.setRequestProperty("Connection", "close");
+      headers.forEach(connection::setRequestProperty);
+      try (InputStream body = connection.getInputStream()) {
+        return Optional.of(new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8));
+      }
+    } catch (IOException refused) {
+      return Optional.empty();
+    }
+  }
+}

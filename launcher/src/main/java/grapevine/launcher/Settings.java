@@ -1,0 +1,249 @@
+package grapevine.launcher;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The content of {@code cluster.conf}, and the names, ports and options of the processes that
+ * follow from it. Every release reads and writes this file, so its format must not change.
+ */
+final class Settings {
+  static final String HOST = "127.0.0.1";
+  static final int FRONT_ENDS_MAX = 9;
+  static final int REPLICAS_MAX = 99;
+  private static final int REPLICA_PORT_OFFSET = 100;
+  static final int PORT_MAX = 65_535 - REPLICA_PORT_OFFSET - REPLICAS_MAX;
+
+  /**
+   * "replicas" counts the founders, which get each other's names at the start. "added" and
+   * "retired" list the numbers of the replica managers that came and went later. "frontends" is the
+   * highest number of a front end, and "frontend_gaps" lists the unused numbers below it.
+   */
+  private static final String DEFAULTS =
+      """
+      format=1
+      port=8080
+      frontends=1
+      replicas=3
+      fan_out=2
+      live=0
+      demo=1
+      chaos=0
+      added=
+      retired=
+      frontend_gaps=
+      tls_certificate=
+      tls_key=
+      trusted_proxy=
+      """;
+
+  private final Map<String, String> values = new LinkedHashMap<>();
+
+  /** What the text does not say, or not in the right form, has its default. */
+  Settings(String text) {
+    DEFAULTS.lines().map(line -> line.split("=", 2)).forEach(pair -> values.put(pair[0], pair[1]));
+    for (String line : text.lines().toList()) {
+      String[] pair = line.split("=", 2);
+      if (pair.length == 2 && values.containsKey(pair[0]) && pair[1].matches(formOf(pair[0]))) {
+        values.put(pair[0], pair[1]);
+      }
+    }
+  }
+
+  /** These settings, changed by a command line. */
+  Settings with(Map<String, String> given) {
+    Settings next = new Settings(text());
+    given.forEach((name, value) -> next.values.put(name, value.equals("none") ? "" : value));
+    // The number of processes that the cluster has today means the same processes.
+    if (given.containsKey("frontends")) {
+      int count = next.number("frontends");
+      next.setFrontEnds(count == frontEnds().size() ? frontEnds() : names("fe", upTo(count)));
+    }
+    if (next.number("replicas") == replicas().size()) {
+      next.values.put("replicas", values.get("replicas"));
+    }
+    if (!next.hasTls()) {
+      // Otherwise a later certificate would get the key of another.
+      next.values.put("tls_key", "");
+    } else if (next.values.get("tls_key").isEmpty()) {
+      throw Options.wrong("--tls-certificate needs --tls-key");
+    }
+    return next;
+  }
+
+  String text() {
+    StringBuilder text = new StringBuilder("# Written by launch.sh.\n");
+    values.forEach((name, value) -> text.append(name + "=" + value + "\n"));
+    return text.toString();
+  }
+
+  int number(String name) {
+    return Integer.parseInt(values.get(name));
+  }
+
+  List<Integer> numbers(String name) {
+    return Stream.of(values.get(name).split(" "))
+        .filter(n -> !n.isEmpty())
+        .map(Integer::valueOf)
+        .toList();
+  }
+
+  void setNumbers(String name, Stream<Integer> numbers) {
+    values.put(name, numbers.map(String::valueOf).collect(Collectors.joining(" ")));
+  }
+
+  void addNumber(String name, int number) {
+    setNumbers(name, Stream.concat(numbers(name).stream(), Stream.of(number)));
+  }
+
+  /** What cannot change while the cluster runs. */
+  String shape() {
+    return number("port")
+        + " "
+        + frontEnds().size()
+        + " "
+        + number("replicas")
+        + " "
+        + number("fan_out");
+  }
+
+  boolean isPlayground() {
+    return number("chaos") == 2;
+  }
+
+  List<String> replicas() {
+    Stream<Integer> ever = Stream.concat(upTo(number("replicas")), numbers("added").stream());
+    return names("rm", ever.filter(n -> !numbers("retired").contains(n)));
+  }
+
+  /** A number is never used twice, not even after its replica manager was removed. */
+  int nextReplicaNumber() {
+    return numbers("added").stream().reduce(number("replicas"), Math::max) + 1;
+  }
+
+  List<String> frontEnds() {
+    return names(
+        "fe", upTo(number("frontends")).filter(n -> !numbers("frontend_gaps").contains(n)));
+  }
+
+  /** The first release ignores the gaps, and starts a front end for each. */
+  void setFrontEnds(List<String> names) {
+    int highest = names.stream().map(Settings::numberOf).reduce(1, Math::max);
+    values.put("frontends", "" + highest);
+    setNumbers("frontend_gaps", upTo(highest).filter(n -> !names.contains("fe" + n)));
+  }
+
+  List<String> processes() {
+    return Stream.concat(replicas().stream(), frontEnds().stream()).toList();
+  }
+
+  static boolean isReplica(String name) {
+    return name.startsWith("rm");
+  }
+
+  /** The command of {@code ./grapevine} that runs this process, and the module of its jar. */
+  static String partOf(String name) {
+    return isReplica(name) ? "replica" : "frontend";
+  }
+
+  static int numberOf(String name) {
+    return Integer.parseInt(name.substring(2));
+  }
+
+  static List<String> without(String name, List<String> names) {
+    return names.stream().filter(other -> !other.equals(name)).toList();
+  }
+
+  int port(String name) {
+    return number("port") + (isReplica(name) ? REPLICA_PORT_OFFSET : 0) + numberOf(name) - 1;
+  }
+
+  String url(String name) {
+    return "http://" + address(name);
+  }
+
+  /**
+   * For browsers. Programs on this machine can use plain HTTP, and need not trust a certificate.
+   */
+  String publicUrl(String name) {
+    return hasTls() ? "https://" + address(name) : url(name);
+  }
+
+  String frontEndUrls() {
+    return list(frontEnds(), this::url);
+  }
+
+  /** The arguments of {@code ./grapevine} that start this process. */
+  List<String> arguments(String name, Path data) {
+    List<String> words =
+        new ArrayList<>(List.of(partOf(name), "--name", name, "--listen", address(name)));
+    BiConsumer<String, String> option =
+        (flag, value) -> words.addAll(value.isEmpty() ? List.of() : List.of(flag, value));
+    option.accept("--cluster-key", data.resolve("cluster.key").toString());
+    option.accept("--fan-out", values.get("fan_out"));
+    if (isReplica(name)) {
+      List<String> others = without(name, replicas());
+      option.accept("--data", data.resolve(name).toString());
+      if (isFounder(name)) {
+        option.accept("--peers", addresses(others.stream().filter(this::isFounder).toList()));
+      } else {
+        option.accept("--join", list(others, this::url));
+      }
+      option.accept("--providers", number("live") == 1 ? "auto" : "offline");
+      option.accept("--catalogue", number("demo") == 0 ? "none" : "");
+      words.addAll(number("chaos") == 0 ? List.of() : List.of("--chaos"));
+    } else {
+      option.accept("--replicas", addresses(replicas()));
+      option.accept("--url", publicUrl(name));
+      option.accept("--tls-certificate", values.get("tls_certificate"));
+      option.accept("--tls-key", values.get("tls_key"));
+      option.accept("--trusted-proxy", values.get("trusted_proxy"));
+      words.addAll(isPlayground() ? List.of("--playground") : List.of());
+    }
+    return words;
+  }
+
+  private boolean hasTls() {
+    return !values.get("tls_certificate").isEmpty();
+  }
+
+  private boolean isFounder(String name) {
+    return numberOf(name) <= number("replicas");
+  }
+
+  private String address(String name) {
+    return HOST + ":" + port(name);
+  }
+
+  private String addresses(List<String> names) {
+    return list(names, name -> name + "=" + address(name));
+  }
+
+  private static String list(List<String> names, UnaryOperator<String> entry) {
+    return names.stream().map(entry).collect(Collectors.joining(","));
+  }
+
+  private static Stream<Integer> upTo(int last) {
+    return IntStream.rangeClosed(1, last).boxed();
+  }
+
+  private static List<String> names(String prefix, Stream<Integer> numbers) {
+    return numbers.map(n -> prefix + n).toList();
+  }
+
+  private static String formOf(String name) {
+    return switch (name) {
+      case "tls_certificate", "tls_key", "trusted_proxy" -> ".*";
+      case "added", "retired", "frontend_gaps" -> "( *[0-9]{1,2}\\b)* *";
+      default -> "[0-9]{1,5}";
+    };
+  }
+}

@@ -1,0 +1,66 @@
+package grapevine.launcher;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+
+/** One process in the output of {@code --status}. Its pid is null if it does not run. */
+record Status(String name, Long pid, String url, String status) {
+  private static final String LINE = "%-6s %-9s %-8s %-10s %s%n";
+
+  static void print(Cluster cluster, boolean isJson) {
+    List<Status> all = of(cluster);
+    if (isJson) {
+      System.out.println(all.stream().map(Status::json).collect(Collectors.joining(",", "[", "]")));
+      return;
+    }
+    System.out.printf(LINE, "NAME", "KIND", "PID", "STATUS", "URL");
+    StringJoiner gone = new StringJoiner(" ");
+    for (Status each : all) {
+      System.out.printf(
+          LINE,
+          each.name,
+          Settings.partOf(each.name),
+          Objects.toString(each.pid, "-"),
+          each.status,
+          each.url);
+      if (each.pid == null) {
+        gone.add(each.name);
+      }
+    }
+    if (gone.length() > 0) {
+      System.out.printf(
+          "Not running: %s (logs: %s/logs); to start what is missing: %s%n",
+          gone, cluster.data, cluster.command("--detach"));
+    }
+  }
+
+  private static List<Status> of(Cluster cluster) {
+    Settings settings = cluster.settings;
+    ClusterView view =
+        cluster.processes.running(settings.frontEnds()).stream()
+            .map(name -> ClusterView.at(settings.url(name)))
+            .filter(answer -> !answer.names().isEmpty())
+            .findFirst()
+            .orElse(new ClusterView(""));
+    List<Status> all = new ArrayList<>();
+    for (String name : settings.processes()) {
+      Long pid = cluster.processes.find(name).map(ProcessHandle::pid).orElse(null);
+      String status = "OFFLINE";
+      if (pid != null && Settings.isReplica(name)) {
+        status = view.status(name);
+      } else if (pid != null) {
+        status = cluster.isServing(name) ? "ACTIVE" : "NOT_READY";
+      }
+      all.add(new Status(name, pid, settings.url(name), status));
+    }
+    return all;
+  }
+
+  private String json() {
+    return "{\"name\":\"%s\",\"kind\":\"%s\",\"pid\":%s,\"url\":\"%s\",\"status\":\"%s\"}"
+        .formatted(name, Settings.partOf(name), pid, url, status);
+  }
+}

@@ -1,0 +1,138 @@
+package grapevine.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Builds a project of three classes. Its {@code mvnw} only writes the class paths. */
+class BuildTest {
+  @TempDir private Path root;
+  private Path jar;
+
+  @BeforeEach
+  void writeProject() throws IOException {
+    jar = root.resolve("app/target/grapevine-app.jar");
+    writeOld("pom.xml", "<project/>");
+    writeOld("base/pom.xml", "<project/>");
+    writeOld(
+        "app/pom.xml",
+        """
+        <project><parent><version>7.0</version></parent><mainClass>grapevine.app.App</mainClass>
+          <resource><directory>../docs</directory><includes><include>a.yaml</include></includes></resource>
+          <resource><directory>../docs/gallery</directory><targetPath>web</targetPath></resource>
+        </project>
+        """);
+    for (String file :
+        List.of(
+            "docs/a.yaml", "docs/other", "docs/gallery/b.html", "base/src/main/resources/same")) {
+      writeOld(file, file);
+    }
+    writeOld("app/src/main/resources/same", "the part's own");
+    writeOld(
+        "app/src/main/java/grapevine/app/App.java",
+        "package grapevine.app; class App extends grapevine.base.Base {}");
+    writeOld("app/src/test/java/Broken.java", "not compiled");
+    writeBase("");
+    new JarOutputStream(Files.newOutputStream(root.resolve("library-1.jar")), new Manifest())
+        .close();
+    Path maven =
+        writeOld(
+            "mvnw",
+            """
+            #!/bin/sh
+            echo asked >>asked
+            mkdir -p app/target base/target
+            : >base/target/class-path.txt
+            echo "$PWD/base/target/classes:$PWD/library-1.jar" >app/target/class-path.txt
+            """);
+    Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @Test
+  void a_jar_has_the_classes_and_resources_of_its_modules_and_names_its_libraries()
+      throws Exception {
+    assertThat(build()).isTrue();
+
+    try (JarFile built = new JarFile(jar.toFile())) {
+      assertThat(built.stream().map(JarEntry::getName))
+          .containsExactly(
+              "META-INF/MANIFEST.MF",
+              "a.yaml",
+              "grapevine/app/App.class",
+              "grapevine/base/Base.class",
+              "same",
+              "web/b.html");
+      assertThat(built.getInputStream(built.getEntry("same"))).hasContent("the part's own");
+      Attributes manifest = built.getManifest().getMainAttributes();
+      assertThat(
+              Stream.of("Main-Class", "Implementation-Version", "Class-Path")
+                  .map(manifest::getValue))
+          .containsExactly("grapevine.app.App", "7.0", "lib/library-1.jar");
+    }
+    assertThat(jar.resolveSibling("lib/library-1.jar")).exists();
+    // Maven would take classes there for checked ones.
+    assertThat(jar.resolveSibling("classes")).doesNotExist();
+  }
+
+  @Test
+  void a_build_does_not_change_a_jar_that_is_open() throws Exception {
+    build();
+    byte[] before = Files.readAllBytes(jar);
+    try (InputStream open = Files.newInputStream(jar)) {
+      writeBase("int added;");
+      build();
+      assertThat(open).hasBinaryContent(before);
+    }
+    assertThat(Files.size(jar)).isGreaterThan(before.length);
+  }
+
+  @Test
+  void a_build_that_fails_leaves_the_last_jar() throws Exception {
+    build();
+    byte[] before = Files.readAllBytes(jar);
+    writeBase("not Java");
+    assertThat(build()).isFalse();
+    assertThat(jar).hasBinaryContent(before);
+  }
+
+  @Test
+  void maven_is_asked_again_only_after_a_pom_has_changed() throws Exception {
+    build();
+    build();
+    assertThat(root.resolve("asked")).content().hasLineCount(1);
+    Files.writeString(root.resolve("base/pom.xml"), "<project></project>");
+    build();
+    assertThat(root.resolve("asked")).content().hasLineCount(2);
+  }
+
+  private boolean build() throws Exception {
+    return new Build(root).run(List.of("app"));
+  }
+
+  private void writeBase(String body) throws IOException {
+    writeOld(
+        "base/src/main/java/grapevine/base/Base.java",
+        "package grapevine.base; public class Base {" + body + "}");
+  }
+
+  private Path writeOld(String name, String text) throws IOException {
+    Files.createDirectories(root.resolve(name).getParent());
+    return Files.setLastModifiedTime(
+        Files.writeString(root.resolve(name), text), FileTime.fromMillis(0));
+  }
+}

@@ -1,0 +1,219 @@
+package grapevine.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code launch.sh} with real processes. {@code LaunchTest} in the client runs the real parts. */
+class LauncherTest {
+  @TempDir private Path folder;
+  private Release release;
+  private Path data;
+  private Processes processes;
+  private int port;
+
+  @BeforeEach
+  void unpack() throws IOException {
+    release = Release.in(folder.resolve("a release"));
+    data = release.root().resolve("data");
+    processes = new Processes(data, Path.of("/proc"), System.err::println);
+    // The system gives other tests higher ports, so none takes these before the cluster does.
+    port =
+        IntStream.generate(() -> ThreadLocalRandom.current().nextInt(10_000, 13_800))
+            .filter(
+                base ->
+                    IntStream.of(0, 1, 100, 101, 102).noneMatch(n -> Http.isListening(base + n)))
+            .findFirst()
+            .orElseThrow();
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    processes.stop(processes.known());
+  }
+
+  @Test
+  void a_second_start_starts_only_what_is_missing() throws Exception {
+    assertThat(start(1, 2)).contains("Starting rm1 rm2 fe1 ...", "  stop    ./launch.sh --stop\n");
+    assertThat(data.resolve("cluster.key")).content().matches("encrypted-[0-9a-f]{64}\n");
+    assertThat(
+            PosixFilePermissions.toString(
+                Files.getPosixFilePermissions(data.resolve("cluster.key"))))
+        .isEqualTo("rw-------");
+    assertThat(launch(1, "--detach")).contains("already runs at http://127.0.0.1:" + port);
+    assertThat(launch(1, "--detach", 2)).contains("runs with other numbers");
+    assertThat(launch(1, "--fresh")).contains("is running; stop it first");
+
+    processes.stop(List.of("rm2"));
+    assertThat(launch(0, "--status", "--json"))
+        .contains(
+            "{\"name\":\"rm2\",\"kind\":\"replica\",\"pid\":null,\"url\":\"http://127.0.0.1:"
+                + (port + 101)
+                + "\",\"status\":\"OFFLINE\"}");
+    assertThat(launch(0, "--status"))
+        .contains("Not running: rm2")
+        .containsPattern("rm1 +replica +\\d+ +ACTIVE");
+    assertThat(launch(1, "--add-replica")).contains("rm2 does not run");
+    assertThat(launch(0, "--detach")).contains("Starting rm2 ...");
+    assertThat(data.resolve("logs/rm2.log.1")).exists();
+
+    List<ProcessHandle> all =
+        processes.known().stream().flatMap(name -> processes.find(name).stream()).toList();
+    assertThat(all).hasSize(3);
+    assertThat(launch(0, "--stop")).startsWith("Stopped fe1 rm1 rm2;");
+    assertThat(all).allMatch(process -> process.info().commandLine().isEmpty());
+  }
+
+  @Test
+  void leaving_the_client_stops_the_cluster_with_the_clients_exit_code() throws Exception {
+    assertThat(launch(StandIn.CLIENT_EXIT_CODE, "--port", port, 1, 1, 2))
+        .containsSubsequence(
+            "to open client 2 in another terminal",
+            "started with order --front-end",
+            "Stopping rm1 fe1 ...");
+    assertThat(processes.known()).isEmpty();
+  }
+
+  @Test
+  void a_cluster_without_clients_runs_until_a_signal() throws Exception {
+    Process launcher = release.command("./launch.sh", "--port", port, 1, 1, 0).start();
+    try {
+      Iterator<String> lines = launcher.inputReader(StandardCharsets.UTF_8).lines().iterator();
+      skipTo("Ctrl-C", lines);
+      processes.stop(List.of("rm1"));
+      skipTo("rm1 has stopped", lines);
+      launcher.toHandle().destroy();
+      skipTo("Stopping rm1 fe1 ...", lines);
+      assertThat(launcher.waitFor()).isZero();
+      assertThat(processes.known()).isEmpty();
+    } finally {
+      launcher.destroyForcibly();
+    }
+  }
+
+  @Test
+  void a_process_that_ends_while_starting_shows_its_log() throws Exception {
+    release.writeJar("replica", "Missing");
+    assertThat(launch(1, "--port", port, 1, 1))
+        .containsSubsequence("launch.sh: rm1 ended while starting", "the last lines of", "Missing");
+    assertThat(processes.known()).isEmpty();
+  }
+
+  @Test
+  void a_busy_port_starts_nothing() throws Exception {
+    try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(launch(1, "--port", other.getLocalPort()))
+          .contains("port " + port + ", needed by fe1, is used");
+    }
+    assertThat(processes.known()).isEmpty();
+  }
+
+  @Test
+  void fresh_deletes_only_what_belongs_to_a_cluster() throws Exception {
+    Path notes = Files.writeString(Files.createDirectory(data).resolve("notes"), "mine");
+    assertThat(launch(1, "--fresh")).contains("neither empty nor a Grapevine data directory");
+
+    Files.writeString(data.resolve("cluster.conf"), "format=1\nreplicas=2\n");
+    Path database =
+        Files.createFile(Files.createDirectory(data.resolve("rm1")).resolve("replica.db"));
+    assertThat(launch(1, "--detach", 1, 1)).contains("was created with 2 replica managers");
+    launch(0, "--fresh", "--detach", "--port", port, 1, 1);
+    assertThat(database).doesNotExist();
+    assertThat(notes).hasContent("mine");
+  }
+
+  @Test
+  void a_member_that_cannot_start_is_forgotten() throws Exception {
+    start(1, 1);
+    String before = Files.readString(data.resolve("cluster.conf"));
+    release.writeJar("replica", "Missing");
+    release.writeJar("frontend", "Missing");
+
+    assertThat(launch(1, "--add-replica")).contains("rm2 ended while starting");
+    assertThat(launch(1, "--add-frontend")).contains("fe2 was not added");
+    assertThat(data.resolve("cluster.conf")).hasContent(before);
+  }
+
+  @Test
+  void a_dead_replica_manager_is_retired_through_another() throws Exception {
+    start(1, 2);
+    processes.stop(List.of("rm1"));
+
+    assertThat(launch(0, "--retire", "rm1"))
+        .contains("cluster retire rm1 --url http://127.0.0.1:" + (port + 101));
+    assertThat(data.resolve("cluster.conf")).content().contains("retired=1\n");
+    assertThat(launch(1, "--retire", "rm2")).contains("no other replica manager");
+  }
+
+  @Test
+  void an_upgrade_replaces_front_ends_first_and_the_leader_last_and_can_go_back() throws Exception {
+    start(1, 2);
+    Release old = release;
+    release = Release.in(folder.resolve("newer"));
+
+    assertThat(launch(0, "--upgrade", "--data", data))
+        .containsSubsequence(
+            "--release " + Shell.quoted(old.root()),
+            "Replacing fe1 ...",
+            "Replacing rm2 ...",
+            "Replacing rm1 ...");
+    assertThat(launch(0, "--upgrade", "--data", data)).startsWith("Every process already runs");
+    assertThat(launch(0, "--upgrade", "--release", old.root(), "--data", data))
+        .contains("Replacing rm2 rm1 fe1, one at a time");
+  }
+
+  @Test
+  void a_release_that_does_not_start_is_taken_back() throws Exception {
+    start(1, 1);
+    Release broken = Release.in(folder.resolve("broken"));
+    broken.writeJar("replica", "Missing");
+
+    assertThat(launch(1, "--upgrade", "--release", broken.root()))
+        .contains("so it runs the old one")
+        .doesNotContain("Replacing fe1 ...");
+    assertThat(processes.isRunning("rm1")).isTrue();
+  }
+
+  @Test
+  void an_upgrade_stops_nothing_while_a_process_is_missing_unless_it_stopped_that_one()
+      throws Exception {
+    start(1, 2);
+    processes.stop(List.of("rm2"));
+    assertThat(launch(1, "--upgrade")).contains("rm2 does not run").doesNotContain("rm2 ...");
+
+    Files.writeString(data.resolve("run/replacing"), "rm2\n");
+    release.writeJar("frontend", StandIn.class.getName());
+    assertThat(launch(0, "--upgrade"))
+        .containsSubsequence(
+            "Starting rm2, which the last --upgrade had stopped", "Replacing fe1, one at a time");
+  }
+
+  private String start(int frontEnds, int replicas) throws Exception {
+    return launch(0, "--detach", "--port", port, frontEnds, replicas);
+  }
+
+  private String launch(int exitCode, Object... arguments) throws Exception {
+    return Release.run(exitCode, release.command("./launch.sh", List.of(arguments)));
+  }
+
+  /** Fails if the output ends first. */
+  private static void skipTo(String text, Iterator<String> lines) {
+    for (String line = lines.next(); !line.contains(text); line = lines.next()) {
+      System.out.println(line);
+    }
+  }
+}

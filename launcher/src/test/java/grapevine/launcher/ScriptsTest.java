@@ -1,0 +1,106 @@
+package grapevine.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The two scripts, in the system's {@code sh}. */
+class ScriptsTest {
+  @TempDir private Path folder;
+  private Release release;
+
+  @BeforeEach
+  void unpack() throws IOException {
+    release = Release.in(folder.resolve("a release"));
+  }
+
+  @Test
+  void a_broken_archive_stops_no_start_and_says_nothing() throws Exception {
+    Path archive = writeArchive(60);
+    assertThat(withDefaultFlags("sh", "-x", "grapevine", "show"))
+        .contains("SharedArchiveFile=" + archive);
+    assertThat(withDefaultFlags("./grapevine", "show", "o-1")).isEqualTo("started with show o-1\n");
+  }
+
+  @Test
+  void an_archive_of_an_older_jar_is_not_used() throws Exception {
+    writeArchive(-60);
+    assertThat(withDefaultFlags("sh", "-x", "grapevine", "show"))
+        .contains("started with show")
+        .doesNotContain("SharedArchiveFile");
+  }
+
+  @Test
+  void a_package_is_found_through_a_link_and_keeps_its_data_at_home() throws Exception {
+    Files.writeString(release.root().resolve("release"), "grapevine 9\n");
+    Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("a release/grapevine"));
+    assertThat(Release.run(0, release.command(link, "--version"))).isEqualTo("grapevine 9\n");
+
+    ProcessBuilder help = release.command(link, "up", "--help");
+    help.environment().put("HOME", "/home/ann");
+    help.environment().remove("XDG_DATA_HOME");
+    assertThat(Release.run(0, help))
+        .contains(
+            "Usage: " + link + " up [options]", "(default: /home/ann/.local/share/grapevine)");
+  }
+
+  @Test
+  void wrong_arguments_end_with_2() throws Exception {
+    assertThat(Release.run(2, release.command("./launch.sh", "--now")))
+        .isEqualTo("launch.sh: unknown option --now; see ./launch.sh --help\n");
+  }
+
+  @Test
+  void a_missing_jvm_is_named() throws Exception {
+    ProcessBuilder order = release.command("./grapevine", "order");
+    order.environment().put("JAVA_HOME", folder.toString());
+    assertThat(Release.run(2, order)).startsWith("grapevine: no java found: install a JDK 17");
+  }
+
+  @Test
+  void a_source_that_is_newer_than_a_jar_needs_a_build() throws Exception {
+    for (String source :
+        List.of(
+            "pom.xml",
+            "common/pom.xml",
+            "common/src/main/A.java",
+            "docs/openapi.yaml",
+            "docs/gallery/a.html")) {
+      Files.createDirectories(release.root().resolve(source).getParent());
+      Files.createFile(release.root().resolve(source));
+    }
+    for (String part : List.of("replica", "frontend", "client")) {
+      setAhead(release.jar(part), 60);
+    }
+    Release.run(0, release.command("scripts/build.sh", "--check"));
+    setAhead(release.root().resolve("common/src/main/A.java"), 120);
+    Release.run(1, release.command("scripts/build.sh", "--check"));
+  }
+
+  private Path writeArchive(int secondsAhead) throws Exception {
+    String path =
+        Release.run(
+            0,
+            release.command(
+                "sh", "-c", "root=$PWD; . scripts/java.sh; find_java; archive_of client"));
+    return setAhead(Files.writeString(Path.of(path.strip()), "not an archive"), secondsAhead);
+  }
+
+  private static Path setAhead(Path file, int seconds) throws IOException {
+    return Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(seconds)));
+  }
+
+  private String withDefaultFlags(Object... words) throws Exception {
+    ProcessBuilder command = release.command(words);
+    command.environment().remove("GRAPEVINE_JAVA_OPTS");
+    return Release.run(0, command);
+  }
+}

@@ -1,0 +1,81 @@
+package grapevine.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SettingsTest {
+  /** As cb231e3 writes it. */
+  private static final String CHANGED =
+      """
+      # Written by launch.sh.
+      format=1
+      port=9000
+      frontends=3
+      replicas=3
+      fan_out=2
+      live=1
+      demo=0
+      chaos=2
+      added=4 5
+      retired=2
+      frontend_gaps=1
+      tls_certificate=/a=b/chain.pem
+      tls_key=/key.pem
+      trusted_proxy=10.0.0.0/8
+      """;
+
+  private final Settings changed = new Settings(CHANGED);
+
+  @Test
+  void a_released_file_is_written_as_it_was_read() {
+    assertThat(changed.with(Map.of()).text()).isEqualTo(CHANGED);
+    assertThat(changed.processes()).containsExactly("rm1", "rm3", "rm4", "rm5", "fe2", "fe3");
+    assertThat(changed.nextReplicaNumber()).isEqualTo(6);
+  }
+
+  @Test
+  void missing_and_malformed_lines_have_their_defaults() {
+    assertThat(new Settings("format=1\nreplicas=5\nport=high\nadded=x\n").shape())
+        .isEqualTo("8080 1 5 2");
+  }
+
+  @Test
+  void todays_numbers_mean_todays_processes_and_others_close_the_gaps() {
+    assertThat(changed.with(Map.of("frontends", "2", "replicas", "4")).text()).isEqualTo(CHANGED);
+    assertThat(changed.with(Map.of("frontends", "3")).frontEnds())
+        .containsExactly("fe1", "fe2", "fe3");
+  }
+
+  @Test
+  void a_certificate_and_its_key_come_and_go_together() {
+    Settings plain = changed.with(Map.of("tls_certificate", "none"));
+    assertThat(plain.publicUrl("fe2")).isEqualTo("http://127.0.0.1:9001");
+    assertThatThrownBy(() -> plain.with(Map.of("tls_certificate", "/new.pem")))
+        .hasMessage("--tls-certificate needs --tls-key");
+  }
+
+  @Test
+  void founders_know_each_other_and_later_members_join() {
+    assertThat(arguments("rm1"))
+        .contains("--peers rm3=127.0.0.1:9102 --providers auto --catalogue none --chaos")
+        .doesNotContain("--join");
+    assertThat(arguments("rm4"))
+        .contains("--join http://127.0.0.1:9100,http://127.0.0.1:9102,http://127.0.0.1:9104 ")
+        .doesNotContain("--peers");
+  }
+
+  @Test
+  void a_front_end_gets_the_options_for_customers() {
+    assertThat(arguments("fe2"))
+        .endsWith(
+            "--url https://127.0.0.1:9001 --tls-certificate /a=b/chain.pem --tls-key /key.pem --trusted-proxy 10.0.0.0/8 --playground");
+  }
+
+  private String arguments(String name) {
+    return String.join(" ", changed.arguments(name, Path.of("/data")));
+  }
+}

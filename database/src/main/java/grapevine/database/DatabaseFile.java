@@ -13,9 +13,15 @@ import java.util.function.LongSupplier;
  * The database file in its locked directory, and the member that owns it.
  *
  * @param reader for the event loop, because another thread may be using the writer
+ * @param isNew whether opening has created it
  */
 record DatabaseFile(
-    Path path, DirectoryLock lock, SqliteConnection writer, SqliteConnection reader, MemberId owner)
+    Path path,
+    DirectoryLock lock,
+    SqliteConnection writer,
+    SqliteConnection reader,
+    MemberId owner,
+    boolean isNew)
     implements AutoCloseable {
   static final String NAME = "replica.db";
 
@@ -34,10 +40,11 @@ record DatabaseFile(
       SnapshotInstall.finish(directory);
       syncWhatIsThere(path);
       writer = SqliteConnection.openWriter(path);
+      boolean isNew = Schema.isMissing(writer);
       MemberId owner = identity(writer, name, newIncarnation, schema);
       writer.commit();
       reader = SqliteConnection.openReader(path);
-      return opener.apply(new DatabaseFile(path, lock, writer, reader, owner));
+      return opener.apply(new DatabaseFile(path, lock, writer, reader, owner, isNew));
     } catch (RuntimeException e) {
       if (reader != null) {
         reader.close();

@@ -132,6 +132,11 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
     return recovered;
   }
 
+  /** Whether there was no database before: no earlier start, no snapshot and no backup. */
+  public boolean isNew() {
+    return file.isNew();
+  }
+
   public Value value() {
     return value;
   }

@@ -4,6 +4,9 @@ import grapevine.common.HostPort;
 import grapevine.common.link.LinkCodec;
 import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.FeatureLevel;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
+import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
@@ -24,8 +27,6 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.eclipse.jetty.http.HttpVersion;
@@ -61,12 +62,18 @@ public final class Replica implements AutoCloseable {
   private final AtomicBoolean isRetiring = new AtomicBoolean();
   private final ForcedLogFactory forcedLogs;
   private final LiveProviders providers;
-  private final long startedNanos = System.nanoTime();
+  private final Scheduler scheduler;
+  private final long startedNanos;
   private volatile ReplicaDatabase database;
   private volatile ReplicaParts parts;
 
   private Replica(
-      ReplicaConfiguration configuration, ForcedLogFactory forcedLogs, LiveProviders providers) {
+      ReplicaConfiguration configuration,
+      ForcedLogFactory forcedLogs,
+      LiveProviders providers,
+      Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.startedNanos = scheduler.clock().nanos();
     this.configuration = configuration;
     this.forcedLogs = forcedLogs;
     this.providers = providers;
@@ -109,18 +116,20 @@ public final class Replica implements AutoCloseable {
 
   /** Opens the port. */
   public static Replica listen(ReplicaConfiguration configuration) {
-    return listen(configuration, ForcedLogFactory.ratis(configuration.clusterKey()));
+    return listen(
+        configuration,
+        ForcedLogFactory.ratis(configuration.clusterKey()),
+        LiveProviders.of(configuration.providers(), HostClock.SYSTEM),
+        new ThreadScheduler(configuration.name()));
   }
 
-  /** The same with another forced log. */
-  static Replica listen(ReplicaConfiguration configuration, ForcedLogFactory forcedLogs) {
-    return listen(configuration, forcedLogs, LiveProviders.of(configuration.providers()));
-  }
-
-  /** The same with other providers. */
+  /** The same with the given parts. Closing the replica manager closes the scheduler. */
   static Replica listen(
-      ReplicaConfiguration configuration, ForcedLogFactory forcedLogs, LiveProviders providers) {
-    Replica replica = new Replica(configuration, forcedLogs, providers);
+      ReplicaConfiguration configuration,
+      ForcedLogFactory forcedLogs,
+      LiveProviders providers,
+      Scheduler scheduler) {
+    Replica replica = new Replica(configuration, forcedLogs, providers, scheduler);
     try {
       replica.connector.open();
       return replica;
@@ -152,12 +161,9 @@ public final class Replica implements AutoCloseable {
   public void start(Map<String, HostPort> peerTargets) {
     ReplicaDatabase recovered = open(peerTargets);
     database = recovered;
-    ExecutorService tables =
-        Executors.newSingleThreadExecutor(
-            task -> new Thread(task, configuration.name() + "-tables"));
-    opened.push(tables::shutdown);
+
     opened.push(recovered); // waits for the last write of the tables
-    recovered.writeTablesOn(tables);
+    recovered.writeTablesOn(scheduler.executor("tables"));
     ReplicaParts made =
         new ReplicaParts(
             configuration,
@@ -165,6 +171,7 @@ public final class Replica implements AutoCloseable {
             advertised(),
             forcedLogs,
             providers,
+            scheduler,
             peerTargets,
             recovered,
             this::fail,
@@ -190,6 +197,7 @@ public final class Replica implements AutoCloseable {
     while (!opened.isEmpty()) {
       closeQuietly(opened.pop());
     }
+    scheduler.close(); // if the start has failed early
     closeQuietly(connector);
   }
 
@@ -243,15 +251,9 @@ public final class Replica implements AutoCloseable {
       failure.complete(failed);
     } else if (isRetiring.compareAndSet(false, true)) {
       Joining.retired(configuration.data(), running.me());
-      Thread farewell =
-          new Thread(
-              () -> {
-                boolean isWanted = running.letGo();
-                failure.complete(isWanted ? left() : failed);
-              },
-              configuration.name() + "-farewell");
-      farewell.setDaemon(true);
-      farewell.start();
+      scheduler
+          .executor("farewell")
+          .execute(() -> failure.complete(running.letGo() ? left() : failed));
     }
   }
 
@@ -267,7 +269,7 @@ public final class Replica implements AutoCloseable {
    * during the start or while joining.
    */
   boolean mayStartAgain(ReplicaFailure failed) {
-    boolean isNew = System.nanoTime() - startedNanos < NEW_NANOS;
+    boolean isNew = scheduler.clock().nanos() - startedNanos < NEW_NANOS;
     boolean isJoining = parts != null && !parts.isActive();
     return (failed.exitCode() == ExitCode.RETIRED && isNew)
         || (failed.exitCode() == ExitCode.SNAPSHOT_NEEDED && isJoining);

@@ -2,12 +2,15 @@ package grapevine.replica;
 
 import grapevine.common.HostPort;
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.common.tls.CertificateDesk;
 import grapevine.common.tls.CertificateRenewal;
 import grapevine.common.tls.ClusterTls;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.cluster.RetiredProcesses;
 import grapevine.protocol.DurableState;
+import grapevine.protocol.Input;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaManager;
 import grapevine.protocol.ReplicaReport;
@@ -27,7 +30,6 @@ import grapevine.replica.endpoint.StatusPage;
 import grapevine.replica.expiry.Expiry;
 import grapevine.replica.forced.ForcedHost;
 import grapevine.replica.forced.ForcedLogFactory;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.DiskSpace;
 import grapevine.replica.input.InputQueue;
@@ -66,7 +68,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -84,12 +85,14 @@ final class ReplicaParts {
   private final ReplicaDatabase database;
   private final ArrayDeque<AutoCloseable> opened;
   private final MemberId me;
-  private final InputQueue queue = new InputQueue(INPUTS_MAX, INPUT_BYTES_MAX);
+  private final Scheduler scheduler;
+  private final HostClock clock;
+  private final InputQueue queue;
   private final CoreView view;
   private final PeerLinks peers;
   private final IncomingLinks connections;
   private final ProcessMetrics process = new ProcessMetrics();
-  private final ReplicaMetrics metrics = new ReplicaMetrics(process);
+  private final ReplicaMetrics metrics;
   private final QueryReaders readers;
   private final SnapshotStore snapshots;
   private final DiskSpace space;
@@ -101,15 +104,16 @@ final class ReplicaParts {
   private final ReleaseWatch releases;
   private final LinkTraffic traffic;
   private final OperationSource operations;
+
+  private final LiveProviders providers;
+
   private final Scrubber scrubber;
   private final FenceWatch fenceWatch;
   private final Expiry expiry;
   private final Adjuster adjuster;
-  private final LiveProviders providers;
-  private final List<ProviderWorker> workers = new ArrayList<>();
+  private final Map<String, ProviderWorker> workers = new TreeMap<>();
   private final Chaos chaos;
-  private final CallTrail trail =
-      new CallTrail(() -> ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()), queue::wake);
+  private final CallTrail trail;
   private final EventLoop loop;
 
   /**
@@ -122,6 +126,7 @@ final class ReplicaParts {
       HostPort advertised,
       ForcedLogFactory forcedLogs,
       LiveProviders providers,
+      Scheduler scheduler,
       Map<String, HostPort> peerTargets,
       ReplicaDatabase database,
       Consumer<ReplicaFailure> onFailure,
@@ -131,6 +136,12 @@ final class ReplicaParts {
     this.database = database;
     this.opened = opened;
     this.providers = providers;
+    this.scheduler = scheduler;
+    clock = scheduler.clock();
+    queue = new InputQueue(INPUTS_MAX, INPUT_BYTES_MAX, clock);
+    metrics = new ReplicaMetrics(process, clock);
+    trail =
+        new CallTrail(() -> ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()), queue::wake);
     String name = configuration.name();
     database.askProviders(providers.mode());
     if (!configuration.showsDemo()) {
@@ -146,27 +157,28 @@ final class ReplicaParts {
     me = recovered.me();
     ReplicaReport report = core.report();
     view = new CoreView(report);
-    chaos = new Chaos(name, configuration.chaos());
-    opened.push(chaos);
+    chaos = new Chaos(name, configuration.chaos(), scheduler.executor("late"));
+
     peers =
         new PeerLinks(
             tls,
             peerTargets,
             report.members(),
-            (peer, isUp) -> queue.offer(Arrival.link(peer, isUp)),
-            chaos);
+            (peer, isUp) -> queue.add(new Input.Link(peer, isUp), 0),
+            chaos,
+            clock);
     opened.push(process);
     connections = new IncomingLinks(peers.counters());
     database.observe(metrics);
     database.observeChanges(new ChangeFeed(connections));
-    readers = new QueryReaders(name, database::newReader, metrics);
+    readers = new QueryReaders(name, database::newReader, metrics, clock);
     snapshots =
         new SnapshotStore(
-            name,
+            scheduler.executor("snapshot"),
             configuration.data().resolve("snapshots"),
             database::copyTo,
             () -> database.fileBytes() + database.walBytes());
-    opened.push(snapshots);
+
     space = DiskSpace.of(configuration);
     resubmission = resubmission();
     StatusGauge gauge = new StatusGauge();
@@ -174,9 +186,30 @@ final class ReplicaParts {
     retirement =
         new Retirement(tls, new RetiredProcesses(database.newReader()), queue, connections);
     opened.push(retirement);
+    forced =
+        new ForcedHost(
+            configuration.data(),
+            forcedLogs,
+            me,
+            peers,
+            queue,
+            metrics,
+            space,
+            scheduler,
+            onFailure);
     releases =
         new ReleaseWatch(
-            tls, database::level, view, queue, peers, frontEnds, connections, retirement);
+            tls,
+            database::level,
+            database.isNew(),
+            forced::isMajorityThere,
+            view,
+            queue,
+            peers,
+            frontEnds,
+            connections,
+            retirement,
+            clock);
     status =
         new StatusBroadcast(
             configuration,
@@ -185,13 +218,11 @@ final class ReplicaParts {
             readers,
             space,
             view,
-            resubmission,
+            () -> resubmission.isPending() || releases.isBootstrapping(),
             frontEnds,
-            connections);
-    forced =
-        new ForcedHost(
-            configuration.data(), forcedLogs, me, peers, queue, metrics, space, onFailure);
-    desk = new MemberDesk(name, view, queue, forced, peers, status.board(), retirement);
+            connections,
+            clock);
+    desk = new MemberDesk(scheduler, view, queue, forced, peers, status.board(), retirement);
     traffic =
         new LinkTraffic(
             queue,
@@ -205,42 +236,46 @@ final class ReplicaParts {
             resubmission,
             metrics,
             space,
-            chaos);
+            chaos,
+            clock);
     loop = loop(core, gauge, onFailure);
     scrubber =
         new Scrubber(
-            name,
             database,
+            owned(database.newScrub()),
             new PeerOperations(peers::targets, tls),
             metrics,
-            configuration.scrubRowsPerSecond());
+            configuration.scrubRowsPerSecond(),
+            clock);
     readers.onDamage(scrubber::met);
-    operations = new OperationSource(database.newReader());
-    opened.push(operations);
+    operations = owned(new OperationSource(database.newReader()));
     fenceWatch = new FenceWatch(tls, view, peers, onFailure);
     expiry =
         new Expiry(
-            name,
             view,
             queue,
-            database.unansweredOrders(),
+            owned(database.unansweredOrders()),
             () -> configuration.isExpiring() && !resubmission.isPending() && !space.isShort(),
-            System::currentTimeMillis);
-    adjuster = new Adjuster(name, view, queue, database.adjustments());
-    providers.sources().forEach(source -> workers.add(worker(source)));
+            clock);
+    adjuster = new Adjuster(view, queue, owned(database.adjustments()));
+    providers.sources().forEach(source -> workers.put(source.provider(), worker(source)));
     gauges();
+  }
+
+  private <T extends AutoCloseable> T owned(T part) {
+    opened.push(part);
+    return part;
   }
 
   private ProviderWorker worker(ProviderSource source) {
     return new ProviderWorker(
-        configuration.name(),
         source,
         view,
         peers::there,
         queue,
-        database.providerWants(),
+        owned(database.providerWants()),
         () -> !resubmission.isPending() && !space.isShort(),
-        System::currentTimeMillis);
+        clock);
   }
 
   private ReplicaSettings settings(Map<String, HostPort> peerTargets, HostPort advertised) {
@@ -267,7 +302,7 @@ final class ReplicaParts {
 
   private Resubmission resubmission() {
     try {
-      return new Resubmission(configuration.name(), configuration.data(), view, queue);
+      return new Resubmission(configuration.data(), view, queue);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -286,6 +321,7 @@ final class ReplicaParts {
         new EventLoop.Targets(peers, members, forced, readers),
         new EventLoop.Instruments(gauge, view, metrics, trail),
         space,
+        clock,
         onFailure);
   }
 
@@ -314,12 +350,12 @@ final class ReplicaParts {
         operations,
         new MemberEndpoint(desk),
         new CertificateEndpoint(
-            new CertificateDesk(configuration.clusterKey(), tls, System::currentTimeMillis), tls),
+            new CertificateDesk(configuration.clusterKey(), tls, clock::millis), tls),
         new LiveViewEndpoint(configuration.name(), chaos, trail));
   }
 
   private StatusPage statusPage() {
-    trail.watch(); // the live view asks for this page every second
+
     return StatusPage.of(view, status.board(), queue, metrics, connections, peers.states(), chaos);
   }
 
@@ -330,36 +366,33 @@ final class ReplicaParts {
     opened.push(peers);
     opened.push(
         new CertificateRenewal(configuration.clusterKey(), tls, () -> peers.targets().values()));
+    opened.push(scheduler);
     opened.push(forced);
     opened.push(connections::close);
     opened.push(readers);
-    opened.push(space);
-    opened.push(status);
-    opened.push(scrubber);
-    opened.push(desk);
-    opened.push(fenceWatch);
-    opened.push(resubmission);
-    opened.push(expiry);
-    opened.push(adjuster);
-    opened.push(releases);
-    workers.forEach(opened::push);
     opened.push(providers.stop()::run);
     opened.push(loop);
   }
 
+  /** Each job has a thread of its own, so one that waits for a disk or a peer delays no other. */
   void start() {
     readers.start();
-    scrubber.start();
-    space.start();
     loop.start();
-    status.start();
     peers.start();
-    resubmission.start();
-    fenceWatch.start();
-    expiry.start();
-    adjuster.start();
-    releases.start();
-    workers.forEach(ProviderWorker::start);
+    if (configuration.diskReserveBytes() > 0) {
+      scheduler.repeat("disk-space", Duration.ZERO, DiskSpace.PAUSE, space::look);
+    }
+    scheduler.repeat("status", StatusBroadcast.PAUSE, StatusBroadcast.PAUSE, status::tick);
+    scheduler.repeat("scrub", Scrubber.PAUSE, Scrubber.PAUSE, scrubber::look);
+    scheduler.repeat("reservations", Duration.ZERO, Adjuster.PAUSE, adjuster::look);
+    scheduler.pace("expiry", Duration.ZERO, expiry::look);
+    scheduler.pace("releases", Duration.ZERO, releases::look);
+    scheduler.pace("resubmission", Duration.ZERO, resubmission::look);
+    scheduler.pace("fence-watch", FenceWatch.FIRST, fenceWatch::look);
+    workers.forEach(
+        (provider, worker) ->
+            scheduler.repeat(
+                "provider-" + provider, Duration.ZERO, ProviderWorker.PAUSE, worker::look));
   }
 
   MemberId me() {

@@ -26,8 +26,7 @@ class ChaosOrdersTest {
 
   @BeforeEach
   void start() {
-    cluster = TestCluster.withChaos(directory, "rm1", "rm2");
-    cluster.awaitReady();
+    cluster = new TestCluster(directory).withChaos().start("rm1", "rm2");
   }
 
   @AfterEach
@@ -112,7 +111,8 @@ class ChaosOrdersTest {
     assertThat(status.at("/callsOfFrontEnds/test").asLong()).isEqualTo(1);
     await().until(() -> status("rm1").at("/peers/0/recordsSent").asLong() == 1);
     await().until(() -> status("rm2").at("/peers/0/recordsHeard").asLong() == 1);
-    await().until(() -> status("rm2").path("executed").asLong() == 1);
+    // The order, and the rise to the first feature level.
+    await().until(() -> status("rm2").path("executed").asLong() == 2);
   }
 
   private void order(String name, String chaos) {

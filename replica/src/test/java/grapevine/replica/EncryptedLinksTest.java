@@ -1,7 +1,6 @@
 package grapevine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.common.HostPort;
 import grapevine.common.link.LinkClient;
@@ -21,7 +20,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +38,6 @@ class EncryptedLinksTest {
   @Test
   void nobody_speaks_for_another_process() throws Exception {
     try (TestCluster cluster = new TestCluster(directory, "rm1")) {
-      cluster.awaitReady();
       LinkMessage ofRm2 =
           new LinkMessage.Consensus(new MemberId("rm2", 2), new MemberId("rm1", 1), Payload.EMPTY);
       assertThat(answerTo(cluster, FE, ofRm2)).contains("sent what it may not send");
@@ -54,7 +51,6 @@ class EncryptedLinksTest {
   @Test
   void a_front_end_may_not_do_what_replica_managers_do() {
     try (TestCluster cluster = new TestCluster(directory, "rm1")) {
-      cluster.awaitReady();
       assertThat(statusOf(cluster, FE, "/status")).isEqualTo(200);
       assertThat(statusOf(cluster, FE, "/internal/snapshot")).isEqualTo(403);
       assertThat(statusOf(cluster, FE, "/members")).isEqualTo(403);
@@ -67,9 +63,7 @@ class EncryptedLinksTest {
   void once_the_cluster_encrypts_a_plain_link_is_refused() {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
       TestFrontEnd link = cluster.link("rm1");
-      await()
-          .atMost(TestFrontEnd.PATIENCE)
-          .until(() -> link.releases().agreed() >= ClusterTls.LEVEL);
+
       String level = Integer.toString(FeatureLevel.KNOWN);
       var plain =
           cluster
@@ -91,7 +85,7 @@ class EncryptedLinksTest {
 
   private boolean heardOfAnOrder(int level) throws Exception {
     Path folder = directory.resolve("level-" + level);
-    try (TestCluster cluster = TestCluster.withLevels(folder, Map.of("rm1", level), "rm1");
+    try (TestCluster cluster = new TestCluster(folder).withLevel("rm1", level).start("rm1");
         Tap tap = new Tap(cluster.address("rm1"));
         TestFrontEnd link = new TestFrontEnd(tap.address(), TestCluster.KEY, level)) {
       link.place(new CallId(1, 1), Token.EMPTY);

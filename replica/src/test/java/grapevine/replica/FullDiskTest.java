@@ -35,7 +35,7 @@ class FullDiskTest {
       cluster.replica("rm1").pretendFull(true);
       ReplicaCall caught = TestFrontEnd.placing(900, CAUGHT, Token.EMPTY);
       link.send(caught);
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> isShort(cluster));
+      await().until(() -> isShort(cluster));
 
       assertThat(link.place(REFUSED, Token.EMPTY).outcome()).isEqualTo(Outcome.DISK_FULL);
       link.awaitStatus(ReplicaStatus.OVERLOADED);
@@ -46,11 +46,11 @@ class FullDiskTest {
       assertThat(cluster.get("rm1", "/status").statusCode()).isEqualTo(200);
 
       cluster.replica("rm1").pretendFull(false);
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> link.replies().containsKey(900L));
+      link.await(() -> link.replies().containsKey(900L));
       UpdateReply late = (UpdateReply) link.replies().get(900L);
       assertThat(late.outcome()).isEqualTo(Outcome.DONE);
       assertThat(TestFrontEnd.isFound(link.read(CAUGHT, tokenOf(CAUGHT, late)))).isTrue();
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> !isShort(cluster));
+      await().until(() -> !isShort(cluster));
       UpdateReply again = link.place(REFUSED, Token.EMPTY);
       assertThat(again.outcome()).isEqualTo(Outcome.DONE);
       assertThat(again.known()).isFalse();
@@ -60,10 +60,9 @@ class FullDiskTest {
   @Test
   void below_the_reserve_updates_are_refused_and_gossip_goes_on() {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2")) {
-      cluster.awaitReady();
       cluster.stop("rm2");
       cluster.restart("rm2", Long.MAX_VALUE / 2);
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> isShortOf(cluster, "rm2"));
+      await().until(() -> isShortOf(cluster, "rm2"));
 
       UpdateReply placed = cluster.link("rm1").place(BEFORE, Token.EMPTY);
       assertThat(placed.outcome()).isEqualTo(Outcome.DONE);

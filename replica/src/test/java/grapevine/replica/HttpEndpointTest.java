@@ -2,7 +2,6 @@ package grapevine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
@@ -15,7 +14,6 @@ import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -32,8 +30,7 @@ class HttpEndpointTest {
   @BeforeAll
   static void start() {
     // A later release refuses links that are not encrypted, and these tests write to them by hand.
-    cluster = TestCluster.withLevels(directory, Map.of("rm1", 1), "rm1");
-    cluster.awaitReady();
+    cluster = new TestCluster(directory).withLevel("rm1", 1).start("rm1");
   }
 
   @AfterAll
@@ -134,8 +131,7 @@ class HttpEndpointTest {
     WebSocket socket = dial(TestCluster.KEY.linkAuthorization(), closed).join();
     socket.sendBinary(ByteBuffer.wrap(new byte[] {99, 1, 2, 3}), true).join();
 
-    await().atMost(TestFrontEnd.PATIENCE).until(closed::isDone);
-    assertThat(closed.join()).isEqualTo(1007);
+    assertThat(closed).succeedsWithin(TestFrontEnd.PATIENCE).isEqualTo(1007);
     assertThat(cluster.get("rm1", "/readyz").statusCode()).isEqualTo(200);
     assertThat(cluster.replica("rm1").failure()).isNotDone();
   }

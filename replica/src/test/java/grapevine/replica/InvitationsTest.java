@@ -2,7 +2,6 @@ package grapevine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.common.HostPort;
 import grapevine.common.release.ClusterLevel;
@@ -21,7 +20,6 @@ import grapevine.protocol.Token;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +34,7 @@ class InvitationsTest {
 
   @Test
   void an_invited_front_end_places_orders_until_it_is_retired() throws Exception {
-    try (TestCluster cluster = ready("rm1")) {
+    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
       HostPort rm1 = cluster.address("rm1");
       ClusterKey key = invited(rm1, FE3);
       try (TestFrontEnd link = new TestFrontEnd(rm1, tls(key, FE3))) {
@@ -50,7 +48,7 @@ class InvitationsTest {
                         "rm1", "/admin/retire", "{\"name\":\"fe3\",\"frontEnd\":true}")
                     .statusCode())
             .isEqualTo(200);
-        await().atMost(TestFrontEnd.PATIENCE).until(() -> !link.isOpen());
+        link.await(() -> !link.isOpen());
       }
       assertThatThrownBy(() -> statusOf(key, FE3, rm1)).isInstanceOf(IOException.class);
       assertThat(statusOf(invited(rm1, FE3), FE3, rm1)).isEqualTo(200);
@@ -59,7 +57,7 @@ class InvitationsTest {
 
   @Test
   void an_invited_replica_manager_joins_and_is_shut_out_when_it_is_retired() throws Exception {
-    try (TestCluster cluster = ready("rm1", "rm3")) {
+    try (TestCluster cluster = new TestCluster(directory, "rm1", "rm3")) {
       HostPort rm1 = cluster.address("rm1");
       ClusterKey key = invited(rm1, RM2);
       cluster.join("rm2", "rm1", key);
@@ -82,7 +80,7 @@ class InvitationsTest {
 
   @Test
   void a_code_counts_for_its_own_cluster_and_time_only() {
-    try (TestCluster cluster = ready("rm1")) {
+    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
       HostPort rm1 = cluster.address("rm1");
       long now = System.currentTimeMillis();
       Duration hour = Duration.ofHours(1);
@@ -102,7 +100,7 @@ class InvitationsTest {
 
   @Test
   void nobody_gets_a_certificate_without_encryption_or_invitation() {
-    try (TestCluster cluster = ready("rm1")) {
+    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
       String asked = "{\"code\":null,\"publicKey\":\"\"}";
       assertThat(cluster.post("rm1", CertificateDesk.PATH, asked).body())
           .contains("ENCRYPTION_REQUIRED");
@@ -112,22 +110,12 @@ class InvitationsTest {
   /** A release that knows no invitations would not shut a retired process out. */
   @Test
   void an_older_release_in_the_cluster_rules_invitations_out() {
-    Map<String, Integer> levels = Map.of("rm1", ClusterTls.INVITATION_LEVEL - 1);
-    try (TestCluster cluster = TestCluster.withLevels(directory, levels, "rm1")) {
-      cluster.awaitReady();
+
+    try (TestCluster cluster =
+        new TestCluster(directory).withLevel("rm1", ClusterTls.INVITATION_LEVEL - 1).start("rm1")) {
       assertThatThrownBy(() -> invited(cluster.address("rm1"), FE3))
           .hasMessageContaining("restart them with this one");
     }
-  }
-
-  private TestCluster ready(String... names) {
-    TestCluster cluster = new TestCluster(directory, names);
-    cluster.awaitReady();
-    TestFrontEnd link = cluster.link("rm1");
-    await()
-        .atMost(TestFrontEnd.PATIENCE)
-        .until(() -> link.releases().agreed() >= ClusterTls.INVITATION_LEVEL);
-    return cluster;
   }
 
   private static ClusterKey invited(HostPort replicaManager, ProcessIdentity process)

@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +48,7 @@ class MembersTest {
 
       assertThat(rm3.place(new CallId(9, 9), Token.EMPTY).outcome()).isEqualTo(Outcome.DONE);
       rm1.awaitDone(sent);
-      RecoveryTest.awaitEqual(cluster, 301);
+      cluster.awaitEqual(301);
     }
   }
 
@@ -64,11 +63,11 @@ class MembersTest {
       RecoveryTest.place(cluster, "rm2", 1);
       cluster.restartAlone("rm3");
       RecoveryTest.place(cluster, "rm3", 2);
-      RecoveryTest.awaitEqual(cluster, 2);
+      cluster.awaitEqual(2);
       cluster.stop("rm3");
       cluster.join("rm3", "rm1"); // the same command once more
 
-      RecoveryTest.awaitEqual(cluster, 2);
+      cluster.awaitEqual(2);
       assertThat(incarnation(cluster, "rm3")).isEqualTo(incarnation);
     }
   }
@@ -98,11 +97,10 @@ class MembersTest {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
       cluster.awaitMajority("rm1");
       RecoveryTest.place(cluster, "rm1", 1);
-      RecoveryTest.awaitEqual(cluster, 1);
+      cluster.awaitEqual(1);
       cluster.stop("rm3");
       String asked = "{\"name\":\"rm4\",\"incarnation\":\"abc\",\"address\":\"127.0.0.1:9\"}";
       await()
-          .atMost(TestFrontEnd.PATIENCE)
           .until(
               () ->
                   Json.read(cluster.get("rm1", "/status").body(), StatusPage.class).peers().stream()
@@ -125,7 +123,7 @@ class MembersTest {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
       cluster.awaitMajority("rm1");
       RecoveryTest.place(cluster, "rm3", 1);
-      RecoveryTest.awaitEqual(cluster, 1);
+      cluster.awaitEqual(1);
       String asked = "{\"name\":\"rm3\",\"incarnation\":\"abc\",\"address\":\"127.0.0.1:9\"}";
       HttpResponse<String> refused = cluster.post("rm1", "/admin/join", asked);
       assertThat(refused.statusCode()).isEqualTo(409);
@@ -148,7 +146,7 @@ class MembersTest {
       RecoveryTest.place(cluster, "rm2", 2);
 
       cluster.awaitState("rm3", "rm3", State.ACTIVE);
-      RecoveryTest.awaitEqual(cluster, 2);
+      cluster.awaitEqual(2);
       assertThat(incarnation(cluster, "rm3")).isNotEqualTo(before);
     }
   }
@@ -166,7 +164,7 @@ class MembersTest {
       assertThat(cluster.post("rm1", "/admin/retire", "{\"name\":\"rm1\"}").body())
           .contains("ASK_ANOTHER");
       cluster.stop("rm2");
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> !cluster.members("rm1").majority());
+      await().until(() -> !cluster.members("rm1").majority());
       HttpResponse<String> alone = cluster.post("rm1", "/admin/retire", "{\"name\":\"rm2\"}");
       assertThat(alone.statusCode()).isEqualTo(503);
       assertThat(alone.body()).contains("NO_MAJORITY", "restore");
@@ -179,10 +177,10 @@ class MembersTest {
       cluster.awaitMajority("rm1");
       cluster.awaitMajority("rm2");
       RecoveryTest.place(cluster, "rm2", 1);
-      CompletableFuture<ReplicaFailure> end = cluster.replica("rm2").failure();
+
       assertThat(cluster.postWithMajority("rm2", "/admin/leave", "").statusCode()).isEqualTo(200);
-      await().atMost(TestFrontEnd.PATIENCE).until(end::isDone);
-      assertThat(end.join().exitCode()).isEqualTo(ExitCode.STOPPED);
+
+      assertThat(cluster.awaitFailure("rm2").exitCode()).isEqualTo(ExitCode.STOPPED);
       cluster.stop("rm2");
 
       cluster.awaitState("rm1", "rm2", State.RETIRED);
@@ -199,12 +197,11 @@ class MembersTest {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
       cluster.awaitMajority("rm1");
       RecoveryTest.place(cluster, "rm3", 1);
-      RecoveryTest.awaitEqual(cluster, 1);
+      cluster.awaitEqual(1);
       cluster.stop("rm1");
       cluster.stop("rm2");
-      await()
-          .atMost(TestFrontEnd.PATIENCE)
-          .until(() -> cluster.link("rm3").status().report().isDegraded());
+      TestFrontEnd alone = cluster.link("rm3");
+      alone.await(() -> alone.status().report().isDegraded());
       RecoveryTest.place(cluster, "rm3", 2);
       RecoveryTest.place(cluster, "rm3", 3);
       String before = incarnation(cluster, "rm3");
@@ -217,19 +214,17 @@ class MembersTest {
           .isEqualTo(200);
 
       cluster.restart("rm3");
-      CompletableFuture<ReplicaFailure> told = cluster.replica("rm3").failure();
-      await().atMost(TestFrontEnd.PATIENCE).until(told::isDone);
-      assertThat(told.join().exitCode()).isEqualTo(ExitCode.RETIRED);
-      assertThat(cluster.replica("rm3").mayStartAgain(told.join())).isTrue();
+      ReplicaFailure told = cluster.awaitFailure("rm3");
+
+      assertThat(told.exitCode()).isEqualTo(ExitCode.RETIRED);
+      assertThat(cluster.replica("rm3").mayStartAgain(told)).isTrue();
       cluster.stop("rm3");
       cluster.restart("rm3");
 
       cluster.awaitState("rm1", "rm3", State.ACTIVE);
-      RecoveryTest.awaitEqual(cluster, 3);
+      cluster.awaitEqual(3);
       assertThat(incarnation(cluster, "rm3")).isNotEqualTo(before);
-      await()
-          .atMost(TestFrontEnd.PATIENCE)
-          .until(() -> RetiredData.in(cluster.directory("rm3")).isEmpty());
+      await().until(() -> RetiredData.in(cluster.directory("rm3")).isEmpty());
       cluster.link("rm3").awaitStatus(ReplicaStatus.ACTIVE);
       RecoveryTest.place(cluster, "rm3", 4);
       for (int n = 2; n <= 3; n++) {
@@ -244,13 +239,13 @@ class MembersTest {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
       cluster.awaitMajority("rm3");
       RecoveryTest.place(cluster, "rm3", 1);
-      RecoveryTest.awaitEqual(cluster, 1);
+      cluster.awaitEqual(1);
       String before = incarnation(cluster, "rm3");
       cluster.stop("rm3");
       Files.writeString(vote(cluster.directory("rm3")), "");
 
       cluster.restart("rm3");
-      ReplicaFailure failure = awaitFailure(cluster, "rm3");
+      ReplicaFailure failure = cluster.awaitFailure("rm3");
       assertThat(failure.exitCode()).isEqualTo(ExitCode.FORCED_LOG_DAMAGED);
       assertThat(failure)
           .hasMessageContaining("raft-meta")
@@ -261,7 +256,7 @@ class MembersTest {
               cluster.postWithMajority("rm1", "/admin/retire", "{\"name\":\"rm3\"}").statusCode())
           .isEqualTo(200);
       cluster.restart("rm3");
-      assertThat(awaitFailure(cluster, "rm3").exitCode()).isEqualTo(ExitCode.RETIRED);
+      assertThat(cluster.awaitFailure("rm3").exitCode()).isEqualTo(ExitCode.RETIRED);
       cluster.stop("rm3");
       cluster.restart("rm3");
 
@@ -269,7 +264,7 @@ class MembersTest {
       assertThat(incarnation(cluster, "rm3")).isNotEqualTo(before);
       cluster.awaitMajority("rm3");
       RecoveryTest.place(cluster, "rm3", 2);
-      RecoveryTest.awaitEqual(cluster, 2);
+      cluster.awaitEqual(2);
     }
   }
 
@@ -277,12 +272,6 @@ class MembersTest {
     try (Stream<Path> files = Files.walk(data.resolve("forced"))) {
       return files.filter(file -> file.endsWith("raft-meta")).findFirst().orElseThrow();
     }
-  }
-
-  private static ReplicaFailure awaitFailure(TestCluster cluster, String name) {
-    CompletableFuture<ReplicaFailure> failure = cluster.replica(name).failure();
-    await().atMost(TestFrontEnd.PATIENCE).until(failure::isDone);
-    return failure.join();
   }
 
   private static String incarnation(TestCluster cluster, String name) {

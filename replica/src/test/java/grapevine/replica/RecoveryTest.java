@@ -39,18 +39,18 @@ class RecoveryTest {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
       place(cluster, "rm1", 1);
       place(cluster, "rm2", 2);
-      awaitEqual(cluster, 2);
+      cluster.awaitEqual(2);
       String member = member(cluster, "rm1");
       cluster.stop("rm1");
       place(cluster, "rm2", 3);
       damage("rm1", "UPDATE state SET digest = digest + 1");
       cluster.restart("rm1");
 
-      awaitEqual(cluster, 3);
+      cluster.awaitEqual(3);
       assertThat(member(cluster, "rm1")).isEqualTo(member);
       assertThat(aside("rm1")).isEqualTo(1);
       place(cluster, "rm1", 4);
-      awaitEqual(cluster, 4);
+      cluster.awaitEqual(4);
     }
   }
 
@@ -58,7 +58,7 @@ class RecoveryTest {
   void own_records_that_no_peer_has_survive() throws Exception {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
       place(cluster, "rm1", 1);
-      awaitEqual(cluster, 1);
+      cluster.awaitEqual(1);
       cluster.stop("rm2");
       cluster.stop("rm3");
       place(cluster, "rm1", 2); // on one disk only
@@ -68,7 +68,7 @@ class RecoveryTest {
       cluster.restart("rm3");
       cluster.restart("rm1");
 
-      awaitEqual(cluster, 2);
+      cluster.awaitEqual(2);
       assertThat(aside("rm1")).isEqualTo(1);
     }
   }
@@ -99,30 +99,29 @@ class RecoveryTest {
       throws Exception {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2", "rm3")) {
       place(cluster, "rm1", 1);
-      awaitEqual(cluster, 1);
+      cluster.awaitEqual(1);
       cluster.stop("rm3");
       Path old = Files.createDirectory(directory.resolve("old")).resolve("replica.db");
       Files.copy(directory.resolve("rm3").resolve("replica.db"), old);
       cluster.restart("rm3");
       place(cluster, "rm1", 2);
       place(cluster, "rm2", 3);
-      awaitEqual(cluster, 3);
+      cluster.awaitEqual(3);
       for (String name : List.of("rm1", "rm2")) {
-        await().atMost(TestFrontEnd.PATIENCE).until(() -> logLength(cluster, name) == 0);
+        await().until(() -> logLength(cluster, name) == 0);
       }
       cluster.stop("rm3");
       Files.delete(directory.resolve("rm3").resolve("replica.db"));
       Files.copy(old, directory.resolve("rm3").resolve("replica.db"));
 
       cluster.restart("rm3");
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> cluster.replica("rm3").failure().isDone());
-      assertThat(cluster.replica("rm3").failure().join().exitCode())
-          .isEqualTo(ExitCode.SNAPSHOT_NEEDED);
+
+      assertThat(cluster.awaitFailure("rm3").exitCode()).isEqualTo(ExitCode.SNAPSHOT_NEEDED);
       cluster.stop("rm3");
       cluster.restart("rm3");
-      awaitEqual(cluster, 3);
+      cluster.awaitEqual(3);
       place(cluster, "rm3", 4);
-      awaitEqual(cluster, 4);
+      cluster.awaitEqual(4);
     }
   }
 
@@ -149,18 +148,6 @@ class RecoveryTest {
     ReplicaReply.UpdateReply placed = link.place(new CallId(n, n), Token.EMPTY);
     assertThat(placed.outcome()).isEqualTo(Outcome.DONE);
     assertThat(placed.known()).isFalse();
-  }
-
-  static void awaitEqual(TestCluster cluster, int executed) {
-    await()
-        .atMost(TestFrontEnd.PATIENCE)
-        .untilAsserted(
-            () -> {
-              for (String name : List.of("rm1", "rm2", "rm3")) {
-                assertThat(cluster.address(name)).isNotNull();
-              }
-              ReplicaTest.assertEqualStates(cluster, executed);
-            });
   }
 
   private static JsonNode status(TestCluster cluster, String name) {

@@ -6,57 +6,97 @@ import static org.awaitility.Awaitility.await;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;
+import grapevine.common.time.Scheduler;
+import grapevine.common.time.ThreadScheduler;
+import grapevine.common.time.VirtualTime;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Outcome;
+import grapevine.protocol.ReplicaStatus;
+import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.member.MembersPage;
 import java.nio.file.Path;
-import java.util.Map;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** R26 with real replica managers: releases side by side, and the step to the next level. */
 @Timeout(120)
 class ReleasesTest {
-  @TempDir private Path directory;
-  private final ScheduledExecutorService reporter = Executors.newSingleThreadScheduledExecutor();
+  private static final String[] NAMES = {"rm1", "rm2", "rm3"};
+  private static final CallId ORDER = new CallId(1, 1);
 
-  @AfterEach
-  void stopReporting() {
-    reporter.shutdownNow();
+  @TempDir private Path directory;
+  private final VirtualTime time = new VirtualTime();
+
+  @Test
+  void r26_a_new_cluster_takes_its_first_call_at_the_newest_level() {
+    try (TestCluster cluster = new TestCluster(directory).stepping("releases", time)) {
+      cluster.listen(NAMES);
+      List.of(NAMES).forEach(cluster::run);
+      List<TestFrontEnd> links = List.of(NAMES).stream().map(cluster::link).toList();
+      for (TestFrontEnd link : links) {
+        assertThat(link.place(ORDER, Token.EMPTY).outcome()).isEqualTo(Outcome.OFFLINE);
+      }
+      assertThat(cluster.get("rm1", "/readyz").statusCode()).isEqualTo(503);
+
+      cluster.awaitMajority("rm1");
+      stepUntil(
+          () -> links.stream().allMatch(link -> link.status().status() != ReplicaStatus.OFFLINE));
+
+      assertThat(links).extracting(TestFrontEnd::awaitFirstLevel).containsOnly(FeatureLevel.KNOWN);
+      assertThat(cluster.link("rm2").awaitFirstLevel()).isEqualTo(FeatureLevel.KNOWN);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.FIRST, 5})
+  void r26_a_founder_that_knows_less_holds_a_new_cluster_at_its_level(int level) {
+    try (TestCluster cluster =
+        new TestCluster(directory).withLevel("rm2", level).start("rm1", "rm2")) {
+      assertThat(cluster.link("rm1").awaitFirstLevel()).isEqualTo(level);
+      RecoveryTest.place(cluster, "rm2", 1);
+      cluster.awaitEqual(1);
+    }
   }
 
   @Test
   void r26_the_level_rises_when_the_last_member_and_the_last_front_end_know_it() {
-    try (TestCluster cluster =
-        TestCluster.withLevels(directory, Map.of("rm3", 1), "rm1", "rm2", "rm3")) {
-      cluster.awaitMajority("rm1");
+    try (TestCluster cluster = new TestCluster(directory).withLevel("rm3", 1).start(NAMES);
+        Scheduler scheduler = new ThreadScheduler("fe9")) {
       TestFrontEnd watcher = cluster.link("rm1");
       TestFrontEnd older = new TestFrontEnd(cluster.address("rm2"), TestCluster.KEY, 1);
       // Like a real front end it reports again and again, because a silent one is forgotten.
-      var unused =
-          reporter.scheduleWithFixedDelay(
-              () ->
-                  older.report(
-                      new LinkMessage.FrontEndReport("fe9", "http://fe9", VectorTimestamp.ZERO)),
-              0,
-              200,
-              TimeUnit.MILLISECONDS);
+      var report = new LinkMessage.FrontEndReport("fe9", "http://fe9", VectorTimestamp.ZERO);
+      scheduler.repeat("report", Duration.ZERO, Duration.ofMillis(200), () -> older.report(report));
       TestFrontEnd listener = cluster.link("rm2");
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> !listener.releases().frontEnds().isEmpty());
+      listener.await(() -> !listener.releases().frontEnds().isEmpty());
 
       cluster.replace("rm3", FeatureLevel.KNOWN);
       assertThat(listener.releases().frontEnds()).containsExactly(ProcessRelease.first("fe9"));
       assertThat(watcher.releases().agreed()).isEqualTo(FeatureLevel.FIRST);
 
-      reporter.shutdownNow();
       older.close();
       awaitLevel(watcher, FeatureLevel.KNOWN);
       awaitLevel(cluster.link("rm3"), FeatureLevel.KNOWN);
+    }
+  }
+
+  @Test
+  void r26_one_with_data_takes_calls_at_its_old_level_before_it_rises() {
+    try (TestCluster cluster = new TestCluster(directory).withLevel("rm1", 5).start("rm1")) {
+      cluster.stepping("releases", time).replace("rm1", FeatureLevel.KNOWN);
+
+      TestFrontEnd link = cluster.link("rm1");
+
+      assertThat(link.place(ORDER, Token.EMPTY).outcome()).isEqualTo(Outcome.DONE);
+      assertThat(link.awaitFirstLevel()).isEqualTo(5);
     }
   }
 
@@ -69,14 +109,10 @@ class ReleasesTest {
           .contains("start a newer release");
 
       cluster.replace("rm3", 1);
-      await()
-          .atMost(TestFrontEnd.PATIENCE)
-          .until(() -> heardMillis(cluster, "rm3").filter(millis -> millis < 2_000).isEmpty());
+      await().until(() -> heardMillis(cluster, "rm3").filter(millis -> millis < 2_000).isEmpty());
 
       cluster.replace("rm3", FeatureLevel.KNOWN);
-      await()
-          .atMost(TestFrontEnd.PATIENCE)
-          .until(() -> heardMillis(cluster, "rm3").filter(millis -> millis < 2_000).isPresent());
+      await().until(() -> heardMillis(cluster, "rm3").filter(millis -> millis < 2_000).isPresent());
     }
   }
 
@@ -85,6 +121,16 @@ class ReleasesTest {
   }
 
   private static void awaitLevel(TestFrontEnd link, int level) {
-    await().atMost(TestFrontEnd.PATIENCE).until(() -> link.releases().agreed() == level);
+    link.await(() -> link.releases().agreed() == level);
+  }
+
+  /** The messages between the steps take real time. */
+  private void stepUntil(BooleanSupplier condition) {
+    await()
+        .until(
+            () -> {
+              time.jump(Duration.ofSeconds(1));
+              return condition.getAsBoolean();
+            });
   }
 }

@@ -71,9 +71,7 @@ class ReplicaMainTest {
 
   @Test
   void a_database_of_another_name_is_exit_code_5() throws IOException {
-    try (TestCluster cluster = new TestCluster(directory, "rm1")) {
-      cluster.awaitReady();
-    }
+    new TestCluster(directory, "rm1").close();
     Files.move(directory.resolve("rm1"), directory.resolve("rm2"));
     Path key = Files.writeString(directory.resolve("key"), "00112233445566778899aabbccddeeff");
     String[] arguments = arguments("127.0.0.1:0", key);

@@ -1,10 +1,7 @@
 package grapevine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.Json;
 import grapevine.common.link.LinkMessage;
 import grapevine.ordering.Subjects;
 import grapevine.protocol.CallId;
@@ -19,7 +16,6 @@ import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.process.ExitCode;
-import grapevine.replica.process.ReplicaFailure;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -27,8 +23,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,7 +73,7 @@ class ReplicaTest {
       cluster.stop("rm3");
       cluster.restart("rm3");
 
-      await().atMost(TestFrontEnd.PATIENCE).untilAsserted(() -> assertEqualStates(cluster, 300));
+      cluster.awaitEqual(300);
     }
   }
 
@@ -87,15 +81,11 @@ class ReplicaTest {
   @Test
   void a_covered_query_does_not_wait_for_the_commit_of_an_update() throws SQLException {
     int level = 5; // the last one at which every commit needs that lock
-    try (TestCluster cluster = TestCluster.withLevels(directory, Map.of("rm1", level), "rm1")) {
+    try (TestCluster cluster = new TestCluster(directory).withLevel("rm1", level).start("rm1")) {
       TestFrontEnd rm1 = cluster.link("rm1");
       Token token = tokenOf(rm1.place(ORDER, Token.EMPTY));
       CallId next = new CallId(21, 22);
       ReplicaCall update = TestFrontEnd.placing(900, next, token);
-      // A rise of the level reads before it writes, and SQLite would not wait for the lock then.
-      await()
-          .atMost(TestFrontEnd.PATIENCE)
-          .until(() -> rm1.releases() != null && rm1.releases().agreed() == level);
       assertThat(TestFrontEnd.isFound(rm1.read(next, token))).isFalse();
       String file = "jdbc:sqlite:" + cluster.directory("rm1").resolve("replica.db");
 
@@ -130,7 +120,7 @@ class ReplicaTest {
   void an_offline_replica_manager_refuses_calls_and_goes_on_to_gossip() {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2")) {
       TestFrontEnd rm1 = cluster.link("rm1");
-      cluster.awaitReady();
+
       order(cluster, "rm1", "{\"status\":\"OFFLINE\"}", 200);
       rm1.awaitStatus(ReplicaStatus.OFFLINE);
 
@@ -138,7 +128,7 @@ class ReplicaTest {
       assertThat(rm1.read(ORDER, Token.EMPTY).outcome()).isEqualTo(Outcome.OFFLINE);
       assertThat(cluster.get("rm1", "/readyz").statusCode()).isEqualTo(503);
       assertThat(cluster.link("rm2").place(ORDER, Token.EMPTY).outcome()).isEqualTo(Outcome.DONE);
-      await().atMost(TestFrontEnd.PATIENCE).untilAsserted(() -> assertEqualStates(cluster, 1));
+      cluster.awaitEqual(1);
 
       order(cluster, "rm1", "{\"status\":\"AUTO\"}", 200);
       rm1.awaitStatus(ReplicaStatus.ACTIVE);
@@ -154,9 +144,7 @@ class ReplicaTest {
       Token prev = new Token(VectorTimestamp.of(lost), List.of(), 0);
       rm1.send(TestFrontEnd.placing(1, ORDER, prev));
 
-      CompletableFuture<ReplicaFailure> failure = cluster.replica("rm1").failure();
-      await().atMost(TestFrontEnd.PATIENCE).until(failure::isDone);
-      assertThat(failure.join().exitCode()).isEqualTo(ExitCode.WRONG_DISK);
+      assertThat(cluster.awaitFailure("rm1").exitCode()).isEqualTo(ExitCode.WRONG_DISK);
       assertThat(rm1.replies()).isEmpty();
     }
   }
@@ -182,7 +170,7 @@ class ReplicaTest {
           new LinkMessage.FrontEndReport("test", "http://127.0.0.1:1", VectorTimestamp.ZERO);
       cluster.link("rm1").report(report);
 
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> one.status().frontEnds().contains(report));
+      one.await(() -> one.status().frontEnds().contains(report));
     }
   }
 
@@ -195,7 +183,7 @@ class ReplicaTest {
       watching.read(ORDER, Token.EMPTY);
       UpdateReply placed = cluster.link("rm1").place(ORDER, Token.EMPTY);
 
-      await().until(() -> watching.changes().containsKey(Subjects.ofOrder(ORDER)));
+      watching.await(() -> watching.changes().containsKey(Subjects.ofOrder(ORDER)));
 
       assertThat(watching.changes()).containsKey(Subjects.ofCustomer(TestFrontEnd.CUSTOMER));
       VectorTimestamp shown = watching.changes().get(Subjects.ofOrder(ORDER));
@@ -204,27 +192,6 @@ class ReplicaTest {
           .isTrue();
       assertThat(cluster.link("rm2").changes()).as("nobody watches there").isEmpty();
     }
-  }
-
-  static void assertEqualStates(TestCluster cluster, int executed) {
-    JsonNode first = status(cluster, "rm1");
-    for (String name : List.of("rm1", "rm2", "rm3")) {
-      if (cluster.address(name) != null) {
-        JsonNode status = status(cluster, name);
-        assertThat(status.get("valueTimestamp")).isEqualTo(first.get("valueTimestamp"));
-        assertThat(status.get("stateDigest")).isEqualTo(first.get("stateDigest"));
-        assertThat(status.get("diverged").isNull()).isTrue();
-      }
-    }
-    long sum = 0;
-    for (JsonNode count : first.get("valueTimestamp")) {
-      sum += count.asLong();
-    }
-    assertThat(sum).isEqualTo(executed);
-  }
-
-  private static JsonNode status(TestCluster cluster, String name) {
-    return Json.read(cluster.get(name, "/status").body(), JsonNode.class);
   }
 
   static void order(TestCluster cluster, String name, String body, int expectedStatus) {

@@ -71,10 +71,11 @@ class RestoreMainTest {
     assertThat(data.resolve("cluster.key")).hasSameBinaryContentAs(key);
     assertThat(data.resolve("cluster.conf")).content().contains("format=1", "replicas=3");
     try (TestCluster cluster = new TestCluster(data, "rm1", "rm2", "rm3")) {
-      RecoveryTest.awaitEqual(cluster, ORDERS);
+      cluster.awaitEqual(ORDERS);
       for (String name : List.of("rm1", "rm2", "rm3")) {
+        TestFrontEnd link = cluster.link(name);
         for (int n = 1; n <= ORDERS; n += 10) {
-          QueryReply read = cluster.link(name).read(new CallId(n, n), seen);
+          QueryReply read = link.read(new CallId(n, n), seen);
           assertThat(read.outcome()).isEqualTo(Outcome.DONE);
           assertThat(TestFrontEnd.isFound(read)).isTrue();
         }
@@ -82,7 +83,7 @@ class RestoreMainTest {
       assertThat(cluster.link("rm2").place(new CallId(1, 1), seen).known()).isTrue();
       RecoveryTest.place(cluster, "rm1", 100);
       RecoveryTest.place(cluster, "rm3", 101);
-      RecoveryTest.awaitEqual(cluster, ORDERS + 2);
+      cluster.awaitEqual(ORDERS + 2);
     }
   }
 

@@ -29,9 +29,9 @@ class SnapshotTest {
   @BeforeAll
   static void start() {
     cluster = new TestCluster(directory, "rm1");
-    cluster.awaitReady();
+    TestFrontEnd link = cluster.link("rm1");
     for (int n = 1; n <= 20; n++) {
-      cluster.link("rm1").place(new CallId(n, n), Token.EMPTY);
+      link.place(new CallId(n, n), Token.EMPTY);
     }
   }
 

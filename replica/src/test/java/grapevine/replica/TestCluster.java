@@ -1,22 +1,30 @@
 package grapevine.replica;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.HostPort;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
+import grapevine.common.time.ThreadScheduler;
+import grapevine.common.time.VirtualTime;
 import grapevine.protocol.Member;
 import grapevine.replica.forced.ForcedLogFactory;
 import grapevine.replica.member.MembersPage;
 import grapevine.replica.opendata.LiveProviders;
 import grapevine.replica.process.ReplicaConfiguration;
+import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.provider.ProviderSettings;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,8 +32,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.awaitility.Awaitility;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,70 +47,72 @@ import org.slf4j.LoggerFactory;
 public final class TestCluster implements AutoCloseable {
   public static final ClusterKey KEY = ClusterKey.of("00112233445566778899aabbccddeeff");
 
+  private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final Logger LOG = LoggerFactory.getLogger(TestCluster.class);
 
+  static {
+    Awaitility.setDefaultTimeout(TestFrontEnd.PATIENCE);
+    Awaitility.setDefaultPollDelay(Duration.ZERO);
+    Awaitility.setDefaultPollInterval(Duration.ofMillis(40));
+  }
+
   private final Path directory;
-  private final Function<String, LiveProviders> providers;
-  private final boolean isChaosAllowed;
+  private Function<String, LiveProviders> providers =
+      name -> LiveProviders.of(ProviderSettings.OFFLINE, HostClock.SYSTEM);
+  private Function<String, Scheduler> schedulers = ThreadScheduler::new;
+  private boolean isChaosAllowed;
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
-  private final Map<String, Integer> levels;
+  private final Map<String, Integer> levels = new TreeMap<>();
   private final TreeMap<String, Replica> running = new TreeMap<>();
   private final TreeMap<String, HostPort> addresses = new TreeMap<>();
   private final List<TestFrontEnd> links = new ArrayList<>();
-  private final HttpClient http = HttpClient.newHttpClient();
 
+  /** Starts the named ones, if there are any. */
   public TestCluster(Path directory, String... names) {
-    this(directory, name -> LiveProviders.of(ProviderSettings.OFFLINE), names);
+    this.directory = directory;
+    start(names);
   }
 
   /**
-   * @param providers whom each of them can ask, by its name
+   * @param asked whom each of them can ask, by its name
    */
-  public TestCluster(Path directory, Function<String, LiveProviders> providers, String... names) {
-    this(directory, providers, false, names);
+  public TestCluster withProviders(Function<String, LiveProviders> asked) {
+    providers = asked;
+    return this;
   }
 
   /** To be broken on purpose. */
-  static TestCluster withChaos(Path directory, String... names) {
-    return new TestCluster(
-        directory, name -> LiveProviders.of(ProviderSettings.OFFLINE), true, names);
+  TestCluster withChaos() {
+    isChaosAllowed = true;
+    return this;
   }
 
-  /**
-   * @param levels the highest feature level that each knows, where it is not this release's
-   */
-  static TestCluster withLevels(Path directory, Map<String, Integer> levels, String... names) {
-    return new TestCluster(
-        directory,
-        name -> LiveProviders.of(ProviderSettings.OFFLINE),
-        false,
-        new ConcurrentHashMap<>(levels),
-        names);
+  /** This one knows no higher feature level, like an older release. */
+  TestCluster withLevel(String name, int level) {
+    levels.put(name, level);
+    return this;
   }
 
-  private TestCluster(
-      Path directory,
-      Function<String, LiveProviders> providers,
-      boolean isChaosAllowed,
-      String... names) {
-    this(directory, providers, isChaosAllowed, new ConcurrentHashMap<>(), names);
+  /** This job runs only when the test steps the time, which is also the time of day of all. */
+  public TestCluster stepping(String job, VirtualTime time) {
+    schedulers = name -> new SteppedJob(job, time, name);
+    return this;
   }
 
-  private TestCluster(
-      Path directory,
-      Function<String, LiveProviders> providers,
-      boolean isChaosAllowed,
-      Map<String, Integer> levels,
-      String... names) {
-    this.levels = levels;
-    this.directory = directory;
-    this.providers = providers;
-    this.isChaosAllowed = isChaosAllowed;
+  /** Starts them together, and waits until all take calls. */
+  public TestCluster start(String... names) {
+    listen(names);
+    for (String name : names) {
+      run(name);
+    }
+    awaitReady();
+    return this;
+  }
+
+  /** Opens their ports, so that each will name the others as its peers. */
+  void listen(String... names) {
     for (String name : names) {
       listen(name, 0);
-    }
-    for (String name : names) {
-      start(name);
     }
   }
 
@@ -187,12 +200,12 @@ public final class TestCluster implements AutoCloseable {
   }
 
   void awaitState(String at, String name, Member.State state) {
-    await().atMost(TestFrontEnd.PATIENCE).until(() -> state(at, name).equals(Optional.of(state)));
+    await().until(() -> state(at, name).equals(Optional.of(state)));
   }
 
   /** Until members can be changed. */
   void awaitMajority(String at) {
-    await().atMost(TestFrontEnd.PATIENCE).until(() -> members(at).majority());
+    await().until(() -> members(at).majority());
   }
 
   Path directory(String name) {
@@ -218,7 +231,7 @@ public final class TestCluster implements AutoCloseable {
 
   void restart(String name) {
     listen(name, address(name).port());
-    start(name);
+    run(name);
   }
 
   void restart(String name, long diskReserveBytes) {
@@ -234,11 +247,42 @@ public final class TestCluster implements AutoCloseable {
                 KEY,
                 0,
                 diskReserveBytes,
-                4_000,
+                0,
                 true,
                 ReplicaConfiguration.Membership.FOUNDER,
                 ProviderSettings.OFFLINE)));
-    start(name);
+    run(name);
+  }
+
+  /** Waits until this one cannot go on. */
+  ReplicaFailure awaitFailure(String name) {
+    return replica(name)
+        .failure()
+        .orTimeout(TestFrontEnd.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        .join();
+  }
+
+  /** Waits until all have the same state, from this many records. */
+  public void awaitEqual(int records) {
+    await().untilAsserted(() -> assertEqualStates(records));
+  }
+
+  private void assertEqualStates(int records) {
+    List<JsonNode> all =
+        running.keySet().stream()
+            .map(name -> Json.read(get(name, "/status").body(), JsonNode.class))
+            .toList();
+    JsonNode first = all.get(0);
+    for (JsonNode status : all) {
+      assertThat(status.get("valueTimestamp")).isEqualTo(first.get("valueTimestamp"));
+      assertThat(status.get("stateDigest")).isEqualTo(first.get("stateDigest"));
+      assertThat(status.get("diverged").isNull()).isTrue();
+    }
+    long sum = 0;
+    for (JsonNode count : first.get("valueTimestamp")) {
+      sum += count.asLong();
+    }
+    assertThat(sum).isEqualTo(records);
   }
 
   Replica replica(String name) {
@@ -255,7 +299,7 @@ public final class TestCluster implements AutoCloseable {
 
   HttpResponse<String> send(HttpRequest.Builder request) {
     try {
-      return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
     } catch (java.io.IOException e) {
       throw new java.io.UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -266,7 +310,7 @@ public final class TestCluster implements AutoCloseable {
 
   public void awaitReady() {
     for (String name : running.keySet()) {
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> get(name, "/readyz").statusCode() == 200);
+      await().until(() -> get(name, "/readyz").statusCode() == 200);
     }
   }
 
@@ -286,12 +330,14 @@ public final class TestCluster implements AutoCloseable {
         Replica.listen(
             configuration(name, new HostPort("127.0.0.1", port)),
             ForcedLogFactory.ratis(KEY),
-            providers.apply(name));
+            providers.apply(name),
+            schedulers.apply(name));
     running.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));
   }
 
-  private void start(String name) {
+  /** Starts one that listens, and does not wait for it. */
+  void run(String name) {
     TreeMap<String, HostPort> peers = new TreeMap<>(addresses);
     peers.remove(name);
     sayFailure(name);
@@ -301,6 +347,14 @@ public final class TestCluster implements AutoCloseable {
   @Override
   public void close() {
     links.forEach(TestFrontEnd::close);
-    running.values().forEach(Replica::close);
+    // Closing is mostly waiting for the forced log, so all do it at once.
+    CompletableFuture.allOf(
+            running.values().stream()
+                .map(
+                    replica ->
+                        CompletableFuture.runAsync(
+                            replica::close, task -> new Thread(task).start()))
+                .toArray(CompletableFuture<?>[]::new))
+        .join();
   }
 }

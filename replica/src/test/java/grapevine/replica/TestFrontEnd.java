@@ -36,7 +36,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /** The far end of one link: sends calls to one replica manager and waits for its replies. */
 public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
@@ -59,6 +61,7 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   private volatile LinkMessage.Status status;
   private volatile LinkMessage.Releases releases;
   private volatile boolean isOpen;
+  private volatile int levelWhenOpenForCalls;
 
   TestFrontEnd(HostPort target, ClusterKey key) {
     this(target, key, FeatureLevel.KNOWN);
@@ -75,7 +78,7 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
     dialler = new LinkDialler(tls);
     link = new LinkClient(dialler, "test", target, this);
     link.start();
-    await().atMost(PATIENCE).until(() -> isOpen && status != null);
+    await(() -> isOpen && status != null);
   }
 
   UpdateReply place(CallId callId, Token prev) {
@@ -115,13 +118,11 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
 
   /** Whoever is told BUSY asks again, as front ends do. */
   void awaitDone(List<ReplicaCall> sent) {
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () -> {
-              sent.stream().filter(call -> isRefused(call.call())).forEach(this::sendAgain);
-              return sent.stream().allMatch(call -> isDone(call.call()));
-            });
+    await(
+        () -> {
+          sent.stream().filter(call -> isRefused(call.call())).forEach(this::sendAgain);
+          return sent.stream().allMatch(call -> isDone(call.call()));
+        });
   }
 
   private boolean isRefused(long call) {
@@ -139,7 +140,7 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
 
   public ReplicaReply call(ReplicaCall call) {
     send(call);
-    await().atMost(PATIENCE).until(() -> replies.containsKey(call.call()));
+    await(() -> replies.containsKey(call.call()));
     return replies.get(call.call());
   }
 
@@ -184,8 +185,14 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
    * status.
    */
   LinkMessage.Releases releases() {
-    await().atMost(PATIENCE).until(() -> releases != null);
+    await(() -> releases != null);
     return releases;
+  }
+
+  /** Waits until a real front end would send calls, and returns the level that it knew then. */
+  int awaitFirstLevel() {
+    await(() -> levelWhenOpenForCalls > 0);
+    return levelWhenOpenForCalls;
   }
 
   boolean isOpen() {
@@ -193,25 +200,47 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   }
 
   void awaitStatus(ReplicaStatus expected) {
-    await().atMost(PATIENCE).until(() -> status.status() == expected);
+    await(() -> status.status() == expected);
+  }
+
+  /** Waits for a condition that only this link's messages and its opening or closing can change. */
+  public synchronized void await(BooleanSupplier condition) {
+    long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+    try {
+      while (!condition.getAsBoolean()) {
+        long leftNanos = deadlineNanos - System.nanoTime();
+        if (leftNanos <= 0) {
+          throw new AssertionError("waited in vain; the last status is " + status);
+        }
+        TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
+      }
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
   }
 
   @Override
-  public void opened() {
+  public synchronized void opened() {
     isOpen = true;
+    notifyAll();
   }
 
   @Override
-  public void closed(String reason) {
+  public synchronized void closed(String reason) {
     isOpen = false;
+    notifyAll();
   }
 
   @Override
-  public void received(List<LinkMessage> messages) {
+  public synchronized void received(List<LinkMessage> messages) {
+    notifyAll();
     for (LinkMessage message : messages) {
       if (message instanceof LinkMessage.Reply reply) {
         replies.put(reply.reply().call(), reply.reply());
       } else if (message instanceof LinkMessage.Status newest) {
+        if (levelWhenOpenForCalls == 0 && newest.status() != ReplicaStatus.OFFLINE) {
+          levelWhenOpenForCalls = releases == null ? FeatureLevel.FIRST : releases.agreed();
+        }
         status = newest;
       } else if (message instanceof LinkMessage.Changes changed) {
         changed.keys().forEach(key -> changes.put(key, changed.value()));

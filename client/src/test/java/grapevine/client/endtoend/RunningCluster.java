@@ -68,7 +68,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     this(directory, KEY, replicaCount, frontEndCount, name -> ProviderSettings.OFFLINE);
   }
 
-  /** Starts at once. */
+  /** Starts at once, and waits until every front end can use all replica managers. */
   public RunningCluster(Path directory, int replicaCount, int frontEndCount) throws Exception {
     this(directory, replicaCount, frontEndCount, name -> ProviderSettings.OFFLINE);
   }
@@ -84,6 +84,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
       throws Exception {
     this(() -> directory, KEY, replicaCount, frontEndCount, providers);
     start();
+    awaitConvergence();
   }
 
   /** Opens the data of a cluster that {@code launch.sh} started, with the key in its directory. */

@@ -59,7 +59,8 @@ public final class LevelRise {
         : OptionalInt.empty();
   }
 
-  private int knownToAll(Collection<String> memberNames, long nowMillis) {
+  /** The highest level that all know now; 0 if a member is silent. */
+  public int knownToAll(Collection<String> memberNames, long nowMillis) {
     int all = Integer.MAX_VALUE;
     for (String name : memberNames) {
       Heard heard = members.get(name);

@@ -15,12 +15,20 @@ public interface Scheduler extends AutoCloseable {
     void run() throws InterruptedException;
   }
 
+  /** A job that returns the pause before its next run, or {@link #END}. */
+  interface PacedJob {
+    Duration END = Duration.ofNanos(-1);
+
+    Duration run() throws InterruptedException;
+  }
+
   /** The clock that measures the delays. */
   HostClock clock();
 
   /**
    * Makes an executor that runs one task at a time. A task that blocks delays no other executor.
-   * The caller bounds the number of waiting tasks. Once it is shut down, it drops new tasks.
+   * The caller bounds the number of waiting tasks. Once it is shut down, it drops new tasks and
+   * those that are not due yet.
    */
   ScheduledExecutorService executor(String name);
 
@@ -29,24 +37,47 @@ public interface Scheduler extends AutoCloseable {
    * exception is logged and the job goes on. Shut the returned executor down to end the job early.
    */
   default ScheduledExecutorService repeat(String name, Duration first, Duration pause, Job job) {
-    Runnable run =
-        () -> {
-          try {
-            job.run();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          } catch (RuntimeException e) {
-            LoggerFactory.getLogger(Scheduler.class).error("the job '{}' has failed", name, e);
-          }
-        };
     ScheduledExecutorService executor = executor(name);
-    var unused =
-        executor.scheduleWithFixedDelay(
-            run, first.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+    PacedJob steady =
+        () -> {
+          job.run();
+          return pause;
+        };
+    runAfter(first, executor, name, steady, pause);
     return executor;
+  }
+
+  /** Like {@link #repeat}, but each run chooses the pause. After an exception, it is a second. */
+  default void pace(String name, Duration first, PacedJob job) {
+    runAfter(first, executor(name), name, job, Duration.ofSeconds(1));
   }
 
   /** Drops the waiting tasks, interrupts the running ones, and waits a few seconds for them. */
   @Override
   void close();
+
+  private static void runAfter(
+      Duration delay,
+      ScheduledExecutorService executor,
+      String name,
+      PacedJob job,
+      Duration afterFailure) {
+    Runnable run =
+        () -> {
+          Duration pause = afterFailure;
+          try {
+            pause = job.run();
+          } catch (InterruptedException e) {
+            pause = PacedJob.END;
+          } catch (RuntimeException e) {
+            LoggerFactory.getLogger(Scheduler.class).error("the job '{}' has failed", name, e);
+          }
+          if (pause.equals(PacedJob.END)) {
+            executor.shutdown();
+          } else {
+            runAfter(pause, executor, name, job, afterFailure);
+          }
+        };
+    var unused = executor.schedule(run, delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
 }

@@ -2,10 +2,13 @@ package grapevine.common.time;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The scheduler of a real process: the system's clock, and a daemon thread for each executor. */
@@ -13,6 +16,8 @@ public final class ThreadScheduler implements Scheduler {
   private static final long CLOSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
   private static final ThreadLocal<ScheduledExecutorService> CURRENT = new ThreadLocal<>();
+
+  private static final Logger LOG = LoggerFactory.getLogger(ThreadScheduler.class);
 
   private final String process;
 
@@ -31,7 +36,8 @@ public final class ThreadScheduler implements Scheduler {
 
   @Override
   public synchronized ScheduledExecutorService executor(String name) {
-    var executor = new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
+    var executor = new LoggingExecutor();
+    executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     executor.setRemoveOnCancelPolicy(true);
     executor.setThreadFactory(
         work -> {
@@ -69,12 +75,31 @@ public final class ThreadScheduler implements Scheduler {
       for (ScheduledExecutorService executor : others) {
         // A disk that hangs must not make a stop hang.
         if (!executor.awaitTermination(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-          LoggerFactory.getLogger(Scheduler.class)
-              .warn("a task of {} has not ended and is left behind", process);
+          LOG.warn("a task of {} has not ended and is left behind", process);
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** The JDK keeps what a task throws in its future, where nobody would look. */
+  private static final class LoggingExecutor extends ScheduledThreadPoolExecutor {
+    LoggingExecutor() {
+      super(1, new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    @Override
+    protected void afterExecute(Runnable task, Throwable thrown) {
+      if (task instanceof Future<?> future && future.isDone() && !future.isCancelled()) {
+        try {
+          future.get();
+        } catch (ExecutionException e) {
+          LOG.error("a task has failed", e.getCause());
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+        }
+      }
     }
   }
 }

@@ -194,12 +194,12 @@ public final class VirtualTime implements HostClock {
       return enqueue(task, after(first, unit));
     }
 
-    /** As in the JDK, tasks that run once still run. */
     @Override
     public void shutdown() {
       synchronized (VirtualTime.this) {
         isShutdown = true;
-        tasks.removeIf(task -> task.executor == this && task.periodNanos > 0);
+        tasks.removeIf(
+            task -> task.executor == this && (task.periodNanos > 0 || task.dueNanos > nanos));
       }
     }
 

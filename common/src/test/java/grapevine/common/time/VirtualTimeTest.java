@@ -73,6 +73,21 @@ class VirtualTimeTest {
   }
 
   @Test
+  void a_paced_job_chooses_its_pauses_and_its_end() {
+    scheduler.pace(
+        "job",
+        ofSeconds(1),
+        () -> {
+          note("job");
+          return ran.size() < 3 ? ofSeconds(10L * ran.size()) : Scheduler.PacedJob.END;
+        });
+
+    time.advance(ofSeconds(100));
+
+    assertThat(ran).containsExactly("job 1", "job 11", "job 31");
+  }
+
+  @Test
   void a_failed_task_fails_the_step() {
     scheduler.executor("work").execute(() -> ran.remove(0));
 

@@ -3,8 +3,8 @@ package grapevine.replica.chaos;
 import grapevine.common.link.LinkMessage;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * instructed. The core must cope with this anyway, because links may lose, delay and reorder
  * messages. Thread-safe.
  */
-public final class Chaos implements AutoCloseable {
+public final class Chaos {
   /** How many delayed deliveries may wait at once. Further ones are dropped. */
   static final int LATE_MAX = 1_000;
 
@@ -24,24 +24,18 @@ public final class Chaos implements AutoCloseable {
 
   private final String name;
   private final Optional<Runnable> halt;
-  private final ScheduledThreadPoolExecutor late;
+  private final ScheduledExecutorService late;
+  private final Semaphore latePlaces = new Semaphore(LATE_MAX);
   private final LongAdder dropped = new LongAdder();
   private volatile ChaosOrder order = ChaosOrder.CALM;
 
   /**
    * @param halt ends the process; absent if faults are not allowed here
    */
-  public Chaos(String name, Optional<Runnable> halt) {
+  public Chaos(String name, Optional<Runnable> halt, ScheduledExecutorService late) {
     this.name = name;
     this.halt = halt;
-    this.late =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread thread = new Thread(task, name + "-late");
-              thread.setDaemon(true);
-              return thread;
-            });
+    this.late = late;
   }
 
   public boolean isAllowed() {
@@ -94,18 +88,15 @@ public final class Chaos implements AutoCloseable {
     }
     if (delay == null) {
       next.accept(left);
-    } else if (late.getQueue().size() < LATE_MAX) {
-      later(left, next, delay);
+    } else if (latePlaces.tryAcquire()) {
+      Runnable deliver =
+          () -> {
+            latePlaces.release();
+            next.accept(left);
+          };
+      var unused = late.schedule(deliver, delay, TimeUnit.MILLISECONDS);
     } else {
       dropped.add(left.size());
-    }
-  }
-
-  private void later(List<LinkMessage> messages, Consumer<List<LinkMessage>> next, int millis) {
-    try {
-      var unused = late.schedule(() -> next.accept(messages), millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      dropped.add(messages.size()); // closed: nobody gets them any more
     }
   }
 
@@ -116,10 +107,5 @@ public final class Chaos implements AutoCloseable {
     return now.gossipPaused()
         ? messages.stream().filter(it -> !(it instanceof LinkMessage.PeerGossip)).toList()
         : messages;
-  }
-
-  @Override
-  public void close() {
-    late.shutdownNow();
   }
 }

@@ -176,7 +176,10 @@ public final class HttpEndpoint extends Handler.Abstract {
       case "/internal/link" -> link(request, response, callback);
       case SnapshotEndpoint.PATH -> snapshots.serve(request, response, callback);
       case "/admin/status" -> order(request, response, callback);
-      case "/status" -> answer(200, statusPage.get(), response, callback);
+      case "/status" -> {
+        liveView.watch(); // the live view asks for this page every second
+        answer(200, statusPage.get(), response, callback);
+      }
       case LiveViewEndpoint.STEPS -> liveView.steps(response, callback);
       case PROVIDERS -> answer(200, providersPage.get(), response, callback);
       case ProcessMetrics.PATH ->

@@ -1,6 +1,7 @@
 package grapevine.replica.endpoint;
 
 import grapevine.common.link.LinkMessage;
+import grapevine.common.time.HostClock;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.protocol.Input;
 import grapevine.protocol.Member;
@@ -44,6 +45,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
   private final ReplicaMetrics metrics;
   private final DiskSpace space;
   private final Chaos chaos;
+  private final HostClock clock;
   private volatile boolean isOut;
 
   public LinkTraffic(
@@ -58,7 +60,9 @@ public final class LinkTraffic implements IncomingLink.Listener {
       Resubmission resubmission,
       ReplicaMetrics metrics,
       DiskSpace space,
-      Chaos chaos) {
+      Chaos chaos,
+      HostClock clock) {
+    this.clock = clock;
     this.queue = queue;
     this.covered = covered;
     this.view = view;
@@ -75,10 +79,13 @@ public final class LinkTraffic implements IncomingLink.Listener {
 
   @Override
   public void opened(IncomingLink connection) {
-    connection.send(List.of(status.message()));
+
+    // A front end knows the level before it hears that calls are taken.
+    LinkMessage current = status.message();
     if (connection.level() >= LinkMessage.Releases.LEVEL) {
       connection.send(List.of(releases.message()));
     }
+    connection.send(List.of(current));
   }
 
   /**
@@ -109,6 +116,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
   private void take(IncomingLink connection, List<LinkMessage> messages) {
     boolean isOffline =
         status.board().current() == ReplicaStatus.OFFLINE || resubmission.isPending() || isOut;
+    long nowNanos = clock.nanos();
     boolean isShortOfSpace = space.isShort();
     List<Arrival> arrivals = new ArrayList<>(messages.size());
     List<LinkMessage> replies = new ArrayList<>(0);
@@ -125,7 +133,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
         } else if (isShortOfSpace && !(call.call() instanceof ReplicaCall.QueryCall)) {
           replies.add(refused(call.call(), Outcome.DISK_FULL));
         } else {
-          Arrival arrival = Arrival.call(call.call(), connection);
+          Arrival arrival = Arrival.call(call.call(), connection, nowNanos);
           if (!covered.take(arrival, replies)) {
             arrivals.add(arrival);
           }
@@ -138,9 +146,9 @@ public final class LinkTraffic implements IncomingLink.Listener {
         connection.markPeer();
         peers.heard(gossip.gossip());
         metrics.gossipReceived(gossip.gossip());
-        arrivals.add(Arrival.gossip(gossip.gossip()));
+        arrivals.add(Arrival.gossip(gossip.gossip(), nowNanos));
       } else if (message instanceof LinkMessage.FrontEndReport report) {
-        frontEnds.hear(report, connection.level(), System.nanoTime());
+        frontEnds.hear(report, connection.level(), nowNanos);
         connection.isOf(report.name());
       } else if (message instanceof LinkMessage.Releases told) {
         releases.heard(told);

@@ -116,4 +116,9 @@ public final class LiveViewEndpoint {
       chaos.haltIfKilled();
     }
   }
+
+  /** Somebody looks, so calls are traced for a while. */
+  void watch() {
+    trail.watch();
+  }
 }

@@ -1,6 +1,7 @@
 package grapevine.replica.endpoint;
 
 import grapevine.common.link.LinkMessage;
+import grapevine.common.time.HostClock;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.DiskSpace;
@@ -8,41 +9,39 @@ import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.loop.QueryReaders;
-import grapevine.replica.member.Resubmission;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.status.StatusBoard;
 import grapevine.replica.status.StatusGauge;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.BooleanSupplier;
 
 /**
  * Measures the status and sends it to every connected front end: at once when it changes, otherwise
  * every 200 ms. Has its own thread, so that a disk that hangs shows as OVERLOADED.
  */
-public final class StatusBroadcast implements AutoCloseable {
+public final class StatusBroadcast {
   static final long PUSH_MILLIS = 200;
-  private static final long MEASURE_MILLIS = 100;
+  public static final Duration PAUSE = Duration.ofMillis(100);
   private static final long SIMULATE_MILLIS = 1000;
-  private static final Logger LOG = LoggerFactory.getLogger(StatusBroadcast.class);
 
   private final InputQueue queue;
   private final StatusGauge gauge;
   private final QueryReaders readers;
   private final DiskSpace space;
   private final CoreView view;
-  private final Resubmission resubmission;
+  private final BooleanSupplier isPreparing;
   private final FrontEndDirectory frontEnds;
   private final IncomingLinks connections;
   private final StatusBoard board;
-  private final ScheduledExecutorService scheduler;
+  private final HostClock clock;
   private long tickedMillis;
 
+  /**
+   * @param isPreparing whether it has work to do before it may take calls
+   */
   public StatusBroadcast(
       ReplicaConfiguration configuration,
       InputQueue queue,
@@ -50,15 +49,17 @@ public final class StatusBroadcast implements AutoCloseable {
       QueryReaders readers,
       DiskSpace space,
       CoreView view,
-      Resubmission resubmission,
+      BooleanSupplier isPreparing,
       FrontEndDirectory frontEnds,
-      IncomingLinks connections) {
+      IncomingLinks connections,
+      HostClock clock) {
+    this.clock = clock;
     this.queue = queue;
     this.gauge = gauge;
     this.readers = readers;
     this.space = space;
     this.view = view;
-    this.resubmission = resubmission;
+    this.isPreparing = isPreparing;
     this.frontEnds = frontEnds;
     this.connections = connections;
     // Seeded with the name, so that a lesson can be repeated, and the replica managers do not all
@@ -66,57 +67,33 @@ public final class StatusBroadcast implements AutoCloseable {
     Random random = new Random(configuration.name().hashCode());
     this.board =
         new StatusBoard(configuration.simulatedStatusProbability(), random, status -> push());
-    this.scheduler =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, configuration.name() + "-status");
-              thread.setDaemon(true);
-              return thread;
-            });
+    board.measured(measure(clock.nanos()));
   }
 
   public StatusBoard board() {
     return board;
   }
 
-  public void start() {
-    // Ends only with the scheduler.
-    var unused =
-        scheduler.scheduleWithFixedDelay(
-            this::tick, MEASURE_MILLIS, MEASURE_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  // One task does all, because waking the thread costs more than the work.
-  private void tick() {
-    tickedMillis += MEASURE_MILLIS;
-    try {
-      board.measured(measure(System.nanoTime()));
-      if (tickedMillis % SIMULATE_MILLIS == 0) {
-        board.simulate();
-      }
-      if (tickedMillis % PUSH_MILLIS == 0) {
-        push();
-      }
-    } catch (RuntimeException e) {
-      // An exception would silently end the schedule.
-      LOG.error("the status could not be told", e);
+  // One job does all, because waking a thread costs more than the work.
+  public void tick() {
+    tickedMillis += PAUSE.toMillis();
+    board.measured(measure(clock.nanos()));
+    if (tickedMillis % SIMULATE_MILLIS == 0) {
+      board.simulate();
+    }
+    if (tickedMillis % PUSH_MILLIS == 0) {
+      push();
     }
   }
 
   public LinkMessage message() {
-    return new LinkMessage.Status(
-        board.current(), view.report(), frontEnds.current(System.nanoTime()));
-  }
-
-  @Override
-  public void close() {
-    scheduler.shutdownNow();
+    return new LinkMessage.Status(board.current(), view.report(), frontEnds.current(clock.nanos()));
   }
 
   // Updates wait for the event loop, and queries also wait for the readers. The worst status
   // counts.
   private ReplicaStatus measure(long nowNanos) {
-    if (resubmission.isPending() || !CoreView.isActive(view.report())) {
+    if (isPreparing.getAsBoolean() || !CoreView.isActive(view.report())) {
       return ReplicaStatus.OFFLINE; // It would refuse every call.
     }
     ReplicaStatus ofLoop = gauge.measure(nowNanos, queue.oldestWaitNanos());
@@ -128,6 +105,6 @@ public final class StatusBroadcast implements AutoCloseable {
   }
 
   private void push() {
-    connections.sendToFrontEnds(message());
+    connections.sendStatus(message());
   }
 }

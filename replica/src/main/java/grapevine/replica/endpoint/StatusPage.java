@@ -125,7 +125,7 @@ public record StatusPage(
         peers.stream().map(StatusPage::entry).toList(),
         executed(report.valueTimestamp()),
         metrics.answered(),
-        metrics.times().p95Micros(System.nanoTime()),
+        metrics.p95Micros(),
         links.calls(),
         view.held().stream().map(StatusPage::entry).toList(),
         chaos.isAllowed() ? chaos.order() : null,

@@ -4,6 +4,8 @@ import grapevine.common.HostPort;
 import grapevine.common.codec.MalformedMessageException;
 import grapevine.common.codec.WireCodec;
 import grapevine.common.link.LinkMessage;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.database.DiskRoom;
 import grapevine.protocol.ForcedCommand;
 import grapevine.protocol.Input;
@@ -11,7 +13,6 @@ import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.ReplicaReport;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.DiskSpace;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.PeerLinks;
@@ -25,6 +26,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -58,6 +61,8 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
   private final InputQueue queue;
   private final ReplicaMetrics metrics;
   private final DiskSpace space;
+  private final HostClock clock;
+  private final ScheduledExecutorService opener;
   private final Consumer<ReplicaFailure> onFailure;
   private volatile ForcedLog log;
   private volatile boolean isMajorityThere;
@@ -65,7 +70,7 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
   private volatile boolean isFailed;
   private volatile List<MemberId> founders = List.of();
   private List<MemberId> voters = List.of();
-  private Thread opening;
+  private boolean isOpeningBegun;
   private long applied;
   private boolean isWaitingForRoom;
   private boolean isClosed;
@@ -83,7 +88,10 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
       InputQueue queue,
       ReplicaMetrics metrics,
       DiskSpace space,
+      Scheduler scheduler,
       Consumer<ReplicaFailure> onFailure) {
+    this.clock = scheduler.clock();
+    this.opener = scheduler.executor("forced-open");
     this.directory = data.resolve(DIRECTORY);
     this.factory = factory;
     this.me = me;
@@ -114,18 +122,13 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
       if (forcedIndex > applied) {
         log.applied(forcedIndex);
       }
-    } else if (opening == null && !isClosed && mayOpen(report, knowsAllFounders)) {
+    } else if (!isOpeningBegun && !isClosed && mayOpen(report, knowsAllFounders)) {
       List<MemberId> founders = isFounder(report) ? foundersOf(report) : List.of();
       applied = forcedIndex;
-      inBackground(() -> open(founders));
+      isOpeningBegun = true;
+      opener.execute(() -> open(founders));
     }
     applied = Math.max(applied, forcedIndex);
-  }
-
-  private void inBackground(Runnable work) {
-    opening = new Thread(work, me.name() + "-forced-open");
-    opening.setDaemon(true);
-    opening.start();
   }
 
   // A member killed during its own removal must still agree to the removal.
@@ -233,7 +236,7 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
    */
   public void awaitAbandoned(Duration max) throws InterruptedException {
     synchronized (this) {
-      if (opening != null && isMeOut()) {
+      if (isOpeningBegun && isMeOut()) {
         await(LED_MAX, () -> wasMajorityThere);
       }
       await(max, () -> !isMajorityThere);
@@ -242,10 +245,10 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
 
   private synchronized void await(Duration max, BooleanSupplier condition)
       throws InterruptedException {
-    long deadlineNanos = System.nanoTime() + max.toNanos();
+    long deadlineNanos = clock.nanos() + max.toNanos();
     for (long left = max.toNanos();
         !condition.getAsBoolean() && !isClosed && left > 0;
-        left = deadlineNanos - System.nanoTime()) {
+        left = deadlineNanos - clock.nanos()) {
       wait(left / 1_000_000 + 1);
     }
   }
@@ -256,7 +259,7 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
       ForcedCommand command = WireCodec.decodeForcedCommand(bytes);
       metrics.committed(command);
       // Never refused: see Arrival.
-      var unused = queue.offer(Arrival.of(new Input.Committed(index, command), bytes.length));
+      queue.add(new Input.Committed(index, command), bytes.length);
     } catch (MalformedMessageException e) {
       fail(
           ExitCode.FAILED,
@@ -273,7 +276,7 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
       notifyAll();
     }
     LOG.info("forced updates {}", isThere ? "can be decided" : "wait: there is no majority");
-    var unused = queue.offer(Arrival.of(new Input.Majority(isThere), 0));
+    queue.add(new Input.Majority(isThere), 0);
   }
 
   @Override
@@ -298,7 +301,7 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
               "no room for the log of forced updates: they wait until there is ({})",
               cause.getMessage());
           majority(false);
-          inBackground(this::openAgain);
+          opener.execute(this::openAgain);
         }
       }
       return;
@@ -313,23 +316,13 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
                 + cause.getMessage()
                 + "; check the disk and restart",
             cause);
-    inBackground(() -> failUnlessOut(failure));
+    failUnlessOut(failure);
   }
 
   // The library also closes the log of a removed member, and does not distinguish that from a
   // failure. So wait: a removed member must end because of its removal instead.
   private void failUnlessOut(ReplicaFailure failure) {
-    try {
-      await(OUT_MAX, this::isMeOut);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    fail(failure);
-  }
-
-  private synchronized boolean isClosedWithin(Duration max) throws InterruptedException {
-    await(max, () -> isClosed);
-    return isClosed;
+    var unused = opener.schedule(() -> fail(failure), OUT_MAX.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   // Never call this within the lock: the event loop would wait for the disk.
@@ -340,24 +333,21 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
   private void openAgain() {
     ForcedLog failed = log;
     log = null;
-    try {
-      if (failed != null) {
-        failed.close();
-      }
-      while (isRoomMissing() && !isClosedWithin(LOOK)) {
-        LOG.debug("still no room for the log of forced updates");
-      }
-      synchronized (this) {
-        isWaitingForRoom = false;
-        if (isClosed) {
-          return;
-        }
-      }
-      LOG.info("there is room for the log of forced updates again");
-      open(founders);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (failed != null) {
+      failed.close();
     }
+    if (isRoomMissing()) {
+      var unused = opener.schedule(this::openAgain, LOOK.toNanos(), TimeUnit.NANOSECONDS);
+      return;
+    }
+    synchronized (this) {
+      isWaitingForRoom = false;
+      if (isClosed) {
+        return;
+      }
+    }
+    LOG.info("there is room for the log of forced updates again");
+    open(founders);
   }
 
   private void fail(ExitCode code, String message, Throwable cause) {
@@ -381,19 +371,19 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
 
   @Override
   public void close() {
-    Thread unfinished;
+
     ForcedLog open;
     synchronized (this) {
       isClosed = true;
-      unfinished = opening;
+
       open = log;
       notifyAll();
     }
     if (open != null) {
       open.close();
     }
-    if (unfinished != null) {
-      Stopping.await(unfinished);
-    }
+    // An interrupt would leave the library half open.
+    opener.shutdown();
+    Stopping.await(opener);
   }
 }

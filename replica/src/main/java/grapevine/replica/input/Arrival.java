@@ -6,7 +6,6 @@ import grapevine.protocol.Input;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import grapevine.protocol.ReplicaCall;
-import grapevine.protocol.Update;
 
 /**
  * An input that waits for the event loop.
@@ -20,23 +19,10 @@ public record Arrival(Input input, Caller caller, int bytes, long sinceNanos) {
   public static final long TICK_NANOS = 10_000_000;
 
   private static final int FIXED_BYTES = 256;
-  private static final int PROPOSAL_TICKS = 100;
 
-  Arrival(Input input, Caller caller, int bytes) {
-    this(input, caller, bytes, System.nanoTime());
-  }
-
-  public static Arrival call(ReplicaCall call, Caller caller) {
-    return new Arrival(new Input.Call(call), caller, FIXED_BYTES + payload(call).length());
-  }
-
-  /**
-   * A forced update that this replica manager proposes by itself. Nobody gets the answer, because
-   * the state shows the outcome.
-   */
-  public static Arrival proposal(Update update) {
-    long call = update.callId().low();
-    return call(new ReplicaCall.ForcedCall(call, update, PROPOSAL_TICKS), replies -> {});
+  public static Arrival call(ReplicaCall call, Caller caller, long nowNanos) {
+    return new Arrival(
+        new Input.Call(call), caller, FIXED_BYTES + payload(call).length(), nowNanos);
   }
 
   private static Payload payload(ReplicaCall call) {
@@ -48,14 +34,14 @@ public record Arrival(Input input, Caller caller, int bytes, long sinceNanos) {
         : ((ReplicaCall.ForcedCall) call).update().operation();
   }
 
-  public static Arrival gossip(Gossip gossip) {
+  public static Arrival gossip(Gossip gossip, long nowNanos) {
     int bytes = FIXED_BYTES;
     for (GossipRecord record : gossip.records()) {
       bytes +=
           FIXED_BYTES
               + (record instanceof LogRecord whole ? whole.update().operation().length() : 0);
     }
-    return new Arrival(new Input.Received(gossip), null, bytes);
+    return new Arrival(new Input.Received(gossip), null, bytes, nowNanos);
   }
 
   /** Whether a client waits for the answer. Gossip goes first, because held calls wait for it. */
@@ -72,12 +58,8 @@ public record Arrival(Input input, Caller caller, int bytes, long sinceNanos) {
     return sinceNanos + call().deadlineTicks() * TICK_NANOS;
   }
 
-  public static Arrival link(String peer, boolean isUp) {
-    return of(new Input.Link(peer, isUp), 0);
-  }
-
-  public static Arrival of(Input input, int bytes) {
-    return new Arrival(input, null, FIXED_BYTES + bytes);
+  static Arrival of(Input input, int bytes, long nowNanos) {
+    return new Arrival(input, null, FIXED_BYTES + bytes, nowNanos);
   }
 
   /**

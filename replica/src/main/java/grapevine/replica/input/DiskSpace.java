@@ -5,19 +5,17 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks whether the disk has room for new updates, once a second on its own thread. It reports a
- * shortage before the disk is full. Gossip brings updates that others have already acknowledged, so
- * it must find room long after clients' updates are refused. Thread-safe.
+ * Checks whether the disk has room for new updates. It reports a shortage before the disk is full.
+ * Gossip brings updates that others have already acknowledged, so it must find room long after
+ * clients' updates are refused. Thread-safe.
  */
-public final class DiskSpace implements AutoCloseable {
-  private static final long LOOK_MILLIS = 1_000;
+public final class DiskSpace {
+  public static final Duration PAUSE = Duration.ofSeconds(1);
   private static final long MEBIBYTE = 1 << 20;
   private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
 
@@ -29,7 +27,6 @@ public final class DiskSpace implements AutoCloseable {
   private final String where;
   private final long reserveBytes;
   private final Usable usable;
-  private final ScheduledExecutorService scheduler;
   private volatile boolean isBelowReserve;
   private volatile boolean isFull;
 
@@ -37,37 +34,21 @@ public final class DiskSpace implements AutoCloseable {
    * @param reserveBytes the disk is short of space below this; if 0, only when a commit finds it
    *     full
    */
-  public DiskSpace(String name, String where, long reserveBytes, Usable usable) {
+  public DiskSpace(String where, long reserveBytes, Usable usable) {
     this.where = where;
     this.reserveBytes = reserveBytes;
     this.usable = usable;
-    this.scheduler =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, name + "-disk-space");
-              thread.setDaemon(true);
-              return thread;
-            });
   }
 
   public static DiskSpace of(ReplicaConfiguration configuration) {
     Path directory = configuration.data();
     return new DiskSpace(
-        configuration.name(),
         directory.toString(),
         configuration.diskReserveBytes(),
         () -> {
           FileStore store = Files.getFileStore(directory);
           return store.getUsableSpace();
         });
-  }
-
-  public void start() {
-    if (reserveBytes > 0) {
-      // Ends only with the scheduler.
-      var unused =
-          scheduler.scheduleWithFixedDelay(this::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    }
   }
 
   /** Whether new updates are to be refused. */
@@ -83,7 +64,7 @@ public final class DiskSpace implements AutoCloseable {
   /**
    * Checks once. If the free space is unknown, it counts as enough: a commit will notice otherwise.
    */
-  void look() {
+  public void look() {
     long bytes;
     try {
       bytes = usable.bytes();
@@ -105,10 +86,5 @@ public final class DiskSpace implements AutoCloseable {
       LOG.info("there is room in {} again: updates are taken", where);
     }
     isBelowReserve = isBelow;
-  }
-
-  @Override
-  public void close() {
-    scheduler.shutdownNow();
   }
 }

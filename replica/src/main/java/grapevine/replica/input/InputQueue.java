@@ -1,5 +1,9 @@
 package grapevine.replica.input;
 
+import grapevine.common.time.HostClock;
+import grapevine.protocol.Input;
+import grapevine.protocol.ReplicaCall;
+import grapevine.protocol.Update;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +21,18 @@ public final class InputQueue {
    */
   public static final long CALL_WAIT_NANOS_MAX = 500_000_000;
 
+  private static final int PROPOSAL_TICKS = 100;
+
   private final int entriesMax;
   private final long bytesMax;
+  private final HostClock clock;
   private final ArrayDeque<Arrival> first = new ArrayDeque<>();
   private final ArrayDeque<Arrival> calls = new ArrayDeque<>();
   private long bytes;
   private boolean isWoken;
 
-  public InputQueue(int entriesMax, long bytesMax) {
+  public InputQueue(int entriesMax, long bytesMax, HostClock clock) {
+    this.clock = clock;
     this.entriesMax = entriesMax;
     this.bytesMax = bytesMax;
   }
@@ -35,6 +43,24 @@ public final class InputQueue {
    */
   public boolean offer(Arrival arrival) {
     return offerAll(List.of(arrival)).isEmpty();
+  }
+
+  /** The same for a call that arrives now. */
+  boolean offer(ReplicaCall call, Caller caller) {
+    return offer(Arrival.call(call, caller, clock.nanos()));
+  }
+
+  /** Adds an input that is no call. A full queue drops it only if its sender repeats it. */
+  public void add(Input input, int bytes) {
+    offer(Arrival.of(input, bytes, clock.nanos()));
+  }
+
+  /**
+   * Adds a forced update that this replica manager proposes by itself. It may be lost. Nobody gets
+   * the answer, because the state shows the outcome.
+   */
+  public void propose(Update update) {
+    offer(new ReplicaCall.ForcedCall(update.callId().low(), update, PROPOSAL_TICKS), replies -> {});
   }
 
   /**
@@ -83,7 +109,7 @@ public final class InputQueue {
   public synchronized long takeInto(List<Arrival> target, int max, long deadlineNanos)
       throws InterruptedException {
     while (size() == 0 && !isWoken) {
-      long leftNanos = deadlineNanos - System.nanoTime();
+      long leftNanos = deadlineNanos - clock.nanos();
       if (leftNanos <= 0) {
         break;
       }
@@ -111,7 +137,7 @@ public final class InputQueue {
     return first.size() + calls.size();
   }
 
-  private static long waitNanos(Arrival oldest) {
-    return oldest == null ? 0 : System.nanoTime() - oldest.sinceNanos();
+  private long waitNanos(Arrival oldest) {
+    return oldest == null ? 0 : clock.nanos() - oldest.sinceNanos();
   }
 }

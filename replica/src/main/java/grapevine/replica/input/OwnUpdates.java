@@ -31,24 +31,35 @@ public final class OwnUpdates implements Caller {
    * Waits until the update is on the disk. Empty if it was refused, or if the outcome is unknown.
    */
   public Optional<UpdateReply> make(Update update) throws InterruptedException {
+    return submit(update).filter(OwnUpdates::isDone);
+  }
+
+  /** Waits for the reply, which may be a refusal. Empty if the outcome is unknown. */
+  public Optional<UpdateReply> submit(Update update) throws InterruptedException {
     return call(new ReplicaCall.UpdateCall(++calls, update, DEADLINE_TICKS))
         .map(UpdateReply.class::cast);
   }
 
   /** Waits until the forced update is decided. False if it was not, or if that is unknown. */
   public boolean force(Update update) throws InterruptedException {
-    return call(new ReplicaCall.ForcedCall(++calls, update, DEADLINE_TICKS)).isPresent();
+    return call(new ReplicaCall.ForcedCall(++calls, update, DEADLINE_TICKS))
+        .filter(OwnUpdates::isDone)
+        .isPresent();
+  }
+
+  private static boolean isDone(ReplicaReply reply) {
+    return reply.outcome() == Outcome.DONE;
   }
 
   private Optional<ReplicaReply> call(ReplicaCall call) throws InterruptedException {
-    if (!queue.offer(Arrival.call(call, this))) {
+    if (!queue.offer(call, this)) {
       return Optional.empty();
     }
     ReplicaReply reply = replies.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
     while (reply != null && reply.call() != call.call()) {
       reply = replies.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
     }
-    return Optional.ofNullable(reply).filter(done -> done.outcome() == Outcome.DONE);
+    return Optional.ofNullable(reply);
   }
 
   @Override

@@ -39,6 +39,7 @@ public final class IncomingLink
   private final Optional<ProcessIdentity> identity;
   private volatile Session session;
   private volatile LinkSender sender;
+  private volatile boolean isGreeted;
   private volatile boolean isPeer;
   private volatile boolean isWatching;
   private volatile String frontEnd = "";
@@ -62,6 +63,7 @@ public final class IncomingLink
     sender = new LinkSender(opened, owner.counters(), WAITING_BYTES_MAX, this);
     if (owner.admit(this)) {
       listener.opened(this);
+      isGreeted = true;
     } else {
       close(StatusCode.TRY_AGAIN_LATER, "no room for this link");
     }
@@ -110,6 +112,11 @@ public final class IncomingLink
   /** Whether gossip has arrived on this link. Peers get no status. */
   boolean isPeer() {
     return isPeer;
+  }
+
+  /** Whether the listener has sent its first messages. */
+  boolean isGreeted() {
+    return isGreeted;
   }
 
   public void markPeer() {

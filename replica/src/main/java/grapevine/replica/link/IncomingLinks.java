@@ -3,7 +3,6 @@ package grapevine.replica.link;
 import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.release.ClusterLevel;
-import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.eclipse.jetty.websocket.api.StatusCode;
 
 /**
@@ -78,14 +78,19 @@ public final class IncomingLinks {
     }
   }
 
-  public void sendToFrontEnds(LinkMessage message) {
-    sendToFrontEnds(message, FeatureLevel.FIRST);
+  /** A new link gets no status before its first messages, which tell the feature level. */
+  public void sendStatus(LinkMessage status) {
+    sendToFrontEnds(status, IncomingLink::isGreeted);
   }
 
-  /** Sends the message only to front ends that know this feature level. */
-  public void sendToFrontEnds(LinkMessage message, int level) {
+  /** Only to front ends that can read this message. */
+  public void sendReleases(LinkMessage.Releases releases) {
+    sendToFrontEnds(releases, connection -> connection.level() >= LinkMessage.Releases.LEVEL);
+  }
+
+  private void sendToFrontEnds(LinkMessage message, Predicate<IncomingLink> isMeant) {
     for (IncomingLink connection : open) {
-      if (!connection.isPeer() && connection.level() >= level) {
+      if (!connection.isPeer() && isMeant.test(connection)) {
         connection.send(List.of(message));
       }
     }

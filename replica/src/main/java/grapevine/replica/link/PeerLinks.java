@@ -5,6 +5,7 @@ import grapevine.common.link.LinkClient;
 import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkDialler;
 import grapevine.common.link.LinkMessage;
+import grapevine.common.time.HostClock;
 import grapevine.common.tls.ClusterTls;
 import grapevine.protocol.Gossip;
 import grapevine.protocol.Member;
@@ -59,6 +60,7 @@ public final class PeerLinks implements AutoCloseable {
   private final ClusterTls tls;
   private final BiConsumer<String, Boolean> onLink;
   private final Chaos chaos;
+  private final HostClock clock;
   // follow() replaces the whole map, because many threads read it and it rarely changes.
   private volatile TreeMap<String, Peer> peers = new TreeMap<>();
   private Consumer<String> onNew = name -> {};
@@ -76,7 +78,9 @@ public final class PeerLinks implements AutoCloseable {
       Map<String, HostPort> configured,
       List<Member> members,
       BiConsumer<String, Boolean> onLink,
-      Chaos chaos) {
+      Chaos chaos,
+      HostClock clock) {
+    this.clock = clock;
     this.tls = tls;
     this.dialler = new LinkDialler(tls);
     this.wanted = new PeerTargets(tls.me().name(), configured);
@@ -107,7 +111,7 @@ public final class PeerLinks implements AutoCloseable {
               Peer peer = peers.get(name);
               if (peer == null || !peer.target.equals(target)) {
                 tls.expect(target, name);
-                peer = new Peer(dialler, name, target, onLink);
+                peer = new Peer(name, target);
                 added.add(peer);
               }
               kept.put(name, peer);
@@ -153,7 +157,7 @@ public final class PeerLinks implements AutoCloseable {
   public void heard(Gossip gossip) {
     Peer peer = peers.get(gossip.sender().name());
     if (peer != null) {
-      peer.heardNanos = System.nanoTime();
+      peer.heardNanos = clock.nanos();
       peer.heard = withoutRecords(gossip);
       peer.gossipHeard.increment();
       peer.recordsHeard.add(gossip.records().size());
@@ -222,10 +226,9 @@ public final class PeerLinks implements AutoCloseable {
     dialler.close();
   }
 
-  private static final class Peer implements LinkClient.Listener {
+  private final class Peer implements LinkClient.Listener {
     private final String name;
     private final HostPort target;
-    private final BiConsumer<String, Boolean> onLink;
     private final LinkClient link;
     private final LongAdder gossipSent = new LongAdder();
     private final LongAdder recordsSent = new LongAdder();
@@ -236,15 +239,14 @@ public final class PeerLinks implements AutoCloseable {
     private volatile Gossip heard;
     private volatile long heardNanos;
 
-    Peer(LinkDialler dialler, String name, HostPort target, BiConsumer<String, Boolean> onLink) {
+    Peer(String name, HostPort target) {
       this.name = name;
       this.target = target;
-      this.onLink = onLink;
       this.link = new LinkClient(dialler, name, target, this);
     }
 
     PeerState state() {
-      long millis = heard != null ? (System.nanoTime() - heardNanos) / 1_000_000 : -1;
+      long millis = heard != null ? (clock.nanos() - heardNanos) / 1_000_000 : -1;
       return new PeerState(
           name,
           "http://" + target,

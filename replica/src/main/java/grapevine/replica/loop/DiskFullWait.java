@@ -1,6 +1,7 @@
 package grapevine.replica.loop;
 
 import grapevine.common.link.LinkMessage;
+import grapevine.common.time.HostClock;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.Input;
 import grapevine.protocol.Outcome;
@@ -37,6 +38,7 @@ final class DiskFullWait {
   private final DiskSpace space;
   private final QueryReaders readers;
   private final ReplicaMetrics metrics;
+  private final HostClock clock;
   // The links that changed while the disk was full, and whether each is up now.
   private final TreeMap<String, Boolean> links = new TreeMap<>();
   // Inputs that nobody repeats, such as commands of the forced log.
@@ -48,7 +50,9 @@ final class DiskFullWait {
       Supplier<VectorTimestamp> committedValue,
       DiskSpace space,
       QueryReaders readers,
-      ReplicaMetrics metrics) {
+      ReplicaMetrics metrics,
+      HostClock clock) {
+    this.clock = clock;
     this.committedValue = committedValue;
     this.space = space;
     this.readers = readers;
@@ -65,7 +69,7 @@ final class DiskFullWait {
           "the disk is full: updates are refused and queries still answered; nothing is lost. Free"
               + " some space, and this replica manager continues by itself ({})",
           e.getMessage());
-      sinceNanos = System.nanoTime();
+      sinceNanos = clock.nanos();
       isOn = true;
       space.full(true);
     }
@@ -73,7 +77,7 @@ final class DiskFullWait {
 
   void commitSucceeded() {
     if (isOn) {
-      long seconds = (System.nanoTime() - sinceNanos) / 1_000_000_000;
+      long seconds = (clock.nanos() - sinceNanos) / 1_000_000_000;
       LOG.info("the disk has room again after {} s: updates are accepted", seconds);
       isOn = false;
       space.full(false);

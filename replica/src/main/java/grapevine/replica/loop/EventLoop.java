@@ -2,6 +2,7 @@ package grapevine.replica.loop;
 
 import grapevine.common.TurnPace;
 import grapevine.common.link.LinkMessage;
+import grapevine.common.time.HostClock;
 import grapevine.database.DamagedRecordException;
 import grapevine.database.DatabaseRefusedException;
 import grapevine.database.ReplicaDatabase;
@@ -75,6 +76,7 @@ public final class EventLoop implements AutoCloseable {
   private final DiskFullWait diskFull;
   private final Consumer<ReplicaFailure> onFailure;
   private final Thread thread;
+  private final HostClock clock;
   private final CallTable calls = new CallTable();
   private final CallTrail trail;
   private long forcedIndex;
@@ -98,7 +100,9 @@ public final class EventLoop implements AutoCloseable {
       Targets targets,
       Instruments instruments,
       DiskSpace space,
+      HostClock clock,
       Consumer<ReplicaFailure> onFailure) {
+    this.clock = clock;
     this.core = core;
     this.database = database;
     this.groupCommit = new GroupCommit(instruments.trail.watch(database));
@@ -110,7 +114,7 @@ public final class EventLoop implements AutoCloseable {
     this.forced = targets.forced;
     this.readers = targets.readers;
     this.metrics = instruments.metrics;
-    this.diskFull = new DiskFullWait(database::committedValue, space, readers, metrics);
+    this.diskFull = new DiskFullWait(database::committedValue, space, readers, metrics, clock);
     this.trail = instruments.trail;
     this.onFailure = onFailure;
     this.thread = new Thread(this::run, name + "-loop");
@@ -160,13 +164,13 @@ public final class EventLoop implements AutoCloseable {
 
   private void runLoop() throws InterruptedException {
     List<Arrival> batch = new ArrayList<>(BATCH_MAX);
-    long nextTickNanos = System.nanoTime() + Arrival.TICK_NANOS;
-    long nextReportNanos = System.nanoTime();
+    long nextTickNanos = clock.nanos() + Arrival.TICK_NANOS;
+    long nextReportNanos = clock.nanos();
     TurnPace pace = new TurnPace();
     while (!isStopping) {
       if (diskFull.isOn()) {
         awaitRoom(batch);
-        nextTickNanos = System.nanoTime() + Arrival.TICK_NANOS;
+        nextTickNanos = clock.nanos() + Arrival.TICK_NANOS;
         continue;
       }
       pace.await();
@@ -174,7 +178,7 @@ public final class EventLoop implements AutoCloseable {
       long waitedNanos = queue.takeInto(batch, BATCH_MAX, nextTickNanos + quietNanos());
       nextTickNanos = passQuietTicks(nextTickNanos);
       if (!batch.isEmpty()) {
-        gauge.record(System.nanoTime(), waitedNanos);
+        gauge.record(clock.nanos(), waitedNanos);
         metrics.taken(batch.size(), waitedNanos);
       }
       pace.begin(batch.size());
@@ -187,12 +191,12 @@ public final class EventLoop implements AutoCloseable {
         database.rewriteLog(core.log());
       }
       commitAndSend();
-      boolean isDue = System.nanoTime() - nextReportNanos >= 0;
+      boolean isDue = clock.nanos() - nextReportNanos >= 0;
       isPublished = !diskFull.isOn() && (isDue || core.forcedIndex() != forcedIndex);
       if (isPublished) {
         publish();
         trail.answer(core);
-        nextReportNanos = System.nanoTime() + REPORT_NANOS;
+        nextReportNanos = clock.nanos() + REPORT_NANOS;
       }
     }
   }
@@ -209,8 +213,8 @@ public final class EventLoop implements AutoCloseable {
 
   /** Waits for the next try of the commit, and makes it. */
   private void awaitRoom(List<Arrival> batch) throws InterruptedException {
-    long retryNanos = System.nanoTime() + DiskFullWait.RETRY_NANOS;
-    while (!isStopping && System.nanoTime() - retryNanos < 0) {
+    long retryNanos = clock.nanos() + DiskFullWait.RETRY_NANOS;
+    while (!isStopping && clock.nanos() - retryNanos < 0) {
       batch.clear();
       queue.takeInto(batch, BATCH_MAX, retryNanos);
       diskFull.take(batch);
@@ -228,14 +232,14 @@ public final class EventLoop implements AutoCloseable {
 
   /** Lets the ticks pass that have had no effect since the last turn. */
   private long passQuietTicks(long dueNanos) {
-    long missed = Math.max(0, (System.nanoTime() - dueNanos) / Arrival.TICK_NANOS);
+    long missed = Math.max(0, (clock.nanos() - dueNanos) / Arrival.TICK_NANOS);
     int quiet = (int) Math.min(missed, core.quietTicks());
     core.pass(quiet);
     return dueNanos + quiet * Arrival.TICK_NANOS;
   }
 
   private long tick(long dueNanos) {
-    long nowNanos = System.nanoTime();
+    long nowNanos = clock.nanos();
     long nextNanos = dueNanos;
     for (int ticks = 0; ticks < TICKS_AT_ONCE_MAX && nowNanos - nextNanos >= 0; ticks++) {
       collect(core.step(new Input.Tick()));
@@ -245,7 +249,7 @@ public final class EventLoop implements AutoCloseable {
   }
 
   private void take(Arrival arrival) {
-    long nowNanos = System.nanoTime();
+    long nowNanos = clock.nanos();
     trail.taken(arrival);
     if (!arrival.isCall()) {
       collect(core.step(arrival.input()));

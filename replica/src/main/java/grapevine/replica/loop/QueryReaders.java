@@ -1,6 +1,7 @@
 package grapevine.replica.loop;
 
 import grapevine.common.link.LinkMessage;
+import grapevine.common.time.HostClock;
 import grapevine.database.DamagedRecordException;
 import grapevine.database.QueryReader;
 import grapevine.ordering.answer.QueryResult;
@@ -43,13 +44,16 @@ public final class QueryReaders implements AutoCloseable {
 
   private final ArrayBlockingQueue<Waiting> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
   private final ReplicaMetrics metrics;
+  private final HostClock clock;
   private final List<QueryReader> readers = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final StatusGauge gauge = new StatusGauge();
   private volatile Consumer<DamagedRecordException> onDamage = damage -> {};
   private volatile boolean isStopping;
 
-  public QueryReaders(String name, Supplier<QueryReader> opener, ReplicaMetrics metrics) {
+  public QueryReaders(
+      String name, Supplier<QueryReader> opener, ReplicaMetrics metrics, HostClock clock) {
+    this.clock = clock;
     this.metrics = metrics;
     for (int i = 1; i <= READERS; i++) {
       QueryReader reader = opener.get();
@@ -71,7 +75,7 @@ public final class QueryReaders implements AutoCloseable {
 
   /** Returns false if too many queries wait, or the oldest has waited too long. */
   boolean offer(CallTable.Origin origin, Payload query) {
-    long nowNanos = System.nanoTime();
+    long nowNanos = clock.nanos();
     return oldestWaitNanos(nowNanos) <= InputQueue.CALL_WAIT_NANOS_MAX
         && waiting.offer(new Waiting(origin, query, nowNanos));
   }
@@ -123,7 +127,7 @@ public final class QueryReaders implements AutoCloseable {
         if (first == null) {
           pauseNanos = readAhead(reader);
         } else {
-          long nowNanos = System.nanoTime();
+          long nowNanos = clock.nanos();
           gauge.record(nowNanos, nowNanos - first.sinceNanos);
           metrics.queriesTaken(nowNanos - first.sinceNanos);
           batch.add(first);
@@ -140,11 +144,11 @@ public final class QueryReaders implements AutoCloseable {
    * Returns how long to pause. That is longer than the reading took, because after a start
    * everything else on the machine is busy as well.
    */
-  private static long readAhead(QueryReader reader) {
-    long beganNanos = System.nanoTime();
+  private long readAhead(QueryReader reader) {
+    long beganNanos = clock.nanos();
     try {
       if (reader.readAhead()) {
-        return PAUSES * (System.nanoTime() - beganNanos);
+        return PAUSES * (clock.nanos() - beganNanos);
       }
     } catch (RuntimeException e) {
       // Whoever asks for the restaurant finds the damage, and has it repaired.
@@ -180,7 +184,7 @@ public final class QueryReaders implements AutoCloseable {
 
   private QueryReply answer(QueryReader reader, Waiting query) {
     long call = query.origin.call();
-    if (query.origin.deadlineNanos() - System.nanoTime() <= 0) {
+    if (query.origin.deadlineNanos() - clock.nanos() <= 0) {
       metrics.countLate();
       return QueryReply.refused(call, Outcome.BUSY, 0);
     }

@@ -1,6 +1,7 @@
 package grapevine.replica.member;
 
 import grapevine.common.HostPort;
+import grapevine.common.time.Scheduler;
 import grapevine.common.tls.ClusterTls;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
@@ -10,11 +11,9 @@ import grapevine.replica.link.PeerLinks;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,16 +23,15 @@ import org.slf4j.LoggerFactory;
  * member that was retired or that they never agreed on. They tell a retired one so, but cannot if
  * they do not know its current address. Asks only until a peer has been heard since the start.
  */
-public final class FenceWatch implements AutoCloseable {
-  private static final long FIRST_MILLIS = 1_500;
-  private static final long PERIOD_MILLIS = 3_000;
+public final class FenceWatch {
+  public static final Duration FIRST = Duration.ofMillis(1_500);
+  private static final Duration PAUSE = Duration.ofSeconds(3);
   private static final Logger LOG = LoggerFactory.getLogger(FenceWatch.class);
 
   private final CoreView view;
   private final PeerLinks peers;
   private final MemberClient client;
   private final Consumer<ReplicaFailure> onFailure;
-  private final ScheduledExecutorService scheduler;
 
   public FenceWatch(
       ClusterTls tls, CoreView view, PeerLinks peers, Consumer<ReplicaFailure> onFailure) {
@@ -41,39 +39,25 @@ public final class FenceWatch implements AutoCloseable {
     this.peers = peers;
     this.client = new MemberClient(tls);
     this.onFailure = onFailure;
-    this.scheduler =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, tls.me().name() + "-fence-watch");
-              thread.setDaemon(true);
-              return thread;
-            });
   }
 
-  public void start() {
-    // Ends with the scheduler.
-    var unused =
-        scheduler.scheduleWithFixedDelay(
-            this::look, FIRST_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  private void look() {
+  /** Returns the pause before the next call. */
+  public Duration look() {
     if (peers.states().stream().anyMatch(peer -> peer.lastHeardMillis() >= 0)) {
-      scheduler.shutdown();
-      return;
+      return Scheduler.PacedJob.END;
     }
     for (Map.Entry<String, HostPort> peer : peers.targets().entrySet()) {
       try {
         Optional<ReplicaFailure> failure = judge(view.report(), client.members(peer.getValue()));
         if (failure.isPresent()) {
           onFailure.accept(failure.get());
-          scheduler.shutdown();
-          return;
+          return Scheduler.PacedJob.END;
         }
       } catch (IOException e) {
         LOG.debug("{} cannot be asked about the members: {}", peer.getKey(), e.toString());
       }
     }
+    return PAUSE;
   }
 
   public static Optional<ReplicaFailure> judge(ReplicaReport report, MembersPage page) {
@@ -105,10 +89,5 @@ public final class FenceWatch implements AutoCloseable {
               null));
     }
     return Optional.empty();
-  }
-
-  @Override
-  public void close() {
-    scheduler.shutdownNow();
   }
 }

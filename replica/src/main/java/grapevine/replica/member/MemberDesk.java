@@ -1,5 +1,7 @@
 package grapevine.replica.member;
 
+import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.protocol.ForcedCommand;
 import grapevine.protocol.Input;
@@ -9,7 +11,6 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.forced.ForcedHost;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.PeerLinks;
@@ -17,20 +18,16 @@ import grapevine.replica.status.StatusBoard;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Adds and retires members on request. A proposal may be lost, so it is repeated until the member
  * list shows the change or the time is up. One thread checks all waiting requests. Thread-safe.
  */
-public final class MemberDesk implements AutoCloseable {
+public final class MemberDesk {
   /** Receives the answer to a request. Exactly one of the methods is called, once. */
   public interface Answer {
     void give(Object page);
@@ -48,7 +45,6 @@ public final class MemberDesk implements AutoCloseable {
   private static final int WAITING_MAX = 64;
   private static final long LOOK_MILLIS = 20;
   private static final long REPEAT_NANOS = 1_000_000_000;
-  private static final Logger LOG = LoggerFactory.getLogger(MemberDesk.class);
 
   private final CoreView view;
   private final InputQueue queue;
@@ -58,11 +54,12 @@ public final class MemberDesk implements AutoCloseable {
   private final Retirement retirement;
   private final MemberRefusals refusals;
   private final AtomicInteger waiting = new AtomicInteger();
-  private final ScheduledExecutorService scheduler;
+  private final ScheduledExecutorService executor;
+  private final HostClock clock;
   private volatile boolean isLeaving;
 
   public MemberDesk(
-      String name,
+      Scheduler scheduler,
       CoreView view,
       InputQueue queue,
       ForcedHost forced,
@@ -76,13 +73,8 @@ public final class MemberDesk implements AutoCloseable {
     this.board = board;
     this.retirement = retirement;
     this.refusals = new MemberRefusals(peers);
-    this.scheduler =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, name + "-members");
-              thread.setDaemon(true);
-              return thread;
-            });
+    this.executor = scheduler.executor("members");
+    this.clock = scheduler.clock();
   }
 
   public MembersPage page() {
@@ -135,7 +127,7 @@ public final class MemberDesk implements AutoCloseable {
   }
 
   private void shutOut(ProcessIdentity process, Supplier<Object> page, Answer answer) {
-    long atMillis = System.currentTimeMillis();
+    long atMillis = clock.millis();
     await(
         () -> retirement.propose(process, atMillis),
         () -> retirement.isDone(process, atMillis) ? Optional.of(page.get()) : Optional.empty(),
@@ -314,25 +306,16 @@ public final class MemberDesk implements AutoCloseable {
       answer.refuse(503, "BUSY", "too many changes wait here: try again later");
       return;
     }
-    new Waiting(proposal, done, late, System.nanoTime() + max.toNanos(), answer).look();
+    new Waiting(proposal, done, late, clock.nanos() + max.toNanos(), answer).look();
   }
 
   private void propose(ForcedCommand command) {
     // If the queue is full, this proposal is lost. It is repeated later.
-    var unused = queue.offer(Arrival.of(new Input.Change(command), 0));
+    queue.add(new Input.Change(command), 0);
   }
 
   private void schedule(Runnable task, long millis) {
-    try {
-      var unused = scheduler.schedule(task, millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("closed");
-    }
-  }
-
-  @Override
-  public void close() {
-    scheduler.shutdownNow();
+    var unused = executor.schedule(task, millis, TimeUnit.MILLISECONDS);
   }
 
   private final class Waiting {
@@ -341,7 +324,7 @@ public final class MemberDesk implements AutoCloseable {
     private final Supplier<Refusal> late;
     private final long deadlineNanos;
     private final Answer answer;
-    private long proposedNanos = System.nanoTime() - REPEAT_NANOS;
+    private long proposedNanos = clock.nanos() - REPEAT_NANOS;
 
     Waiting(
         Runnable proposal,
@@ -361,13 +344,13 @@ public final class MemberDesk implements AutoCloseable {
       if (page.isPresent()) {
         waiting.decrementAndGet();
         answer.give(page.get());
-      } else if (System.nanoTime() - deadlineNanos >= 0) {
+      } else if (clock.nanos() - deadlineNanos >= 0) {
         waiting.decrementAndGet();
         Refusal refusal = late.get();
         answer.refuse(refusal.status, refusal.code, refusal.detail);
       } else {
-        if (System.nanoTime() - proposedNanos >= REPEAT_NANOS) {
-          proposedNanos = System.nanoTime();
+        if (clock.nanos() - proposedNanos >= REPEAT_NANOS) {
+          proposedNanos = clock.nanos();
           proposal.run();
         }
         schedule(this::look, LOOK_MILLIS);

@@ -5,19 +5,21 @@ import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.LevelRise;
 import grapevine.common.release.ProcessRelease;
+import grapevine.common.time.HostClock;
 import grapevine.common.tls.ClusterTls;
 import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.protocol.Member;
 import grapevine.protocol.ReplicaReport;
-import grapevine.replica.input.Arrival;
+import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.link.PeerLinks;
-import grapevine.replica.process.Stopping;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * the cluster's feature level as soon as all of them know the higher one (R26). Closes the links of
  * processes that may no longer take part.
  */
-public final class ReleaseWatch implements AutoCloseable {
-  private static final long INTERVAL_MILLIS = 1000;
+public final class ReleaseWatch {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(ReleaseWatch.class);
 
@@ -42,10 +44,12 @@ public final class ReleaseWatch implements AutoCloseable {
   private final FrontEndDirectory frontEnds;
   private final IncomingLinks connections;
   private final Retirement retirement;
+  private final HostClock clock;
+  private final BooleanSupplier hasMajority;
   private final LevelRise rise = new LevelRise();
-  private final Thread thread;
+  private final Bootstrap bootstrap;
+  private long proposedAtMillis;
   private int told = FeatureLevel.FIRST;
-  private volatile boolean isStopping;
 
   /**
    * @param executed returns the agreed level that the database here has
@@ -53,41 +57,39 @@ public final class ReleaseWatch implements AutoCloseable {
   public ReleaseWatch(
       ClusterTls tls,
       IntSupplier executed,
+      boolean isDatabaseNew,
+      BooleanSupplier hasMajority,
       CoreView view,
       InputQueue queue,
       PeerLinks peers,
       FrontEndDirectory frontEnds,
       IncomingLinks connections,
-      Retirement retirement) {
+      Retirement retirement,
+      HostClock clock) {
+    this.clock = clock;
     this.tls = tls;
     this.level = tls.level();
     String name = tls.me().name();
     this.mine = new ProcessRelease(name, ProcessRelease.HERE, level.known());
     this.executed = executed;
+    this.hasMajority = hasMajority;
+    this.bootstrap = new Bootstrap(isDatabaseNew, level.known());
+    this.proposedAtMillis = nowMillis() - PAUSE.toMillis();
     this.view = view;
     this.queue = queue;
     this.peers = peers;
     this.frontEnds = frontEnds;
     this.connections = connections;
     this.retirement = retirement;
-    this.thread = new Thread(this::run, name + "-releases");
-    thread.setDaemon(true);
   }
 
-  public void start() {
-    thread.start();
-  }
-
-  @Override
-  public void close() {
-    isStopping = true;
-    thread.interrupt();
-    Stopping.await(thread);
+  /** Whether calls must wait for the first level of a new cluster. */
+  public boolean isBootstrapping() {
+    return bootstrap.isPending();
   }
 
   public LinkMessage.Releases message() {
-    return new LinkMessage.Releases(
-        mine, executed.getAsInt(), frontEnds.releases(System.nanoTime()));
+    return new LinkMessage.Releases(mine, executed.getAsInt(), frontEnds.releases(clock.nanos()));
   }
 
   /** Can be called on any thread. */
@@ -100,18 +102,8 @@ public final class ReleaseWatch implements AutoCloseable {
     }
   }
 
-  private void run() {
-    try {
-      while (!isStopping) {
-        look();
-        TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private void look() {
+  /** Returns the pause before the next call. */
+  public Duration look() {
     if (level.agreed() > told) {
       told = level.agreed();
       LOG.info("the cluster has agreed on feature level {}", told);
@@ -120,9 +112,11 @@ public final class ReleaseWatch implements AutoCloseable {
     retirement.look();
     LinkMessage.Releases message = message();
     peers.tell(message);
-    connections.sendToFrontEnds(message, LinkMessage.Releases.LEVEL);
+    connections.sendReleases(message);
     note(message);
-    propose();
+    // Front ends have been told the level, so the bootstrap may end now.
+    follow(message.agreed());
+    return bootstrap.isPending() ? Bootstrap.PAUSE : PAUSE;
   }
 
   private synchronized void note(LinkMessage.Releases told) {
@@ -133,30 +127,53 @@ public final class ReleaseWatch implements AutoCloseable {
     rise.heard(told.sender().process(), all, nowMillis());
   }
 
-  // Only the first active member proposes, so that the forced sequence gets the command only once.
-  private synchronized void propose() {
+  private synchronized void follow(int agreed) {
     ReplicaReport report = view.report();
     List<String> taking =
         report.members().stream().filter(Member::isIn).map(each -> each.id().name()).toList();
-    boolean isFirst =
-        report.members().stream()
-            .filter(member -> member.state() == Member.State.ACTIVE)
-            .findFirst()
-            .filter(member -> member.id().equals(report.member()))
-            .isPresent();
     taking.stream()
         .filter(name -> peers.state(name).filter(peer -> !peer.isUp()).isPresent())
         .forEach(rise::gone);
-    rise.due(taking, executed.getAsInt(), nowMillis())
-        .ifPresent(
-            next -> {
-              if (isFirst) {
-                var unused = queue.offer(Arrival.proposal(new RaiseLevel(next).toUpdate()));
-              }
-            });
+    int knownToAll = rise.knownToAll(taking, nowMillis());
+    bootstrap.look(knownToAll, agreed);
+    OptionalInt due = rise.due(taking, agreed, nowMillis());
+    // A cluster without data is not being upgraded, so no old front end is about to come back.
+    if (bootstrap.isPending()
+        && knownToAll > agreed
+        && isEmpty(report)
+        && hasMajority.getAsBoolean()) {
+      due = OptionalInt.of(knownToAll);
+    }
+    // Only the first active member proposes, so that the forced sequence gets the command only
+    // once.
+    if (due.isPresent()
+        && isFirstActive(report)
+        && nowMillis() - proposedAtMillis >= PAUSE.toMillis()) {
+      proposedAtMillis = nowMillis();
+      queue.propose(new RaiseLevel(due.getAsInt()).toUpdate());
+    }
   }
 
-  private static long nowMillis() {
-    return System.nanoTime() / 1_000_000;
+  /** Whether every member has said that it holds no record. */
+  private boolean isEmpty(ReplicaReport report) {
+    return VectorTimestamp.ZERO.covers(report.replicaTimestamp())
+        && report.members().stream()
+            .map(member -> member.id().name())
+            .allMatch(
+                name ->
+                    name.equals(mine.process())
+                        || peers.heldBy(name).filter(VectorTimestamp.ZERO::covers).isPresent());
+  }
+
+  private static boolean isFirstActive(ReplicaReport report) {
+    return report.members().stream()
+        .filter(member -> member.state() == Member.State.ACTIVE)
+        .findFirst()
+        .filter(member -> member.id().equals(report.member()))
+        .isPresent();
+  }
+
+  private long nowMillis() {
+    return clock.nanos() / 1_000_000;
   }
 }

@@ -4,7 +4,6 @@ import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.cluster.RetireProcess;
 import grapevine.ordering.cluster.RetiredProcesses;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.IncomingLinks;
 import java.util.Map;
@@ -59,7 +58,7 @@ public final class Retirement implements AutoCloseable {
   void propose(ProcessIdentity process, long atMillis) {
     RetireProcess retire = new RetireProcess(process.role(), process.name(), atMillis);
     // If the queue is full, this proposal is lost. It is repeated later.
-    var unused = queue.offer(Arrival.proposal(retire.toUpdate()));
+    queue.propose(retire.toUpdate());
   }
 
   /** Whether invitations up to this time no longer count. */

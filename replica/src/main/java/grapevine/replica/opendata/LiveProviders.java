@@ -4,7 +4,8 @@ import grapevine.ordering.places.ProviderMode;
 import grapevine.replica.provider.ProviderHealth;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;
-import java.time.Clock;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -23,11 +24,11 @@ public record LiveProviders(
     sources = List.copyOf(sources);
   }
 
-  public static LiveProviders of(ProviderSettings settings) {
-    Providers providers = new Providers(settings, Clock.systemUTC());
+  public static LiveProviders of(ProviderSettings settings, InstantSource clock) {
+    Providers providers = new Providers(settings, clock.withZone(ZoneOffset.UTC));
     return new LiveProviders(
         settings.mode(),
-        settings.mode().asks() ? OpenData.of(providers) : List.of(),
+        settings.mode().asks() ? OpenData.of(providers, clock) : List.of(),
         providers::health,
         providers::close);
   }

@@ -31,6 +31,7 @@ import grapevine.replica.provider.ProviderResult.NotThere;
 import grapevine.replica.provider.Providers;
 import grapevine.replica.provider.RatedRestaurant;
 import grapevine.replica.provider.ResolvedPostcode;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,11 +46,11 @@ public final class OpenData {
 
   private OpenData() {}
 
-  static List<ProviderSource> of(Providers providers) {
+  static List<ProviderSource> of(Providers providers, InstantSource clock) {
     return List.of(
-        new Areas(providers, System::currentTimeMillis),
+        new Areas(providers, clock::millis),
         new Ratings(providers),
-        new Postcodes(providers, System::currentTimeMillis));
+        new Postcodes(providers, clock::millis));
   }
 
   /** Fetches restaurants from the map, with their hygiene ratings if the agency answers. */

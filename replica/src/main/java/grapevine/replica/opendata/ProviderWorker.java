@@ -19,13 +19,12 @@ import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.OwnUpdates;
 import grapevine.replica.opendata.ProviderSource.Fetched;
 import grapevine.replica.opendata.ProviderSource.Silence;
-import grapevine.replica.process.Stopping;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * Asks one source for the data that is wanted from it, on its own thread, and submits the results
  * as updates. A provider that hangs therefore delays only its own data.
  */
-public final class ProviderWorker implements AutoCloseable {
-  private static final long PAUSE_MILLIS = 100;
+public final class ProviderWorker {
+  public static final Duration PAUSE = Duration.ofMillis(100);
   private static final int ROWS_AT_ONCE = 5_000;
   private static final Logger LOG = LoggerFactory.getLogger(ProviderWorker.class);
 
@@ -44,67 +43,41 @@ public final class ProviderWorker implements AutoCloseable {
   private final OwnUpdates updates;
   private final ProviderWants wants;
   private final BooleanSupplier isOpen;
-  private final LongSupplier nowMillis;
+  private final InstantSource clock;
   private final WantBook book = new WantBook();
-  private final Thread thread;
   private long position = -1;
-  private volatile boolean isStopping;
 
   /**
    * @param there returns the active members that were heard recently, including this one
    * @param isOpen whether this replica manager takes updates
    */
   public ProviderWorker(
-      String name,
       ProviderSource source,
       CoreView view,
       Function<ReplicaReport, List<MemberId>> there,
       InputQueue queue,
       ProviderWants wants,
       BooleanSupplier isOpen,
-      LongSupplier nowMillis) {
+      InstantSource clock) {
     this.source = source;
     this.view = view;
     this.there = there;
     this.updates = new OwnUpdates(queue);
     this.wants = wants;
     this.isOpen = isOpen;
-    this.nowMillis = nowMillis;
-    this.thread = new Thread(this::run, name + "-provider-" + source.provider());
-    thread.setDaemon(true);
+    this.clock = clock;
   }
 
-  public void start() {
-    thread.start();
-  }
-
-  /** Stop the calls to the provider first, because this waits for the current one. */
-  @Override
-  public void close() {
-    isStopping = true;
-    thread.interrupt();
-    Stopping.await(thread);
-  }
-
-  private void run() {
-    try (wants) {
-      while (!isStopping) {
-        ReplicaReport report = view.report();
-        if (CoreView.isActive(report) && !report.isStarting() && isOpen.getAsBoolean()) {
-          look(report);
-        }
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  /** Asks for the want that is due, if there is one, and waits for the provider. */
+  public void look() throws InterruptedException {
+    ReplicaReport report = view.report();
+    if (!CoreView.isActive(report) || report.isStarting() || !isOpen.getAsBoolean()) {
+      return;
     }
-  }
-
-  private void look(ReplicaReport report) throws InterruptedException {
     try {
       readWants();
       List<MemberId> members = there.apply(report);
-      Optional<Want> due = book.due(report.member(), members, nowMillis.getAsLong());
+      Optional<Want> due = book.due(report.member(), members, clock.millis());
       if (due.isPresent()) {
         ask(due.get(), members.size());
       }
@@ -114,7 +87,7 @@ public final class ProviderWorker implements AutoCloseable {
   }
 
   private void readWants() {
-    long now = nowMillis.getAsLong();
+    long now = clock.millis();
     if (position < 0) {
       position = wants.newest();
       note(wants.since(now - WantBook.AGE_MILLIS_MAX), now);
@@ -136,9 +109,9 @@ public final class ProviderWorker implements AutoCloseable {
 
   private void ask(Want want, int members) throws InterruptedException {
     long silentUntil = wants.silencedUntil(source.provider());
-    if (wants.isMet(want, nowMillis.getAsLong())) {
+    if (wants.isMet(want, clock.millis())) {
       book.met(want);
-    } else if (silentUntil > nowMillis.getAsLong()) {
+    } else if (silentUntil > clock.millis()) {
       book.postpone(want, silentUntil);
     } else {
       take(want, source.fetch(want, wants), members);
@@ -146,7 +119,7 @@ public final class ProviderWorker implements AutoCloseable {
   }
 
   private void take(Want want, Fetched fetched, int members) throws InterruptedException {
-    long now = nowMillis.getAsLong();
+    long now = clock.millis();
     if (fetched.silence() != null) {
       silence(fetched.silence(), now);
     }

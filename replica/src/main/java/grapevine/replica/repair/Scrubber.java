@@ -1,5 +1,6 @@
 package grapevine.replica.repair;
 
+import grapevine.common.time.HostClock;
 import grapevine.database.DamagedOperation;
 import grapevine.database.DamagedRecordException;
 import grapevine.database.OperationRepair;
@@ -7,14 +8,13 @@ import grapevine.database.ReplicaDatabase;
 import grapevine.database.RowScrub;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
-import grapevine.replica.process.Stopping;
 import grapevine.replica.status.ReplicaMetrics;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,12 +23,12 @@ import org.slf4j.LoggerFactory;
  * repaired here is fetched from a peer. The log is written again from the core's memory. Damage
  * that a query has found is handled first.
  */
-public final class Scrubber implements AutoCloseable {
-  private static final long PERIOD_MILLIS = 250;
+public final class Scrubber {
+  public static final Duration PAUSE = Duration.ofMillis(250);
   private static final int PERIODS_A_SECOND = 4;
 
   /** The pause after the last row. Without it, a small database would be read twice a second. */
-  private static final long REST_MILLIS = 3_000;
+  private static final int REST_PERIODS = 3 * PERIODS_A_SECOND;
 
   private static final int MET_MAX = 64;
   private static final int KNOWN_MAX = 4_096;
@@ -43,33 +43,30 @@ public final class Scrubber implements AutoCloseable {
   private final PeerOperations peers;
   private final ReplicaMetrics metrics;
   private final int rowsAtOnce;
-  private final Thread thread;
+  private final HostClock clock;
   private final ArrayBlockingQueue<DamagedRecordException> met = new ArrayBlockingQueue<>(MET_MAX);
   // Damaged rows, with the time when their repair was handed over, or null if none was possible
   // yet.
   private final Map<Long, Long> known = new LinkedHashMap<>();
-  private volatile boolean isStopping;
+  private int restPeriods;
 
   /**
    * @param rowsPerSecond 0 to check only the rows in which queries have found damage
    */
   public Scrubber(
-      String name,
       ReplicaDatabase database,
+      RowScrub scrub,
       PeerOperations peers,
       ReplicaMetrics metrics,
-      int rowsPerSecond) {
+      int rowsPerSecond,
+      HostClock clock) {
+    this.clock = clock;
+
     this.database = database;
-    this.scrub = database.newScrub();
+    this.scrub = scrub;
     this.peers = peers;
     this.metrics = metrics;
     this.rowsAtOnce = (rowsPerSecond + PERIODS_A_SECOND - 1) / PERIODS_A_SECOND;
-    this.thread = new Thread(this::run, name + "-scrub");
-    thread.setDaemon(true);
-  }
-
-  public void start() {
-    thread.start();
   }
 
   /** Reports damage that a query has found. Can be called on any thread. */
@@ -78,33 +75,22 @@ public final class Scrubber implements AutoCloseable {
     var unused = met.offer(damage);
   }
 
-  @Override
-  public void close() {
-    isStopping = true;
-    thread.interrupt();
-    Stopping.await(thread);
-  }
-
-  private void run() {
-    try (scrub) {
-      long pauseMillis = PERIOD_MILLIS;
-      while (!isStopping) {
-        DamagedRecordException damage = met.poll(pauseMillis, TimeUnit.MILLISECONDS);
-        try {
-          if (damage != null) {
-            mend(scrub.look(damage));
-          } else if (rowsAtOnce > 0) {
-            RowScrub.Findings findings = scrub.next(rowsAtOnce);
-            take(findings);
-            pauseMillis = findings.isRoundOver() ? REST_MILLIS : PERIOD_MILLIS;
-          }
-        } catch (RuntimeException e) {
-          LOG.error("rows could not be read again: check the disk", e);
-          TimeUnit.SECONDS.sleep(1);
-        }
+  /** Mends what queries have found, and reads the next rows. */
+  public void look() throws InterruptedException {
+    try {
+      for (int left = met.size(); left > 0; left--) {
+        mend(scrub.look(met.remove()));
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      if (restPeriods > 0) {
+        restPeriods--;
+      } else if (rowsAtOnce > 0) {
+        RowScrub.Findings findings = scrub.next(rowsAtOnce);
+        take(findings);
+        restPeriods = findings.isRoundOver() ? REST_PERIODS : 0;
+      }
+    } catch (RuntimeException e) {
+      LOG.error("rows could not be read again: check the disk", e);
+      restPeriods = PERIODS_A_SECOND;
     }
   }
 
@@ -123,7 +109,7 @@ public final class Scrubber implements AutoCloseable {
   private void mend(List<DamagedOperation> damaged) throws InterruptedException {
     for (DamagedOperation operation : damaged) {
       Long handedOver = known.get(operation.id());
-      if (handedOver == null || System.nanoTime() - handedOver > REPAIR_NANOS) {
+      if (handedOver == null || clock.nanos() - handedOver > REPAIR_NANOS) {
         mend(operation);
       }
     }
@@ -148,7 +134,7 @@ public final class Scrubber implements AutoCloseable {
           "{} cannot be mended now: no peer has told what it was; tried again later", damaged);
     }
     if (known.size() < KNOWN_MAX || known.containsKey(damaged.id())) {
-      known.put(damaged.id(), isMended ? System.nanoTime() : null);
+      known.put(damaged.id(), isMended ? clock.nanos() : null);
     }
   }
 

@@ -2,7 +2,6 @@ package grapevine.replica.repair;
 
 import grapevine.common.Sha256;
 import grapevine.database.DiskRoom;
-import grapevine.replica.process.Stopping;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,8 +14,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -25,7 +23,7 @@ import java.util.function.LongSupplier;
  * Makes copies of the database for peers and backups, one at a time on its own thread. The newest
  * two are kept, so that an interrupted download can continue.
  */
-public final class SnapshotStore implements AutoCloseable {
+public final class SnapshotStore {
   private static final int KEPT_MAX = 2;
 
   /** Free space that must remain for the replica manager itself. */
@@ -36,7 +34,7 @@ public final class SnapshotStore implements AutoCloseable {
   private final Path directory;
   private final Consumer<Path> copier;
   private final LongSupplier databaseBytes;
-  private final ExecutorService maker;
+  private final Executor maker;
   private final ArrayDeque<Snapshot> kept = new ArrayDeque<>();
   private List<BiConsumer<Snapshot, Throwable>> waiting = new ArrayList<>();
   private long number;
@@ -57,17 +55,11 @@ public final class SnapshotStore implements AutoCloseable {
    * @param databaseBytes returns the maximum size of a copy
    */
   public SnapshotStore(
-      String name, Path directory, Consumer<Path> copier, LongSupplier databaseBytes) {
+      Executor maker, Path directory, Consumer<Path> copier, LongSupplier databaseBytes) {
     this.directory = directory;
     this.copier = copier;
     this.databaseBytes = databaseBytes;
-    this.maker =
-        Executors.newSingleThreadExecutor(
-            task -> {
-              Thread thread = new Thread(task, name + "-snapshot");
-              thread.setDaemon(true);
-              return thread;
-            });
+    this.maker = maker;
     removeAll();
   }
 
@@ -87,13 +79,6 @@ public final class SnapshotStore implements AutoCloseable {
   /** Finds an earlier copy that is still kept. */
   public synchronized Optional<Snapshot> find(String sha256) {
     return kept.stream().filter(snapshot -> snapshot.sha256.equals(sha256)).findFirst();
-  }
-
-  /** Waits for the current copy, because the database is closed next. */
-  @Override
-  public void close() {
-    maker.shutdown();
-    Stopping.await(maker);
   }
 
   private void run() {

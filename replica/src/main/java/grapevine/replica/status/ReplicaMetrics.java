@@ -1,6 +1,7 @@
 package grapevine.replica.status;
 
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.time.HostClock;
 import grapevine.database.WriteListener;
 import grapevine.protocol.ForcedCommand;
 import grapevine.protocol.Gossip;
@@ -45,8 +46,10 @@ public final class ReplicaMetrics implements WriteListener {
   private final Counter decisions;
   private final Counter changes;
   private final RecentTimes times = new RecentTimes();
+  private final HostClock clock;
 
-  public ReplicaMetrics(ProcessMetrics metrics) {
+  public ReplicaMetrics(ProcessMetrics metrics, HostClock clock) {
+    this.clock = clock;
     updates = byOutcome(metrics, "update");
     queries = byOutcome(metrics, "query");
     forced = byOutcome(metrics, "forced");
@@ -119,12 +122,13 @@ public final class ReplicaMetrics implements WriteListener {
 
   /** Records how long a call took. Call this when it is answered. */
   public void took(CallTable.Origin origin) {
-    long nowNanos = System.nanoTime();
+    long nowNanos = clock.nanos();
     times.record(nowNanos, nowNanos - origin.sinceNanos());
   }
 
-  public RecentTimes times() {
-    return times;
+  /** How long 95 % of the recent calls took at most; null if there were none. */
+  public Long p95Micros() {
+    return times.p95Micros(clock.nanos());
   }
 
   /** Calls answered since the start, whatever the outcome. */

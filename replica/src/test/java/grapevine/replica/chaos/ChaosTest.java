@@ -2,26 +2,24 @@ package grapevine.replica.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.common.link.LinkMessage;
+import grapevine.common.time.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.Test;
 
 class ChaosTest {
   private static final List<LinkMessage> SOMETHING = List.of(new LinkMessage.Watch(true));
 
-  private final Chaos chaos = new Chaos("rm1", Optional.of(() -> {}));
-  private final List<LinkMessage> passed = new CopyOnWriteArrayList<>();
-
-  @AfterEach
-  void close() {
-    chaos.close();
-  }
+  private final VirtualTime time = new VirtualTime();
+  private final ScheduledExecutorService executor = time.scheduler().executor("late");
+  private final Chaos chaos = new Chaos("rm1", Optional.of(() -> {}), executor);
+  private final List<LinkMessage> passed = new ArrayList<>();
 
   @Test
   void without_an_order_everything_passes_at_once() {
@@ -49,21 +47,28 @@ class ChaosTest {
     }
     assertThat(passed).isEmpty();
     assertThat(chaos.dropped()).isEqualTo(2);
+
+    time.advance(Duration.ofMillis(ChaosOrder.DELAY_MILLIS_MAX));
+    chaos.pass("rm2", SOMETHING, passed::addAll);
+    assertThat(passed).hasSize(Chaos.LATE_MAX);
+    assertThat(chaos.dropped()).isEqualTo(2);
   }
 
   @Test
-  void what_is_late_passes_in_the_end() {
+  void what_is_late_passes_after_its_delay() {
     chaos.order(late(20));
     chaos.pass("rm2", SOMETHING, passed::addAll);
-    await().until(() -> passed.size() == 1);
+    time.advance(Duration.ofMillis(19));
+    assertThat(passed).isEmpty();
+    time.advance(Duration.ofMillis(1));
+    assertThat(passed).hasSize(1);
   }
 
   @Test
   void nothing_can_be_ordered_where_it_is_not_allowed() {
-    try (Chaos none = new Chaos("rm1", Optional.empty())) {
-      assertThat(none.isAllowed()).isFalse();
-      assertThatThrownBy(() -> none.order(late(1))).isInstanceOf(IllegalStateException.class);
-    }
+    Chaos none = new Chaos("rm1", Optional.empty(), executor);
+    assertThat(none.isAllowed()).isFalse();
+    assertThatThrownBy(() -> none.order(late(1))).isInstanceOf(IllegalStateException.class);
   }
 
   @Test

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import grapevine.common.codec.WireCodec;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.time.Scheduler;
+import grapevine.common.time.VirtualTime;
 import grapevine.common.tls.ClusterTls;
 import grapevine.protocol.ForcedCommand;
 import grapevine.protocol.Input;
@@ -32,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,18 +45,23 @@ class ForcedHostTest {
   private static final MemberId OTHER = new MemberId("rm2", 2);
   private static final ForcedCommand JOIN = new ForcedCommand.Join(new MemberId("rm3", 3), "h:1");
 
+  private static final Duration LONG = Duration.ofMinutes(1);
+
   @TempDir private Path directory;
-  private final InputQueue queue = new InputQueue(4, 1 << 20);
-  private final DiskSpace space = new DiskSpace("rm1", "here", 0, () -> 1);
+  private final VirtualTime time = new VirtualTime();
+  private final Scheduler scheduler = time.scheduler();
+  private final InputQueue queue = new InputQueue(4, 1 << 20, time);
+  private final DiskSpace space = new DiskSpace("here", 0, () -> 1);
   private final PeerLinks peers =
       new PeerLinks(
           ClusterTls.plain(TestCluster.KEY),
           Map.of(),
           List.of(),
           (peer, isUp) -> {},
-          new Chaos("rm1", Optional.empty()));
-  private final List<FakeLog> logs = new CopyOnWriteArrayList<>();
-  private final List<ReplicaFailure> failures = new CopyOnWriteArrayList<>();
+          new Chaos("rm1", Optional.empty(), scheduler.executor("late")),
+          time);
+  private final List<FakeLog> logs = new ArrayList<>();
+  private final List<ReplicaFailure> failures = new ArrayList<>();
   private ForcedHost host;
 
   @BeforeEach
@@ -67,19 +73,20 @@ class ForcedHostTest {
             ME,
             peers,
             queue,
-            new ReplicaMetrics(new ProcessMetrics()),
+            new ReplicaMetrics(new ProcessMetrics(), time),
             space,
+            scheduler,
             failures::add);
   }
 
   private static final class FakeLog implements ForcedLog {
     private final List<MemberId> founders;
     private final long appliedAtOpening;
-    private final List<byte[]> proposed = new CopyOnWriteArrayList<>();
-    private final List<MemberId> heard = new CopyOnWriteArrayList<>();
-    private volatile List<MemberId> voters;
-    private volatile long applied;
-    private volatile boolean isClosed;
+    private final List<byte[]> proposed = new ArrayList<>();
+    private final List<MemberId> heard = new ArrayList<>();
+    private List<MemberId> voters;
+    private long applied;
+    private boolean isClosed;
 
     FakeLog(List<MemberId> founders, long appliedAtOpening) {
       this.founders = founders;
@@ -135,13 +142,13 @@ class ForcedHostTest {
   void close() {
     host.close();
     peers.close();
-    space.close();
   }
 
   @Test
   void founders_open_it_together_when_they_have_met() {
     host.follow(report(member(ME, Member.State.ACTIVE, 0)), false, 0);
     host.propose(JOIN);
+    time.advance(LONG);
     assertThat(logs).isEmpty();
     host.follow(
         report(member(ME, Member.State.ACTIVE, 0), member(OTHER, Member.State.ACTIVE, 0)), true, 0);
@@ -182,7 +189,7 @@ class ForcedHostTest {
     }
     host.majority(true);
     List<Arrival> taken = new ArrayList<>();
-    queue.takeInto(taken, 100, System.nanoTime());
+    queue.takeInto(taken, 100, time.nanos());
     assertThat(taken).hasSize(11);
     assertThat(taken.get(9).input()).isEqualTo(new Input.Committed(10, JOIN));
     assertThat(host.isMajorityThere()).isTrue();
@@ -201,7 +208,9 @@ class ForcedHostTest {
     host.follow(report(member(ME, Member.State.ACTIVE, 0)), true, 5);
     space.full(true);
     host.failed(new IOException("no room"));
-    await().atMost(TestFrontEnd.PATIENCE).until(() -> first.isClosed);
+    time.advance(LONG);
+    assertThat(first.isClosed).isTrue();
+    assertThat(logs).hasSize(1);
     assertThat(host.isMajorityThere()).isFalse();
     assertThat(host.leader()).isEmpty();
     space.full(false);
@@ -215,7 +224,7 @@ class ForcedHostTest {
 
     host.failed(new IOException("broken"));
     host.failed(new IOException("broken"));
-    await().atMost(TestFrontEnd.PATIENCE).until(() -> !failures.isEmpty());
+    time.advance(LONG);
     assertThat(failures).hasSize(1);
     assertThat(failures.get(0).exitCode()).isEqualTo(ExitCode.STORAGE_FAILED);
   }
@@ -254,21 +263,37 @@ class ForcedHostTest {
     host.majority(false);
     host.awaitAbandoned(Duration.ofMinutes(1));
     host.failed(new IOException("what it says while it ends means nothing"));
+    time.advance(LONG);
+    assertThat(failures).isEmpty();
+  }
+
+  @Test
+  void a_log_that_fails_because_its_member_is_removed_does_not_end_the_process() {
+    host.follow(
+        report(member(ME, Member.State.ACTIVE, 0), member(OTHER, Member.State.ACTIVE, 0)), true, 0);
+    opened(1);
+
+    host.failed(new IOException("closed"));
+    time.advance(Duration.ofSeconds(1));
+    host.follow(
+        report(member(ME, Member.State.FENCED, 8), member(OTHER, Member.State.ACTIVE, 0)), true, 8);
+    time.advance(LONG);
+
     assertThat(failures).isEmpty();
   }
 
   @Test
   void a_founder_does_not_vote_without_what_it_voted_before() {
     host.follow(report(member(ME, Member.State.ACTIVE, 0)), true, 5);
-    await().atMost(TestFrontEnd.PATIENCE).until(() -> failures.size() == 1);
+    time.advance(LONG);
+    assertThat(failures).hasSize(1);
     assertThat(failures.get(0).exitCode()).isEqualTo(ExitCode.WRONG_DISK);
     assertThat(logs).isEmpty();
   }
 
   private FakeLog opened(int count) {
-    await()
-        .atMost(TestFrontEnd.PATIENCE)
-        .until(() -> logs.size() == count && logs.get(count - 1).voters != null);
+    time.advance(LONG);
+    assertThat(logs).hasSize(count);
     return logs.get(count - 1);
   }
 

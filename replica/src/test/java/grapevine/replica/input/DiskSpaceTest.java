@@ -12,7 +12,6 @@ class DiskSpaceTest {
   private boolean isBroken;
   private final DiskSpace space =
       new DiskSpace(
-          "rm1",
           "data",
           RESERVE,
           () -> {

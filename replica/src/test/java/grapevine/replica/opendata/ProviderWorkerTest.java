@@ -3,8 +3,9 @@ package grapevine.replica.opendata;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.VirtualTime;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.places.Postcode;
@@ -29,6 +30,7 @@ import grapevine.protocol.Update;
 import grapevine.replica.TestCluster;
 import grapevine.replica.TestFrontEnd;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -46,12 +48,14 @@ class ProviderWorkerTest {
 
   @TempDir Path directory;
 
+  private final VirtualTime time = new VirtualTime();
+  private HostClock clock = time;
   private final List<Asked> asked = new CopyOnWriteArrayList<>();
   private final AtomicLong calls = new AtomicLong(1_000);
   private volatile Function<Asked, ProviderSource.Fetched> answer = call -> area(call.want);
 
   /** One call of a source. */
-  private record Asked(String by, Want want, long atMillis) {}
+  private record Asked(String by, Want want) {}
 
   /** Records who was asked, and answers as the test wants it to. */
   private record Stub(String name, ProviderWorkerTest test) implements ProviderSource {
@@ -67,7 +71,7 @@ class ProviderWorkerTest {
 
     @Override
     public Fetched fetch(Want want, ProviderWants known) {
-      Asked call = new Asked(name, want, System.currentTimeMillis());
+      Asked call = new Asked(name, want);
       test.asked.add(call);
       return test.answer.apply(call);
     }
@@ -76,11 +80,14 @@ class ProviderWorkerTest {
   @Test
   void three_that_see_a_want_at_once_make_one_call_and_all_show_what_came() {
     try (TestCluster cluster = cluster()) {
+      want(cluster.link("rm1"), TILE);
+      look(cluster, 1);
+      cluster.awaitEqual(3);
+      // The others have their turn, and find the want met.
+      time.jump(Duration.ofMillis(NAMES.length * WantBook.GRACE_MILLIS));
+
       for (String name : NAMES) {
-        want(cluster.link(name), TILE);
-      }
-      for (String name : NAMES) {
-        awaitReal(cluster.link(name));
+        assertReal(cluster.link(name));
       }
       assertThat(asked).hasSize(1);
     }
@@ -90,18 +97,21 @@ class ProviderWorkerTest {
   void when_the_one_that_asks_dies_another_asks_and_meanwhile_searches_are_answered() {
     CountDownLatch never = new CountDownLatch(1);
     answer = call -> asked.size() == 1 ? hang(never) : area(call.want);
-    try (TestCluster cluster = cluster()) {
+    // A job that hangs needs a thread of its own.
+    clock = HostClock.SYSTEM;
+    try (TestCluster cluster = withStubs().start(NAMES)) {
       want(cluster.link("rm1"), TILE);
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> asked.size() == 1);
-      for (String name : NAMES) {
-        // The provider hangs, so whoever waited for it would never answer.
+      await().until(() -> asked.size() == 1);
+      for (String name :
+          NAMES) { // The provider hangs, so whoever waited for it would never answer.
         assertDegraded(cluster.link(name));
       }
       String first = asked.get(0).by;
       cluster.stop(first);
       for (String name : NAMES) {
         if (!name.equals(first)) {
-          awaitReal(cluster.link(name));
+          TestFrontEnd link = cluster.link(name);
+          await().untilAsserted(() -> assertReal(link));
         }
       }
       assertThat(asked).hasSize(2);
@@ -111,19 +121,23 @@ class ProviderWorkerTest {
 
   @Test
   void one_that_is_asked_too_often_is_left_alone_by_all() {
-    long silence = 3_000;
+    Duration silence = Duration.ofMinutes(10);
     answer =
         call ->
-            asked.size() == 1 ? ProviderSource.Fetched.silenced("osm", silence) : area(call.want);
+            asked.size() == 1
+                ? ProviderSource.Fetched.silenced("osm", silence.toMillis())
+                : area(call.want);
     try (TestCluster cluster = cluster()) {
-      want(cluster.link("rm1"), new Tile(1, 1));
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> asked.size() == 1);
-      for (String name : NAMES) {
-        awaitSilence(cluster, name);
-      }
       want(cluster.link("rm1"), TILE);
-      awaitReal(cluster.link("rm2"));
-      assertThat(asked.get(1).atMillis - asked.get(0).atMillis).isGreaterThanOrEqualTo(silence);
+      look(cluster, 1);
+      cluster.awaitEqual(2);
+
+      time.jump(silence.minusSeconds(1));
+      assertThat(asked).hasSize(1);
+
+      time.advanceUntil(() -> asked.size() == 2, Duration.ofSeconds(2));
+      cluster.awaitEqual(4);
+      assertReal(cluster.link("rm2"));
     }
   }
 
@@ -135,7 +149,9 @@ class ProviderWorkerTest {
                 area(call.want).facts(), new ProviderSource.Silence("fsa", 60_000), false);
     try (TestCluster cluster = cluster()) {
       want(cluster.link("rm1"), TILE);
-      awaitReal(cluster.link("rm2"));
+      look(cluster, 1);
+      cluster.awaitEqual(4);
+      assertReal(cluster.link("rm2"));
       assertThat(asked).hasSize(1);
     }
   }
@@ -144,30 +160,38 @@ class ProviderWorkerTest {
   void what_fails_takes_nothing_away_from_what_is_known() {
     try (TestCluster cluster = cluster()) {
       want(cluster.link("rm1"), TILE);
-      awaitReal(cluster.link("rm1"));
+      look(cluster, 1);
       answer = call -> ProviderSource.Fetched.NOTHING;
-      Want other = AreaWanted.now(new Tile(1, 1), System.currentTimeMillis());
+      Want other = AreaWanted.now(new Tile(1, 1), clock.millis());
       make(cluster.link("rm2"), other);
-      await().atMost(TestFrontEnd.PATIENCE).until(() -> asked.size() == 2);
-      awaitReal(cluster.link("rm3"));
+      look(cluster, 4);
+
+      assertThat(asked).hasSize(2);
+      assertReal(cluster.link("rm3"));
     }
   }
 
   private TestCluster cluster() {
-    TestCluster cluster =
-        new TestCluster(
-            directory,
-            name ->
-                new LiveProviders(
-                    ProviderMode.AUTO, List.of(new Stub(name, this)), List::of, () -> {}),
-            NAMES);
-    cluster.awaitReady();
-    return cluster;
+    return withStubs().stepping("provider-osm", time).start(NAMES);
   }
 
-  private static ProviderSource.Fetched area(Want want) {
+  private TestCluster withStubs() {
+    return new TestCluster(directory)
+        .withProviders(
+            name ->
+                new LiveProviders(
+                    ProviderMode.AUTO, List.of(new Stub(name, this)), List::of, () -> {}));
+  }
+
+  /** Every worker looks once, when all have executed this many records. */
+  private void look(TestCluster cluster, int records) {
+    cluster.awaitEqual(records);
+    time.advance(ProviderWorker.PAUSE);
+  }
+
+  private ProviderSource.Fetched area(Want want) {
     Tile tile = ((AreaWanted) want).tile();
-    long now = System.currentTimeMillis();
+    long now = clock.millis();
     return ProviderSource.Fetched.of(
         List.of(
             new RestaurantFound(
@@ -185,7 +209,7 @@ class ProviderWorkerTest {
   }
 
   private void want(TestFrontEnd link, Tile tile) {
-    make(link, AreaWanted.now(tile, System.currentTimeMillis()));
+    make(link, AreaWanted.now(tile, clock.millis()));
   }
 
   private void make(TestFrontEnd link, ProviderFact fact) {
@@ -196,14 +220,8 @@ class ProviderWorkerTest {
     assertThat(reply.outcome()).isEqualTo(Outcome.DONE);
   }
 
-  private void awaitReal(TestFrontEnd link) {
-    await()
-        .atMost(TestFrontEnd.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(shown(find(link)))
-                    .extracting(RestaurantSummary::id)
-                    .containsExactly(REAL));
+  private void assertReal(TestFrontEnd link) {
+    assertThat(shown(find(link))).extracting(RestaurantSummary::id).containsExactly(REAL);
   }
 
   private void assertDegraded(TestFrontEnd link) {
@@ -212,34 +230,10 @@ class ProviderWorkerTest {
     assertThat(shown(found)).isNotEmpty().allMatch(RestaurantSummary::degraded);
   }
 
-  /** Two records are executed: the want, and the silence that came of it. */
-  private static void awaitSilence(TestCluster cluster, String name) {
-    await()
-        .atMost(TestFrontEnd.PATIENCE)
-        .until(
-            () -> {
-              int records = 0;
-              for (JsonNode n :
-                  Json.mapper()
-                      .readTree(cluster.get(name, "/status").body())
-                      .path("valueTimestamp")) {
-                records += n.asInt();
-              }
-              return records == 2;
-            });
-  }
-
   private Answer find(TestFrontEnd link) {
     Query<?> query =
         new RestaurantQuery.FindRestaurants(
-            DURHAM,
-            null,
-            null,
-            false,
-            RestaurantSort.DISTANCE,
-            100,
-            null,
-            System.currentTimeMillis());
+            DURHAM, null, null, false, RestaurantSort.DISTANCE, 100, null, clock.millis());
     ReplicaReply.QueryReply reply =
         (ReplicaReply.QueryReply)
             link.call(

@@ -27,15 +27,7 @@ class GivingBackTest {
 
   @Test
   void a_rejected_order_gives_its_voucher_back_once() {
-    String voucher = "{\"code\":\"LUCKY\",\"discountPence\":300,\"limit\":1}";
-    frontEnd.post(
-        "/v1/vouchers",
-        voucher,
-        "Idempotency-Key",
-        "v",
-        CREDENTIAL,
-        RunningFrontEnd.KEY.linkCredential());
-    String basket = Basket.order().replace("\"voucher\":null", "\"voucher\":\"LUCKY\"");
+    String basket = basketWithSingleVoucher();
     String owner = frontEnd.bearer("owner", Role.RESTAURANT);
     frontEnd.cluster().give("vine", "owner");
     String first = order("k1", basket).header("Location");
@@ -55,6 +47,31 @@ class GivingBackTest {
 
     assertThat(order("k3", basket).json().path("discountPence").asInt()).isEqualTo(300);
     assertThat(order("k4", basket).refusal()).isEqualTo("409 VOUCHER_USED_UP");
+  }
+
+  @Test
+  void a_customer_who_was_shown_no_discount_gets_one_that_comes_back() {
+    String basket = basketWithSingleVoucher();
+    frontEnd.cluster().giveBackBeforeNextDecision(order("k1", basket).text("id"));
+
+    HttpAnswer placed = order("k2", expecting(2035, basket));
+
+    assertThat(placed.status()).isEqualTo(201);
+    assertThat(placed.json().path("totalPence").asInt()).isEqualTo(2035 - 300);
+  }
+
+  @Test
+  void a_voucher_that_comes_back_places_no_order_above_the_agreed_total() {
+    String basket = basketWithSingleVoucher();
+    frontEnd.cluster().giveBackBeforeNextDecision(order("k1", basket).text("id"));
+    frontEnd.cluster().setPrice(2000);
+
+    HttpAnswer refused = order("k2", expecting(2035, basket));
+
+    assertThat(refused.refusal()).isEqualTo("422 NOT_ORDERABLE");
+    assertThat(refused.json().path("issues").findValuesAsText("code"))
+        .containsExactly("VOUCHER_USED_UP");
+    assertThat(frontEnd.cluster().orderCount()).isEqualTo(1);
   }
 
   @Test
@@ -85,6 +102,22 @@ class GivingBackTest {
 
     assertThat(order("k3", Basket.order()).status()).isEqualTo(201);
     assertThat(order("k4", Basket.order()).refusal()).isEqualTo(refusal);
+  }
+
+  private String basketWithSingleVoucher() {
+    String voucher = "{\"code\":\"LUCKY\",\"discountPence\":300,\"limit\":1}";
+    frontEnd.post(
+        "/v1/vouchers",
+        voucher,
+        "Idempotency-Key",
+        "v",
+        CREDENTIAL,
+        RunningFrontEnd.KEY.linkCredential());
+    return Basket.order().replace("\"voucher\":null", "\"voucher\":\"LUCKY\"");
+  }
+
+  private static String expecting(long totalPence, String basket) {
+    return basket.replace("\"voucher\"", "\"expectedTotalPence\":" + totalPence + ",\"voucher\"");
   }
 
   private HttpAnswer order(String key, String basket) {

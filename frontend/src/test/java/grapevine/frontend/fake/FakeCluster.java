@@ -301,6 +301,29 @@ public final class FakeCluster implements ReplicaCluster {
             nowMillis.getAsLong()));
   }
 
+  /** Rejects an order, which gives back what it took just before the next forced update. */
+  public void giveBackBeforeNextDecision(String orderId) {
+    state.beforeNextDecision(
+        () -> {
+          var order =
+              (OrderQuery.FoundOrder)
+                  state.answer(
+                      new OrderQuery.GetOrder(
+                          orderId, new Viewer("operator", "operator", Role.OPERATOR)));
+          state.make(
+              new OrderCommand(
+                  orderId,
+                  order.customerId(),
+                  Actor.RESTAURANT,
+                  OrderCommandKind.REJECT,
+                  "Too busy",
+                  nowMillis.getAsLong()));
+          var found =
+              (OrderQuery.FoundAdjustment) state.answer(new OrderQuery.GetAdjustment(orderId));
+          force(found.adjustment());
+        });
+  }
+
   /** Ends a session as if at another front end. */
   public void endSession(Session session) {
     Hash128 callId = Session.endCallId(session.id());

@@ -57,6 +57,7 @@ final class SharedState {
   private PostcodeResolved told;
   private int queriesSinceWanted;
   private Runnable news;
+  private Runnable overtaking = () -> {};
   private int queriesUntilNews;
 
   /**
@@ -109,8 +110,16 @@ final class SharedState {
     changed.committed(executed);
   }
 
+  /** Runs this just before the next forced update is decided, as if it had come in between. */
+  synchronized void beforeNextDecision(Runnable first) {
+    overtaking = first;
+  }
+
   /** Decides a forced update once for each call id. */
   synchronized Decided decide(Update update) {
+    Runnable first = overtaking;
+    overtaking = () -> {};
+    first.run();
     boolean isKnown = value.decision(update.callId()).isPresent();
     if (!isKnown) {
       executed = executed.withForced(forced() + 1);

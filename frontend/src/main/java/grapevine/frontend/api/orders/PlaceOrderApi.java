@@ -107,10 +107,9 @@ public final class PlaceOrderApi {
       return CompletableFuture.completedFuture(replayed(prepared.existing(), seen.durability()));
     }
     // What is used up can come back before the order is decided, so the price must be agreed too.
-    // But a quote for a voucher that is used up has shown the customer no discount.
     boolean isAgreed =
         isPriceAgreed(placement.request(), prepared.quote())
-            || prepared.quote().has(Code.VOUCHER_USED_UP);
+            || isCheaperByVoucher(placement.request(), prepared.quote());
     boolean isUsedUp = prepared.mustBeForced() && isOnlyUsedUp(prepared.quote()) && isAgreed;
     if (!isUsedUp) {
       requireOrderable(placement.request(), prepared.quote());
@@ -183,6 +182,12 @@ public final class PlaceOrderApi {
   private static boolean isPriceAgreed(OrderRequest request, Quote quote) {
     Long expected = request.expectedTotalPence();
     return expected == null || expected == quote.totalPence();
+  }
+
+  /** The customer's quote showed no discount for a used-up voucher. The order's quote has it. */
+  private static boolean isCheaperByVoucher(OrderRequest request, Quote quote) {
+    Long expected = request.expectedTotalPence();
+    return quote.has(Code.VOUCHER_USED_UP) && expected != null && quote.totalPence() < expected;
   }
 
   public static CompletableFuture<Reply> conclude(

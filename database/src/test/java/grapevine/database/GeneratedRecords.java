@@ -1,11 +1,10 @@
 package grapevine.database;
 
 import grapevine.common.Json;
+import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.EndSession;
 import grapevine.ordering.orders.PlaceOrder;
-import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.OperationKind;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
@@ -21,6 +20,7 @@ import java.util.SplittableRandom;
 final class GeneratedRecords {
   private static final List<MemberId> ORIGINS = List.of(Samples.ME, Samples.OTHER);
   private static final int LAMPORT_MAX = 6;
+  private static final List<Side> USUAL = Side.all().stream().filter(Side::isUsual).toList();
 
   private final SplittableRandom random;
   private final Universe universe;
@@ -40,10 +40,7 @@ final class GeneratedRecords {
 
     /** As operations of this kind are made. */
     boolean isUsual() {
-      LogRecord causal = new GeneratedRecords(new SplittableRandom(1)).next(new Side(kind, false));
-      boolean isNeverForced =
-          kind == EndSession.class || IndexEntry.of(causal).kind() != OperationKind.IGNORED;
-      return kind == PlaceOrder.class || isForced != isNeverForced;
+      return kind == PlaceOrder.class || isForced == ForcedOperation.class.isAssignableFrom(kind);
     }
   }
 
@@ -53,10 +50,10 @@ final class GeneratedRecords {
   }
 
   List<LogRecord> some(int count) {
-    List<Side> usual = Side.all().stream().filter(Side::isUsual).toList();
+
     List<LogRecord> records = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      records.add(next(universe.pick(usual)));
+      records.add(next(universe.pick(USUAL)));
     }
     return records;
   }

@@ -69,13 +69,13 @@ class OneReplica {
 
   List<String> answers(List<Look> looks) {
     ReadView view = new ReadView(SEEN, value.sequence(), 0, value.level(), value.recent());
+    QueryAnswering answering =
+        new QueryAnswering(Samples.ME, CatalogueQueries.builtIn(), memory.get(), ProviderMode.AUTO);
     List<String> answers = new ArrayList<>();
     for (Look look : looks) {
       try {
         QueryResult result =
-            new QueryAnswering(
-                    Samples.ME, CatalogueQueries.builtIn(), memory.get(), ProviderMode.AUTO)
-                .answer(look.query, new CommittedState(WrittenRows.NONE, view));
+            answering.answer(look.query, new CommittedState(WrittenRows.NONE, view));
         answers.add(look.text + result.answer());
       } catch (CommittedState.Outdated impossible) {
         throw new AssertionError(impossible);

@@ -35,16 +35,13 @@ public record AdjustReservation(
     SortedMap<String, Long> left,
     boolean mayCancel,
     long atMillis)
-    implements ForcedOperation {
+    implements ForcedOperation, OrderEvent {
   static final OperationType TYPE =
       new OperationType(
           "adjust-reservation",
           AdjustReservation.class,
           OperationKind.ORDER_EVENT,
-          OrderCommand::index);
-
-  /** The status that its event gives. It wins over a kitchen that goes on cooking. */
-  public static final OrderStatus CANCELLED = OrderStatus.CANCELLED_BY_RESTAURANT;
+          OrderEvent::index);
 
   public AdjustReservation {
     Bounds.required("orderId", orderId, Bounds.ID_CHARS);
@@ -68,10 +65,10 @@ public record AdjustReservation(
     return new Update(hash.toCallId(), Token.EMPTY, 1, hash.low(), Payload.of(Json.bytes(this)));
   }
 
-  /** The event that people see in the order's history. */
+  @Override
   public Order.Event event() {
     return new Order.Event(
-        CANCELLED.publicName(),
+        target().publicName(),
         Rfc3339.ofMillis(atMillis),
         Actor.SYSTEM.name().toLowerCase(Locale.ROOT),
         "It had already ended, and its dishes, voucher or time have gone to another order.");
@@ -85,5 +82,11 @@ public record AdjustReservation(
   @Override
   public boolean getsRow(ForcedResult result) {
     return !(result instanceof ForcedResult.Done);
+  }
+
+  /** It wins over a kitchen that goes on cooking. */
+  @Override
+  public OrderStatus target() {
+    return OrderStatus.CANCELLED_BY_RESTAURANT;
   }
 }

@@ -60,14 +60,10 @@ public record OrderChange(
   }
 
   private static Optional<OrderChange> ofEvent(OperationRow row, Operation event) {
-    Optional<CallId> order = CanonicalHash.callIdOf(event.orderId());
-    if (event instanceof AdjustReservation) {
-      return order.map(
-          id -> new OrderChange(id, row, AdjustReservation.CANCELLED, Cooking.STOPPED, null));
-    }
-    OrderStatus target =
-        event instanceof OrderCommand command ? command.target() : OrderStatus.PLACED;
-    Cooking cooking = COOKED.contains(target) ? Cooking.BEGUN : Cooking.NOT_BEGUN;
-    return order.map(id -> new OrderChange(id, row, target, cooking, null));
+    OrderStatus target = event instanceof OrderEvent known ? known.target() : OrderStatus.PLACED;
+    Cooking begun = COOKED.contains(target) ? Cooking.BEGUN : Cooking.NOT_BEGUN;
+    Cooking cooking = event instanceof AdjustReservation ? Cooking.STOPPED : begun;
+    return CanonicalHash.callIdOf(event.orderId())
+        .map(id -> new OrderChange(id, row, target, cooking, null));
   }
 }

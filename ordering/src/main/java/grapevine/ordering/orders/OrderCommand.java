@@ -2,17 +2,11 @@ package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Subjects;
 import grapevine.ordering.Timing;
-import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * A change of an order, such as accept or cancel. The front end has checked that it is allowed.
@@ -33,10 +27,10 @@ public record OrderCommand(
     long atMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long readyAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis)
-    implements Operation {
+    implements OrderEvent {
   static final OperationType TYPE =
       new OperationType(
-          "order-command", OrderCommand.class, OperationKind.ORDER_EVENT, OrderCommand::index);
+          "order-command", OrderCommand.class, OperationKind.ORDER_EVENT, OrderEvent::index);
 
   public OrderCommand {
     if (!CommandRuling.isEverAllowed(kind, by)) {
@@ -65,28 +59,17 @@ public record OrderCommand(
     return isNew ? Timing.LEVEL : Bounds.levelOf(Bounds.NOTE_CHARS, reason);
   }
 
-  /** The status to join with the order's. A delay has the lowest, so it changes nothing. */
+  @Override
   public OrderStatus target() {
     return OrderMove.of(kind, by).map(OrderMove::to).orElse(OrderStatus.PLACED);
   }
 
-  /** The event that people see in the order's history. */
+  @Override
   public Order.Event event() {
     return new Order.Event(
         kind == OrderCommandKind.DELAY ? "DELAYED" : target().publicName(),
         Rfc3339.ofMillis(atMillis),
         by.name().toLowerCase(Locale.ROOT),
         reason);
-  }
-
-  /** The entry of any event of an order. */
-  static Optional<IndexEntry> index(IndexedFields fields) {
-    if (fields.orderId() == null || fields.atMillis() == null) {
-      return Optional.empty();
-    }
-    Long audience = "ACCEPT".equals(fields.commandKind()) ? Subjects.ofDeliveries() : null;
-    long at = fields.dueAtMillis() == null ? fields.atMillis() : fields.dueAtMillis();
-    return CanonicalHash.parseOrderId(fields.orderId())
-        .map(id -> new IndexEntry(OperationKind.ORDER_EVENT, id.high(), audience, at));
   }
 }

@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 public final class OrderReader {
   private static final Comparator<Event> BY_TIME =
-      Comparator.comparingLong((Event event) -> event.atMillis)
+      Comparator.comparingLong((Event event) -> event.operation.atMillis())
           .thenComparing(event -> event.row.callId());
 
   private final CommittedState committed;
@@ -123,8 +123,7 @@ public final class OrderReader {
         committed.ofSubject(Subjects.ofOrder(row.callId()), OperationKind.ORDER_EVENT));
   }
 
-  /** A command, a {@link ShortenOrder} or an {@link AdjustReservation}. */
-  private record Event(OperationRow row, Operation operation, long atMillis) {}
+  private record Event(OperationRow row, OrderEvent operation) {}
 
   private Optional<Found> assemble(
       OperationRow row, Optional<String> customerId, List<OperationRow> eventRows) {
@@ -148,21 +147,14 @@ public final class OrderReader {
     for (Event event : events(eventRows, placed.orderId())) {
       dots.add(event.row.dot());
       version += event.row.contentHash();
+      status = status.join(event.operation.target());
+      shown.add(event.operation.event());
       if (event.operation instanceof ShortenOrder shorten) {
         shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
-        shown.add(shorten.event());
-        continue;
+      } else if (event.operation instanceof OrderCommand command) {
+        readyAt = command.readyAtMillis() == null ? readyAt : command.readyAtMillis();
+        since = command.kind().isMilestone() ? command.atMillis() : since;
       }
-      if (event.operation instanceof AdjustReservation adjust) {
-        status = status.join(AdjustReservation.CANCELLED);
-        shown.add(adjust.event());
-        continue;
-      }
-      OrderCommand command = (OrderCommand) event.operation;
-      status = status.join(command.target());
-      shown.add(command.event());
-      readyAt = command.readyAtMillis() == null ? readyAt : command.readyAtMillis();
-      since = command.kind().isMilestone() ? command.atMillis() : since;
     }
     boolean isSettled = dots.stream().allMatch(safety::isSettled);
     Order order = Order.of(placed, status, isSettled, safety.durability(), shown).withLeft(left);
@@ -183,17 +175,10 @@ public final class OrderReader {
   private static List<Event> events(List<OperationRow> rows, String orderId) {
     List<Event> events = new ArrayList<>();
     for (OperationRow row : rows) {
-      Operation operation = row.as(Operation.class).orElse(null);
       // Two orders can have the same first half of their call ids.
-      if (operation == null || !operation.orderId().equals(orderId)) {
-        continue;
-      }
-      if (operation instanceof OrderCommand command) {
-        events.add(new Event(row, command, command.atMillis()));
-      } else if (operation instanceof ShortenOrder shorten) {
-        events.add(new Event(row, shorten, shorten.atMillis()));
-      } else if (operation instanceof AdjustReservation adjust) {
-        events.add(new Event(row, adjust, adjust.atMillis()));
+      if (row.as(Operation.class).orElse(null) instanceof OrderEvent event
+          && event.orderId().equals(orderId)) {
+        events.add(new Event(row, event));
       }
     }
     events.sort(BY_TIME);

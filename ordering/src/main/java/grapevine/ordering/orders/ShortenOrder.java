@@ -2,7 +2,6 @@ package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.state.OperationKind;
@@ -20,10 +19,10 @@ public record ShortenOrder(
     List<Left> lines,
     @JsonInclude(JsonInclude.Include.NON_NULL) String reason,
     long atMillis)
-    implements Operation {
+    implements OrderEvent {
   static final OperationType TYPE =
       new OperationType(
-          "shorten-order", ShortenOrder.class, OperationKind.ORDER_EVENT, OrderCommand::index);
+          "shorten-order", ShortenOrder.class, OperationKind.ORDER_EVENT, OrderEvent::index);
 
   /** The feature level from which on orders can be shortened. */
   public static final int LEVEL = 3;
@@ -50,7 +49,7 @@ public record ShortenOrder(
     return LEVEL;
   }
 
-  /** The event that people see in the order's history. */
+  @Override
   public Order.Event event() {
     return new Order.Event(
         "SHORTENED",

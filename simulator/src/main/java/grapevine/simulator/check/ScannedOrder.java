@@ -54,7 +54,7 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
       if (event.operation instanceof OrderCommand command) {
         status = status.join(command.target());
       } else if (event.operation instanceof AdjustReservation) {
-        status = status.join(AdjustReservation.CANCELLED);
+        status = status.join(OrderStatus.CANCELLED_BY_RESTAURANT);
       }
     }
     return status;

@@ -173,7 +173,7 @@ final class CommittedOrders {
         shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
         events.add(shorten.event());
       } else if (given.operation.get() instanceof AdjustReservation adjust) {
-        status = status.join(AdjustReservation.CANCELLED);
+        status = status.join(OrderStatus.CANCELLED_BY_RESTAURANT);
         events.add(adjust.event());
       } else {
         OrderCommand command = (OrderCommand) given.operation.get();

@@ -139,7 +139,7 @@ final class OpenWorkWriter {
     hasOrphans |= changes != operations.countEventsAndClaims();
   }
 
-  /** Of all facts, only claims are filed for an audience: their courier. */
+  /** Of all facts, only claims are indexed for an audience: their courier. */
   private static boolean isEventOrClaim(IndexEntry indexEntry) {
     return indexEntry.kind() == OperationKind.ORDER_EVENT
         || (indexEntry.kind() == OperationKind.FACT && indexEntry.audience() != null);

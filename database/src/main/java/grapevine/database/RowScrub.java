@@ -123,8 +123,8 @@ public final class RowScrub implements AutoCloseable {
   private List<DamagedOperation> damagedOf(String key) {
     Matcher callId = CALL_ID.matcher(key);
     if (!callId.matches()) {
-      long filed = Long.parseLong(key);
-      return damagedOf(found(SELECT + "WHERE subject = ? OR audience = ?", filed, filed));
+      long indexed = Long.parseLong(key);
+      return damagedOf(found(SELECT + "WHERE subject = ? OR audience = ?", indexed, indexed));
     }
     long high = Long.parseUnsignedLong(callId.group(1), 16);
     List<DamagedOperation.Found> rows =

@@ -71,7 +71,7 @@ class KitchenReaderTest {
         .pausedUntilMillis();
   }
 
-  /** Filed for the one restaurant, whatever it says. */
+  /** Indexed for the one restaurant, whatever it says. */
   private static OperationRow pause(
       long sequence, String key, String says, long until, long lamport) {
     Operation pause = new KitchenEdit.SetPause(says, until, 1);

@@ -27,7 +27,8 @@ public record ReadWatched(List<Asked> asked, long atMillis)
   /**
    * @param sights of the things that were asked for first, at least one: as many as fit
    */
-  public record FoundWatched(List<Sight> sights, List<Sight.Body> bodies) implements Answer {
+  public record FoundWatched(List<WatchResult> sights, List<WatchResult.Body> bodies)
+      implements Answer {
     public FoundWatched {
       sights = List.copyOf(sights);
       bodies = List.copyOf(bodies);

@@ -10,7 +10,8 @@ import java.util.List;
 
 /**
  * Something that event streams show. It does not say who watches, so all who watch the same thing
- * share one read. The front end checks their rights, by the {@link Sight.Parties} in the answer.
+ * share one read. The front end checks their rights, by the {@link WatchResult.Parties} in the
+ * answer.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "w")
 public sealed interface Watched {

@@ -1,5 +1,5 @@
 /**
- * The data types for ordering food: queries, answers and updates, and the rules that decide forced
- * updates. Records are immutable, and nothing here needs a clock or a network.
+ * Food ordering, with a package for each feature. This one has what the features share, and what
+ * joins them. Records are immutable, and nothing here needs a clock or a network.
  */
 package grapevine.ordering;

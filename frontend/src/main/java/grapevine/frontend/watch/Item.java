@@ -1,6 +1,6 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.Sight;
+import grapevine.ordering.WatchResult;
 import grapevine.protocol.Payload;
 
 /** One version of an order in a list, as clients get it. */
@@ -11,14 +11,14 @@ final class Item {
   private final long version;
   private final long hash;
   private final boolean isSettled;
-  private final Sight.Offer offer;
+  private final WatchResult.Offer offer;
   private final int metres;
   private byte[] json;
 
   /**
    * @param json shared with the other lists that have this version
    */
-  Item(Sight.Body body, int durability, byte[] json) {
+  Item(WatchResult.Body body, int durability, byte[] json) {
     this.id = body.order().id();
     this.version = body.version();
     this.hash = Payload.of(json).fingerprint(0);
@@ -57,7 +57,7 @@ final class Item {
     return isSettled;
   }
 
-  Sight.Offer offer() {
+  WatchResult.Offer offer() {
     return offer;
   }
 

@@ -4,8 +4,8 @@ import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Sight;
 import grapevine.ordering.Timing;
+import grapevine.ordering.WatchResult;
 import grapevine.ordering.Watched;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Role;
@@ -52,7 +52,7 @@ final class Reads {
    *
    * @param bodies of the orders that were not known, and perhaps of others, by their versions
    */
-  record Seen(Sight sight, Map<Long, Sight.Body> bodies, Token token, int durability) {}
+  record Seen(WatchResult sight, Map<Long, WatchResult.Body> bodies, Token token, int durability) {}
 
   /** The cluster has not answered. */
   static final class Failed extends RuntimeException {
@@ -101,7 +101,7 @@ final class Reads {
   private static List<Seen> batch(Completion completion) {
     Answered answered = answered(completion);
     ReadWatched.FoundWatched found = (ReadWatched.FoundWatched) answerIn(answered);
-    Map<Long, Sight.Body> bodies = new HashMap<>();
+    Map<Long, WatchResult.Body> bodies = new HashMap<>();
     found.bodies().forEach(body -> bodies.put(body.version(), body));
     return found.sights().stream()
         .map(sight -> new Seen(sight, bodies, answered.token(), answered.durability()))
@@ -132,7 +132,7 @@ final class Reads {
               return CompletableFuture.completedFuture(
                   answer instanceof OrderQuery.FoundOrders found
                       ? seen(found.page(), null, answered)
-                      : new Seen(Sight.of(answer), Map.of(), answered.token(), 0));
+                      : new Seen(WatchResult.of(answer), Map.of(), answered.token(), 0));
             });
   }
 
@@ -155,20 +155,21 @@ final class Reads {
         : ((Watched.AnswerTo) thing).query();
   }
 
-  private CompletableFuture<Sight.Parties> parties(
+  private CompletableFuture<WatchResult.Parties> parties(
       String restaurantId, String customerId, String courier, Answered after) {
     return ask(new AccountQuery.GetOwner(restaurantId), Optional.of(after.token()))
         .thenApply(answered -> ((AccountQuery.FoundOwner) answerIn(answered)).accountId())
-        .thenApply(owner -> new Sight.Parties(restaurantId, owner, customerId, courier));
+        .thenApply(owner -> new WatchResult.Parties(restaurantId, owner, customerId, courier));
   }
 
-  private static Seen seen(OrderPage page, Sight.Parties parties, Answered answered) {
-    Map<Long, Sight.Body> bodies = new LinkedHashMap<>();
+  private static Seen seen(OrderPage page, WatchResult.Parties parties, Answered answered) {
+    Map<Long, WatchResult.Body> bodies = new LinkedHashMap<>();
     for (Order order : page.items()) {
       long version = Payload.of(Json.bytes(order)).fingerprint(0);
-      bodies.put(version, new Sight.Body(version, order, null));
+      bodies.put(version, new WatchResult.Body(version, order, null));
     }
-    Sight sight = new Sight(List.copyOf(bodies.keySet()), page.nextCursor(), false, parties, null);
+    WatchResult sight =
+        new WatchResult(List.copyOf(bodies.keySet()), page.nextCursor(), false, parties, null);
     return new Seen(sight, bodies, answered.token(), answered.durability());
   }
 

@@ -1,8 +1,8 @@
 package grapevine.frontend.watch;
 
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Sight;
 import grapevine.ordering.Subjects;
+import grapevine.ordering.WatchResult;
 import grapevine.ordering.Watched;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.protocol.Token;
@@ -165,7 +165,7 @@ final class Rounds {
     for (Long version : seen.sight().versions()) {
       Item item = reading.known().get(version);
       if (item == null) {
-        Sight.Body body = seen.bodies().get(version);
+        WatchResult.Body body = seen.bodies().get(version);
         byte[] json =
             rendered.computeIfAbsent(
                 new Rendered(version, subscription.isOffers()),
@@ -186,7 +186,7 @@ final class Rounds {
   }
 
   /** Listens to what only a read tells: whose restaurant it is, and before level 6 which orders. */
-  private void listen(Subscription subscription, List<Item> items, Sight.Parties parties) {
+  private void listen(Subscription subscription, List<Item> items, WatchResult.Parties parties) {
     List<Long> keys = new ArrayList<>(subscription.thing().keys());
     if (parties != null) {
       keys.add(Subjects.ofFact(AccountFacts.ownerKey(parties.restaurantId())).high());

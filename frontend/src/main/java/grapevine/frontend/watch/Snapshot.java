@@ -2,7 +2,7 @@ package grapevine.frontend.watch;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Sight;
+import grapevine.ordering.WatchResult;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.places.Position;
 import java.util.ArrayList;
@@ -19,13 +19,13 @@ final class Snapshot {
   private final List<Item> items;
   private final String nextCursor;
   private final boolean hasMore;
-  private final Sight.Parties parties;
+  private final WatchResult.Parties parties;
   private final Answer answer;
   private byte[] page;
   private long itemBytes = -1;
   private Map<Position, List<Item>> byPickUp;
 
-  Snapshot(List<Item> items, Sight sight) {
+  Snapshot(List<Item> items, WatchResult sight) {
     this.items = items;
     this.nextCursor = sight.nextCursor();
     this.hasMore = nextCursor != null;
@@ -50,12 +50,12 @@ final class Snapshot {
     return hasMore;
   }
 
-  /** As in {@link Sight}. */
-  Sight.Parties parties() {
+  /** As in {@link WatchResult}. */
+  WatchResult.Parties parties() {
     return parties;
   }
 
-  /** As in {@link Sight}. */
+  /** As in {@link WatchResult}. */
   Answer answer() {
     return answer;
   }

@@ -1,6 +1,6 @@
 package grapevine.frontend.watch;
 
-import grapevine.ordering.Sight;
+import grapevine.ordering.WatchResult;
 import grapevine.ordering.Watched;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
@@ -134,7 +134,7 @@ final class Subscription {
   }
 
   /** Takes the result of a read. Returns whether another one is needed. */
-  boolean take(Sight sight, List<Item> items, Token token, long nowNanos) {
+  boolean take(WatchResult sight, List<Item> items, Token token, long nowNanos) {
     if (sight.cut()) {
       gathered = items.stream().filter(Item::hasJson).toList();
       return true;

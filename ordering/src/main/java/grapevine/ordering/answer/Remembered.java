@@ -9,8 +9,8 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * Values that are read from the rows of restaurants. Each is valid until a new row is filed for its
- * restaurant.
+ * Values that are read from the rows of restaurants. Each is valid until a new row is indexed for
+ * its restaurant.
  */
 final class Remembered<T> {
   private final Function<String, Read<T>> kept;

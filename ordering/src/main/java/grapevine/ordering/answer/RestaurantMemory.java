@@ -60,7 +60,7 @@ public final class RestaurantMemory {
 
   /**
    * For each audience, and for each register of a profile, the sequence number of the last row
-   * filed for it since the start. The number of restaurants limits the number of entries.
+   * indexed for it since the start. The number of restaurants limits the number of entries.
    */
   private final ConcurrentHashMap<Long, Long> changed = new ConcurrentHashMap<>();
 

@@ -4,8 +4,8 @@ import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Sight;
 import grapevine.ordering.Subjects;
+import grapevine.ordering.WatchResult;
 import grapevine.ordering.Watched;
 import grapevine.ordering.deliveries.AreaAnswers;
 import grapevine.ordering.orders.Order;
@@ -37,7 +37,7 @@ final class WatchAnswers {
   private final AreaAnswers areas;
   private final FactReader facts;
   private final Others others;
-  private final Map<Long, Sight.Body> bodies = new LinkedHashMap<>();
+  private final Map<Long, WatchResult.Body> bodies = new LinkedHashMap<>();
   private int bytes;
 
   /** Answers any other query, from the same state. */
@@ -55,16 +55,16 @@ final class WatchAnswers {
   }
 
   Answer answer(ReadWatched read) throws CommittedState.Outdated {
-    List<Sight> sights = new ArrayList<>();
+    List<WatchResult> sights = new ArrayList<>();
     for (int i = 0; i < read.asked().size() && bytes < BYTES_MAX; i++) {
-      Sight sight = sight(read.asked().get(i), read.atMillis());
+      WatchResult sight = sight(read.asked().get(i), read.atMillis());
       bytes += VERSION_BYTES * sight.versions().size();
       sights.add(sight);
     }
     return new ReadWatched.FoundWatched(sights, List.copyOf(bodies.values()));
   }
 
-  private Sight sight(ReadWatched.Asked asked, long now) throws CommittedState.Outdated {
+  private WatchResult sight(ReadWatched.Asked asked, long now) throws CommittedState.Outdated {
     Watched thing = asked.thing();
     ListCursor start = ListCursor.START;
     if (thing instanceof Watched.OneOrder one) {
@@ -72,7 +72,8 @@ final class WatchAnswers {
     }
     if (thing instanceof Watched.Board board) {
       String id = board.restaurantId();
-      Sight.Parties parties = new Sight.Parties(id, facts.ownerOf(id).orElse(null), null, null);
+      WatchResult.Parties parties =
+          new WatchResult.Parties(id, facts.ownerOf(id).orElse(null), null, null);
       int limit = board.limit();
       return list(asked, lists.board(id, board.status(), now, start, limit + 1), limit, parties);
     }
@@ -90,29 +91,30 @@ final class WatchAnswers {
     }
     Answer answer = others.answer(((Watched.AnswerTo) thing).query());
     bytes += Json.bytes(answer).length;
-    return Sight.of(answer);
+    return WatchResult.of(answer);
   }
 
-  private Sight order(String orderId, List<Long> known) throws CommittedState.Outdated {
+  private WatchResult order(String orderId, List<Long> known) throws CommittedState.Outdated {
     Optional<Found> found = orders.findWatched(orderId);
     if (found.isEmpty()) {
-      return new Sight(List.of(), null, false, null, null);
+      return new WatchResult(List.of(), null, false, null, null);
     }
     if (!known.contains(found.get().version())) {
       send(found.get());
     }
     Order order = found.get().order();
     String owner = facts.ownerOf(order.restaurantId()).orElse(null);
-    Sight.Parties parties =
-        new Sight.Parties(order.restaurantId(), owner, found.get().customerId(), order.courier());
-    return new Sight(List.of(found.get().version()), null, false, parties, null);
+    WatchResult.Parties parties =
+        new WatchResult.Parties(
+            order.restaurantId(), owner, found.get().customerId(), order.courier());
+    return new WatchResult(List.of(found.get().version()), null, false, parties, null);
   }
 
   /**
    * @param listed one more than the limit, if the list has more
    */
-  private Sight list(
-      ReadWatched.Asked asked, List<Listing> listed, int limit, Sight.Parties parties)
+  private WatchResult list(
+      ReadWatched.Asked asked, List<Listing> listed, int limit, WatchResult.Parties parties)
       throws CommittedState.Outdated {
     Set<Long> known = new HashSet<>(asked.known());
     List<Long> versions = new ArrayList<>();
@@ -120,18 +122,18 @@ final class WatchAnswers {
       if (known.contains(listing.version())) {
         versions.add(listing.version());
       } else if (bytes >= BYTES_MAX) {
-        return new Sight(versions, null, true, parties, null);
+        return new WatchResult(versions, null, true, parties, null);
       } else {
         body(asked.thing(), listing, known).ifPresent(versions::add);
       }
     }
-    return new Sight(versions, WorkLists.nextCursor(listed, limit), false, parties, null);
+    return new WatchResult(versions, WorkLists.nextCursor(listed, limit), false, parties, null);
   }
 
   /** Sees to it that the front end has the order. Returns its version, unless it is left out. */
   private Optional<Long> body(Watched list, Listing listing, Set<Long> known)
       throws CommittedState.Outdated {
-    Sight.Body body = bodies.get(listing.version());
+    WatchResult.Body body = bodies.get(listing.version());
     if (body == null) {
       Optional<Found> found = orders.findWatched(listing.orderId());
       if (found.isEmpty()) {
@@ -148,8 +150,8 @@ final class WatchAnswers {
       if (pickUp.isEmpty()) {
         return Optional.empty();
       }
-      Sight.Offer offer = new Sight.Offer(pickUp.get(), listing.atMillis());
-      bodies.put(body.version(), new Sight.Body(body.version(), body.order(), offer));
+      WatchResult.Offer offer = new WatchResult.Offer(pickUp.get(), listing.atMillis());
+      bodies.put(body.version(), new WatchResult.Body(body.version(), body.order(), offer));
     }
     return Optional.of(body.version())
         .filter(version -> belongs(bodies.get(version).order(), list));
@@ -163,9 +165,9 @@ final class WatchAnswers {
     return !(list instanceof Watched.Claimed claimed) || claimed.courier().equals(order.courier());
   }
 
-  private Sight.Body send(Found found) {
+  private WatchResult.Body send(Found found) {
     bytes += found.bytes();
     return bodies.computeIfAbsent(
-        found.version(), version -> new Sight.Body(version, found.order(), null));
+        found.version(), version -> new WatchResult.Body(version, found.order(), null));
   }
 }

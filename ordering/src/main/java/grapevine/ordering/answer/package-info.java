@@ -1,5 +1,5 @@
 /**
- * Answers queries from one committed state. {@link grapevine.ordering.answer.QueryAnswers} is the
- * entry point. Readers find the rows of a subject, and answerers make the answer.
+ * What the readers of all features share. {@link grapevine.ordering.answer.QueryAnswering} is the
+ * entry point for a query.
  */
 package grapevine.ordering.answer;

@@ -1,7 +1,7 @@
 package grapevine.ordering.messages;
 
 /**
- * The names of the threads and inboxes under which messages are filed. They are on disks, so they
+ * The names of the threads and inboxes under which messages are indexed. They are on disks, so they
  * must never change.
  */
 public final class Threads {

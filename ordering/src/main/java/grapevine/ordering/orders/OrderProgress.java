@@ -23,7 +23,7 @@ import java.util.Set;
  * What decides in which lists an order stands. It follows from the order's rows, in whatever
  * sequence they are added.
  *
- * @param acceptedAtMillis the time under which its first acceptance is filed; null before that
+ * @param acceptedAtMillis the time under which its first acceptance is indexed; null before that
  * @param claim the indexEntry of its claim; null while no courier has it
  * @param reserved what it has of its reservation; null without one
  * @param rowsHash the sum of the content hashes of the order and its events

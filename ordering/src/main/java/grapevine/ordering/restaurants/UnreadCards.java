@@ -14,18 +14,18 @@ import java.util.concurrent.ConcurrentHashMap;
  * threads.
  */
 public final class UnreadCards {
-  /** The restaurant of each key under which rows that change its card are filed. */
+  /** The restaurant of each key under which rows that change its card are indexed. */
   private final Map<Long, String> restaurantOf = new ConcurrentHashMap<>();
 
   /** The last change of each restaurant that is unread, and the one that waits longest first. */
   private final Map<String, Long> lastChange = new LinkedHashMap<>();
 
-  /** Rows that are filed under these keys change the card. */
+  /** Rows that are indexed under these keys change the card. */
   public void watch(String restaurantId, List<Long> keys) {
     keys.forEach(key -> restaurantOf.put(key, restaurantId));
   }
 
-  /** A row was filed under this key. */
+  /** A row was indexed under this key. */
   public void changed(Long key, long sequence) {
     String restaurantId = restaurantOf.get(key);
     if (restaurantId != null) {

@@ -54,7 +54,7 @@ public final class CommittedState {
     return operation(Fact.callId(key)).map(row -> Json.readOwn(Fact.valueIn(row, key), type));
   }
 
-  /** The operation of this call id, if it is there, and the events filed under it. */
+  /** The operation of this call id, if it is there, and the events indexed under it. */
   public List<OperationRow> orderAndEvents(CallId order) throws Outdated {
     List<OperationRow> rows = new ArrayList<>();
     view.recent().find(order, view.sequence()).ifPresent(rows::add);
@@ -86,7 +86,7 @@ public final class CommittedState {
     return rows.subList(0, Math.min(limit, rows.size()));
   }
 
-  /** Whether any row is filed under this key, or was until another row replaced it. */
+  /** Whether any row is indexed under this key, or was until another row replaced it. */
   public boolean isAny(RowIndex index, long key) throws Outdated {
     return view.recent().isAny(index, key, view.sequence()) || tables().isAny(index, key);
   }

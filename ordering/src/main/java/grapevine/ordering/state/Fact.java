@@ -13,7 +13,7 @@ import grapevine.protocol.Payload;
  * from the fact's key. So facts are treated like executed operations: the digest and snapshots
  * contain them, and peers can repair them. A later value replaces the row.
  *
- * @param op always {@link #OP}, by which the row is filed
+ * @param op always {@link #OP}, by which the row is indexed
  */
 public record Fact(String op, String key, JsonNode value) {
   public static final String OP = "fact";

@@ -7,9 +7,9 @@ import grapevine.protocol.LogRecord;
 import java.io.IOException;
 
 /**
- * The few fields of an operation that decide how it is filed. All other fields are skipped. So
- * releases that understand different parts of an operation still file it in the same way. A missing
- * field is null.
+ * The few fields of an operation that decide how it is indexed. All other fields are skipped. So
+ * releases that understand different parts of an operation still index it in the same way. A
+ * missing field is null.
  */
 public final class IndexedFields {
   private final CallId callId;
@@ -174,7 +174,7 @@ public final class IndexedFields {
     return atMillis;
   }
 
-  /** When an order for later has to be seen. It is filed under this time. */
+  /** When an order for later has to be seen. It is indexed under this time. */
   public Long dueAtMillis() {
     return dueAtMillis;
   }

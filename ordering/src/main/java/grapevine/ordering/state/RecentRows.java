@@ -32,10 +32,10 @@ public final class RecentRows {
   }
 
   /** Rows that are listed together, the newest first; never changed. */
-  private record Filed(OperationRow row, Filed next) {}
+  private record Indexed(OperationRow row, Indexed next) {}
 
   private final ConcurrentHashMap<CallId, Version> byCall;
-  private final Map<RowIndex, ConcurrentHashMap<Long, Filed>> filed;
+  private final Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexed;
   private final RecentListings listings;
 
   /** The rows before these, while they are being written to the tables; otherwise null. */
@@ -47,11 +47,11 @@ public final class RecentRows {
 
   private RecentRows(
       ConcurrentHashMap<CallId, Version> byCall,
-      Map<RowIndex, ConcurrentHashMap<Long, Filed>> filed,
+      Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexed,
       RecentListings listings,
       RecentRows older) {
     this.byCall = byCall;
-    this.filed = filed;
+    this.indexed = indexed;
     this.listings = listings;
     this.older = older;
   }
@@ -63,11 +63,11 @@ public final class RecentRows {
 
   /** Only the rows that came after {@link #next}. This object stays as it is, for its readers. */
   RecentRows withoutOlder() {
-    return new RecentRows(byCall, filed, listings.withoutOlder(), null);
+    return new RecentRows(byCall, indexed, listings.withoutOlder(), null);
   }
 
-  private static Map<RowIndex, ConcurrentHashMap<Long, Filed>> newIndexes() {
-    Map<RowIndex, ConcurrentHashMap<Long, Filed>> indexes = new EnumMap<>(RowIndex.class);
+  private static Map<RowIndex, ConcurrentHashMap<Long, Indexed>> newIndexes() {
+    Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexes = new EnumMap<>(RowIndex.class);
     for (RowIndex index : RowIndex.values()) {
       indexes.put(index, new ConcurrentHashMap<>());
     }
@@ -80,7 +80,7 @@ public final class RecentRows {
     for (RowIndex index : RowIndex.values()) {
       Long key = index.of(row.indexEntry());
       if (key != null) {
-        filed.get(index).put(key, new Filed(row, filed.get(index).get(key)));
+        indexed.get(index).put(key, new Indexed(row, indexed.get(index).get(key)));
       }
     }
   }
@@ -101,7 +101,7 @@ public final class RecentRows {
   List<OperationRow> indexedUnder(RowIndex index, long key, OperationKind kind, long upTo) {
     List<OperationRow> rows = new ArrayList<>();
     for (RecentRows part = this; part != null; part = part.older) {
-      for (Filed each = part.filed.get(index).get(key); each != null; each = each.next) {
+      for (Indexed each = part.indexed.get(index).get(key); each != null; each = each.next) {
         OperationRow row = each.row;
         boolean isCurrent =
             row.indexEntry().kind() == kind
@@ -116,7 +116,7 @@ public final class RecentRows {
   }
 
   boolean isAny(RowIndex index, long key, long upTo) {
-    for (Filed each = filed.get(index).get(key); each != null; each = each.next) {
+    for (Indexed each = indexed.get(index).get(key); each != null; each = each.next) {
       if (each.row.sequence() <= upTo) {
         return true;
       }

@@ -27,7 +27,9 @@ public final class TakingsMemory {
 
   private final ConcurrentHashMap<Day, Takings> known = new ConcurrentHashMap<>();
 
-  /** The days of open and lost orders, by the key under which the events of the order are filed. */
+  /**
+   * The days of open and lost orders, by the key under which the events of the order are indexed.
+   */
   private final ConcurrentHashMap<Long, Day> unfinished = new ConcurrentHashMap<>();
 
   private final TakingsAhead ahead = new TakingsAhead();

@@ -25,7 +25,7 @@ public final class TakingsReader {
   private static final int FEW_ROWS = 100;
 
   /**
-   * @param open the keys under which the events of open and lost orders are filed
+   * @param open the keys under which the events of open and lost orders are indexed
    */
   private record OfDay(Takings.Sum sum, List<Long> open) {
     OfDay() {

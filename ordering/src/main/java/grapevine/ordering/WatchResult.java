@@ -17,14 +17,14 @@ import java.util.List;
  * @param answer only for {@link Watched.AnswerTo}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Sight(
+public record WatchResult(
     List<Long> versions, String nextCursor, boolean cut, Parties parties, Answer answer) {
-  public Sight {
+  public WatchResult {
     versions = List.copyOf(versions);
   }
 
-  public static Sight of(Answer answer) {
-    return new Sight(List.of(), null, false, null, answer);
+  public static WatchResult of(Answer answer) {
+    return new WatchResult(List.of(), null, false, null, answer);
   }
 
   /**

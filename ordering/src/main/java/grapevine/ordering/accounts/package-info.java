@@ -1,0 +1,2 @@
+/** Accounts, their sessions, unique names, and who owns a restaurant. */
+package grapevine.ordering.accounts;

@@ -1,0 +1,2 @@
+/** The work of couriers: offers and claims. */
+package grapevine.ordering.deliveries;

@@ -1,0 +1,2 @@
+/** Messages, inboxes and the notice board. */
+package grapevine.ordering.messages;

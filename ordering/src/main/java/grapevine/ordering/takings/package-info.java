@@ -1,0 +1,2 @@
+/** What a restaurant took, by business day. */
+package grapevine.ordering.takings;

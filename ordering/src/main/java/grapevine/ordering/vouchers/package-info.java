@@ -1,0 +1,2 @@
+/** Vouchers: issuing, finding, using and giving back. */
+package grapevine.ordering.vouchers;

@@ -4,6 +4,7 @@ import static grapevine.database.Samples.CUSTOMER;
 import static grapevine.database.Samples.forced;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Service;
@@ -112,7 +113,7 @@ class LimitedBasketTest {
     QuoteRequest welcome = basket("welcome10", 20);
     assertThat(prepared(welcome).voucherUse()).isNull();
     assertThat(prepared(welcome).mustBeForced()).isFalse();
-    decide(new RaiseLevel(2));
+    decide(new RaiseLevel(FeatureLevel.FIFTH));
     OrderQuery.Prepared prepared = prepared(welcome);
     assertThat(prepared.voucherUse()).isEqualTo(new VoucherUse(null, 1));
     assertThat(prepared.mustBeForced()).isTrue();

@@ -96,8 +96,6 @@ public final class Bounds {
   /** Addresses suggested for one postcode. */
   public static final int ADDRESSES = 50;
 
-  public static final int TEXTS_LEVEL = 2;
-
   private Bounds() {}
 
   public static String required(String field, String text, int maxChars) {
@@ -187,7 +185,7 @@ public final class Bounds {
   public static int levelOf(int charsMax, String... texts) {
     for (String text : texts) {
       if (text != null && text.length() > charsMax) {
-        return TEXTS_LEVEL;
+        return FeatureLevel.FIFTH;
       }
     }
     return FeatureLevel.FIRST;

@@ -2,7 +2,6 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.takings.BusinessDay;
 import grapevine.ordering.text.TypedHours;
 import java.time.DateTimeException;
@@ -249,7 +248,7 @@ public record OpeningHours(
 
   public int level() {
     boolean isFirst = dates.isEmpty() && lastOrdersMinutes == null;
-    return isFirst ? FeatureLevel.FIRST : KitchenEdit.PROFILE_LEVEL;
+    return isFirst ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
   }
 
   private static String clock(int minute) {

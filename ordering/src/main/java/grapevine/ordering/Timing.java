@@ -19,8 +19,6 @@ public record Timing(
     int travelMinutes,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long wantedAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis) {
-  /** The feature level from which on orders have these times. */
-  public static final int LEVEL = 3;
 
   /** How far ahead an order can be placed. */
   public static final long AHEAD_MILLIS_MAX = TimeUnit.DAYS.toMillis(14);

@@ -2,6 +2,7 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderQuery;
@@ -46,7 +47,7 @@ public sealed interface Watched {
     /** The query for one page of it. A cluster of a lower feature level has no orders for later. */
     public OrderQuery.ListInbox query(Viewer viewer, String cursor, long nowMillis, int level) {
       boolean isOpenOnly = status != Status.ALL;
-      if (level < Timing.LEVEL) {
+      if (level < FeatureLevel.FIFTH) {
         return new OrderQuery.ListInbox(restaurantId, viewer, isOpenOnly, limit, cursor);
       }
       Boolean later = status == Status.LATER ? Boolean.TRUE : null;

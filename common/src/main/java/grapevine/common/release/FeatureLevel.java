@@ -25,6 +25,9 @@ package grapevine.common.release;
 public final class FeatureLevel {
   public static final int FIRST = 1;
 
+  /** The level of the second release. Levels 2 to 4 were never released. */
+  public static final int FIFTH = 5;
+
   /** The highest that this release knows. */
   public static final int KNOWN = 6;
 

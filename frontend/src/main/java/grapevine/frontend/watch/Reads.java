@@ -1,10 +1,10 @@
 package grapevine.frontend.watch;
 
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
-import grapevine.ordering.Timing;
 import grapevine.ordering.WatchResult;
 import grapevine.ordering.Watched;
 import grapevine.ordering.accounts.AccountQuery;
@@ -124,7 +124,7 @@ final class Reads {
                 // Below level 3 there are no orders for later, and the query asks for the open
                 // ones.
                 boolean isNone =
-                    of.status() == Watched.Status.LATER && level.getAsInt() < Timing.LEVEL;
+                    of.status() == Watched.Status.LATER && level.getAsInt() < FeatureLevel.FIFTH;
                 OrderPage page = isNone ? new OrderPage(List.of(), null) : found.page();
                 return parties(of.restaurantId(), null, null, answered)
                     .thenApply(parties -> seen(page, parties, answered));

@@ -40,7 +40,7 @@ public record CreateAccount(
 
   @Override
   public int level() {
-    return UniqueName.isKnownAtFirst(name, key) ? FeatureLevel.FIRST : Bounds.TEXTS_LEVEL;
+    return UniqueName.isKnownAtFirst(name, key) ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
   }
 
   @Override

@@ -1,10 +1,10 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.Timing;
 import grapevine.ordering.state.OperationKind;
 import java.util.Locale;
 
@@ -56,7 +56,7 @@ public record OrderCommand(
   @Override
   public int level() {
     boolean isNew = dueAtMillis != null || kind == OrderCommandKind.DECLINE || by == Actor.OPERATOR;
-    return isNew ? Timing.LEVEL : Bounds.levelOf(Bounds.NOTE_CHARS, reason);
+    return isNew ? FeatureLevel.FIFTH : Bounds.levelOf(Bounds.NOTE_CHARS, reason);
   }
 
   @Override

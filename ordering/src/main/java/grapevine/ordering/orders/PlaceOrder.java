@@ -29,7 +29,7 @@ import java.util.Optional;
  *
  * @param voucherUse how often the order's built-in voucher may be used; null, and then not written,
  *     if it has no limit or is not built in
- * @param timing null, and then not written, below feature level 3
+ * @param timing null, and then not written, below feature level 5
  * @param pickUp where the restaurant is; null, and then not written, for a collection and below
  *     feature level 6
  */
@@ -69,11 +69,8 @@ public record PlaceOrder(
       return OfferCell.LEVEL;
     }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);
-    if (timing != null) {
-      return Math.max(ofLines, Timing.LEVEL);
-    }
-    if (voucherUse != null) {
-      return VoucherUse.LEVEL;
+    if (timing != null || voucherUse != null) {
+      return Math.max(ofLines, FeatureLevel.FIFTH);
     }
     DeliverTo to = deliverTo;
     return to == null

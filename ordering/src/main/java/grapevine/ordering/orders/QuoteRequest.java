@@ -7,7 +7,6 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
-import grapevine.ordering.Timing;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.text.TypedVoucher;
 import java.util.List;
@@ -77,6 +76,6 @@ public record QuoteRequest(
   /** The feature level that the cluster must have to understand this (R26). */
   public int level() {
     boolean isNew = wantedAt != null || lines.stream().anyMatch(line -> line.note() != null);
-    return isNew ? Timing.LEVEL : FeatureLevel.FIRST;
+    return isNew ? FeatureLevel.FIFTH : FeatureLevel.FIRST;
   }
 }

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Money;
-import grapevine.ordering.Timing;
-import grapevine.ordering.restaurants.KitchenEdit;
 import java.util.List;
 
 /**
@@ -78,9 +76,7 @@ public record QuotedLine(
     if (heading != null) {
       return HEADING_LEVEL;
     }
-    if (note != null) {
-      return Timing.LEVEL;
-    }
-    return diet == null && allergens == null ? FeatureLevel.FIRST : KitchenEdit.PROFILE_LEVEL;
+    boolean isFirst = note == null && diet == null && allergens == null;
+    return isFirst ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
   }
 }

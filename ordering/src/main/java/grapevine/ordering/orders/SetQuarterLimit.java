@@ -1,11 +1,11 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.Timing;
 
 /**
  * Forced: sets how many orders a restaurant takes for each quarter of an hour.
@@ -24,7 +24,7 @@ public record SetQuarterLimit(String restaurantId, Integer perQuarter) implement
 
   @Override
   public int level() {
-    return Timing.LEVEL;
+    return FeatureLevel.FIFTH;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
@@ -24,9 +25,6 @@ public record ShortenOrder(
       new OperationType(
           "shorten-order", ShortenOrder.class, OperationKind.ORDER_EVENT, OrderEvent::index);
 
-  /** The feature level from which on orders can be shortened. */
-  public static final int LEVEL = 3;
-
   /**
    * @param line the line's place in the order, from 0
    * @param quantity how many are left of it
@@ -46,7 +44,7 @@ public record ShortenOrder(
 
   @Override
   public int level() {
-    return LEVEL;
+    return FeatureLevel.FIFTH;
   }
 
   @Override

@@ -228,7 +228,6 @@ public sealed interface ProviderFact extends Operation {
     static final OperationType TYPE =
         new OperationType("restaurant-found", RestaurantFound.class, KIND, RestaurantFound::index);
 
-    private static final int ONLY_LEVEL = 3;
     private static final Pattern ID = Pattern.compile("osm-(node|way|relation)-[0-9]{1,19}");
 
     public RestaurantFound {
@@ -267,7 +266,7 @@ public sealed interface ProviderFact extends Operation {
 
     @Override
     public int level() {
-      return only == null ? FeatureLevel.FIRST : ONLY_LEVEL;
+      return only == null ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
     }
 
     @Override

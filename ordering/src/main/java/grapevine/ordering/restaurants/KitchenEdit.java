@@ -21,8 +21,6 @@ import java.util.Optional;
  * dish that does not exist has no effect.
  */
 public sealed interface KitchenEdit extends Operation {
-  /** The feature level from which on restaurants have profiles and whole menus. */
-  int PROFILE_LEVEL = 2;
 
   String restaurantId();
 
@@ -43,7 +41,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return PROFILE_LEVEL;
+      return FeatureLevel.FIFTH;
     }
 
     private static Optional<IndexEntry> index(IndexedFields fields) {
@@ -67,7 +65,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return PROFILE_LEVEL;
+      return FeatureLevel.FIFTH;
     }
   }
 
@@ -87,7 +85,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return PROFILE_LEVEL;
+      return FeatureLevel.FIFTH;
     }
   }
 
@@ -180,7 +178,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return untilMillis == null ? FeatureLevel.FIRST : PROFILE_LEVEL;
+      return untilMillis == null ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
     }
   }
 
@@ -252,7 +250,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return zones.isEmpty() ? FeatureLevel.FIRST : PROFILE_LEVEL;
+      return zones.isEmpty() ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
     }
   }
 

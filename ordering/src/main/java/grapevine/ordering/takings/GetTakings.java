@@ -13,8 +13,6 @@ import grapevine.ordering.accounts.Viewer;
  */
 public record GetTakings(String restaurantId, Viewer viewer, String from, int days, long atMillis)
     implements Query<GetTakings.FoundTakings> {
-  /** The feature level from which on replica managers know this query. */
-  public static final int LEVEL = 3;
 
   /** More would keep a reader from other queries for too long. */
   public static final int DAYS_MAX = 31;

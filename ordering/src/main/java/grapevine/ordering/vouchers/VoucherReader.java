@@ -1,5 +1,6 @@
 package grapevine.ordering.vouchers;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.catalogue.Catalogue;
@@ -33,7 +34,7 @@ public final class VoucherReader {
    */
   public Optional<String> meant(String typed) throws CommittedState.Outdated {
     Optional<String> code = VoucherCode.parse(typed);
-    if (code.isEmpty() || committed.level() < VoucherUse.LEVEL || isVoucher(code.get())) {
+    if (code.isEmpty() || committed.level() < FeatureLevel.FIFTH || isVoucher(code.get())) {
       return Optional.empty();
     }
     Optional<VoucherSpelling> kept =
@@ -57,6 +58,6 @@ public final class VoucherReader {
   /** The limits of a built-in voucher. They apply only from a certain feature level on (R26). */
   public Optional<VoucherUse> use(String typed) throws CommittedState.Outdated {
     Optional<VoucherUse> use = catalogue.voucherUse(typed);
-    return use.isPresent() && committed.level() >= VoucherUse.LEVEL ? use : Optional.empty();
+    return use.isPresent() && committed.level() >= FeatureLevel.FIFTH ? use : Optional.empty();
   }
 }

@@ -11,8 +11,6 @@ import grapevine.ordering.Bounds;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record VoucherUse(Integer inAll, Integer each) {
-  /** The feature level from which on uses of vouchers are counted for each customer. */
-  public static final int LEVEL = 2;
 
   public VoucherUse {
     requireUses("inAll", inAll);

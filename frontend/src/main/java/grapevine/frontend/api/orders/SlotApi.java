@@ -3,6 +3,7 @@ package grapevine.frontend.api.orders;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
@@ -101,7 +102,7 @@ public final class SlotApi {
     return calls.answer(
         request,
         call ->
-            call.whenOn(Timing.LEVEL)
+            call.whenOn(FeatureLevel.FIFTH)
                 .thenCompose(ready -> call.ask(query))
                 .thenApply(
                     seen -> {

@@ -2,6 +2,7 @@ package grapevine.frontend.api.takings;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
@@ -197,7 +198,7 @@ public final class LedgerApi {
         call -> {
           CallerRights.requireAccount(call);
           Takings.Sum sum = new Takings.Sum();
-          return call.whenOn(GetTakings.LEVEL)
+          return call.whenOn(FeatureLevel.FIFTH)
               .thenCompose(ready -> add(call, restaurantId, days, sum))
               .thenApply(
                   done -> Reply.json(200, ShownTakings.of(restaurantId, days, sum.takings())));

@@ -6,10 +6,12 @@ import grapevine.simulator.world.FaultKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs many seeds on several threads, each seed on one thread. Stops early after ten violations.
@@ -17,6 +19,9 @@ import java.util.function.Consumer;
 final class Campaign {
   private static final int VIOLATIONS_MAX = 10;
   private static final long ABANDON_MILLIS_MAX = 10_000;
+
+  /** At least half of the seeds have every kind of fault, so a rare kind does not work. */
+  private static final Floor FAULT_FLOOR = new Floor(250);
 
   private final long first;
   private final long last;
@@ -28,6 +33,8 @@ final class Campaign {
   private final List<Violation> violations = new ArrayList<>();
   private final EnumMap<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
   private final Marks marks = new Marks();
+  // By mark or kind of fault: the sum that its floor applies to.
+  private final Map<Enum<?>, Long> capped = new LinkedHashMap<>();
   private long seeds;
   private long sqliteSeeds;
   private long virtualMicros;
@@ -145,6 +152,10 @@ final class Campaign {
     readsOfOthers += operations.readsOfOthers();
     run.faults().forEach((kind, times) -> faults.merge(kind, (long) times, Long::sum));
     marks.add(run.marks());
+    run.faults().forEach((kind, times) -> capped.merge(kind, FAULT_FLOOR.capped(times), Long::sum));
+    run.marks()
+        .counts()
+        .forEach((mark, times) -> capped.merge(mark, mark.floor().capped(times), Long::sum));
     sqliteSeeds += SeedRun.isOnSqlite(run.seed()) ? 1 : 0;
     done();
   }
@@ -171,22 +182,21 @@ final class Campaign {
         readsOfOthers,
         faults,
         marks.counts(),
-        belowFloor());
+        belowFloor(capped, seeds - violations.size()));
   }
 
-  private List<String> belowFloor() {
+  static List<String> belowFloor(Map<Enum<?>, Long> capped, long seeds) {
+    Map<Enum<?>, Floor> floors = new LinkedHashMap<>();
+    Stream.of(Mark.values()).forEach(mark -> floors.put(mark, mark.floor()));
+    Stream.of(FaultKind.values()).forEach(kind -> floors.put(kind, FAULT_FLOOR));
     List<String> below = new ArrayList<>();
-    for (Mark mark : Mark.values()) {
-      if (marks.count(mark) < mark.floor(seeds)) {
-        below.add(mark + " " + marks.count(mark) + " times, at least " + mark.floor(seeds));
-      }
-    }
-    for (FaultKind kind : FaultKind.values()) {
-      // At least half of the seeds have every kind, so a rare kind means that it does not work.
-      if (faults.getOrDefault(kind, 0L) < seeds / 4) {
-        below.add(kind + " " + faults.getOrDefault(kind, 0L) + " times, at least " + seeds / 4);
-      }
-    }
+    floors.forEach(
+        (event, floor) -> {
+          long count = capped.getOrDefault(event, 0L);
+          if (count < floor.least(seeds)) {
+            below.add(event + " " + count + " times, at least " + floor.least(seeds));
+          }
+        });
     return below;
   }
 }

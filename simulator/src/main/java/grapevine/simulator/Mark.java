@@ -2,8 +2,8 @@ package grapevine.simulator;
 
 /**
  * A rare but important event that a campaign must reach often enough; otherwise the absence of
- * violations proves nothing. The floor is the least count per thousand seeds. It is well below the
- * count that was measured when it was set.
+ * violations proves nothing. The number is its {@link Floor}: about half of the usual count, or
+ * less.
  */
 public enum Mark {
   QUERY_PARKED(2000),
@@ -13,18 +13,18 @@ public enum Mark {
   NOT_COVERED_AT_DEADLINE(500),
   REFUSED_BUSY(700),
   REFUSED_OFFLINE(100),
-  TOKEN_AT_ITS_BOUND(150),
+  TOKEN_AT_ITS_BOUND(5),
   DUPLICATE_SKIPPED(10000),
   VARIANT_RECONCILED(1000),
   RETRY_ACKNOWLEDGED(6000),
   REFUSED_DISK_FULL(400),
-  KEY_REUSE_REFUSED(2000),
+  KEY_REUSE_REFUSED(700),
   WAITED_FOR_A_SECOND_DISK(30000),
   WAITED_FOR_ANOTHER_ORIGIN(2000),
   DEGRADED_ENTERED(700),
   DEGRADED_LEFT(500),
-  GOSSIP_CUT_SHORT(6000),
-  STALE_GOSSIP(20000),
+  GOSSIP_CUT_SHORT(2000),
+  STALE_GOSSIP(10000),
   STUB_SENT(2000),
   STUB_WAS_A_GAP(200),
   LOG_TRUNCATED(10000),
@@ -38,39 +38,36 @@ public enum Mark {
   FORCED_LEFT_OPEN(200),
   MEMBER_JOINED(200),
   MEMBER_RETIRED(300),
-  RETIREMENT_WAITED_FOR_A_CUT(20),
-  ANSWER_SHOWN(1000),
-  MESSAGE_READ(200),
+  RETIREMENT_WAITED_FOR_A_CUT(60),
+  ANSWER_SHOWN(100),
+  MESSAGE_READ(70),
   WRITTEN_FOR_EVERYBODY(300),
   ACCOUNT_DELETED(150),
-  ORDER_EXPIRED(400),
-  EXPIRED_THOUGH_ACCEPTED(20),
-  KITCHEN_EDITED(500),
-  QUARTER_FULL(500),
-  ORDER_SHORTENED(500),
-  GIVEN_BACK(200),
-  TAKEN_AGAIN(40),
-  COOKING_STOPPED(10),
-  OFFERED_IN_A_CELL(400),
+  ORDER_EXPIRED(300),
+  EXPIRED_THOUGH_ACCEPTED(50),
+  KITCHEN_EDITED(300),
+  QUARTER_FULL(70),
+  ORDER_SHORTENED(70),
+  GIVEN_BACK(150),
+  TAKEN_AGAIN(80),
+  COOKING_STOPPED(50),
+  OFFERED_IN_A_CELL(100),
   OFFERED_WITHOUT_A_CELL(1000),
-  OFFERED_FOR_LATER(150),
+  OFFERED_FOR_LATER(100),
   OFFER_CLAIMED(600),
   OFFERED_AGAIN(200),
   ORDER_REOPENED(400),
   ORDER_ROW_REPLACED(200),
   EVENT_REPLACED(300),
-  FINISH_TAKEN_BACK(50);
+  FINISH_TAKEN_BACK(70);
 
-  private final long floorPerThousand;
+  private final int perThousand;
 
-  Mark(long floorPerThousand) {
-    this.floorPerThousand = floorPerThousand;
+  Mark(int perThousand) {
+    this.perThousand = perThousand;
   }
 
-  /**
-   * Returns the least count for this many seeds. It is 0 below a hundred seeds, which vary a lot.
-   */
-  long floor(long seeds) {
-    return seeds < 100 ? 0 : Math.max(1, floorPerThousand * seeds / 1000);
+  Floor floor() {
+    return new Floor(perThousand);
   }
 }

@@ -79,10 +79,6 @@ public final class Marks implements Probe {
     }
   }
 
-  long count(Mark mark) {
-    return counts.getOrDefault(mark, 0L);
-  }
-
   @Override
   public void opened(MemberId replica, DurableState recovered) {
     last.put(replica, new Last());

@@ -2,10 +2,12 @@ package grapevine.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.simulator.world.FaultKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class CampaignTest {
@@ -27,11 +29,13 @@ class CampaignTest {
 
     assertThat(result.isGood()).isFalse();
     assertThat(CampaignText.lines(result)).contains("TOO RARE: QUERY_PARKED 0 times, at least 5");
-    for (Mark mark : Mark.values()) {
-      assertThat(mark.floor(300)).as(mark.name()).isPositive();
-      assertThat(mark.floor(20_000)).as(mark.name()).isGreaterThan(mark.floor(300));
-      assertThat(mark.floor(99)).as("no floor below a hundred seeds").isZero();
-    }
+  }
+
+  @Test
+  void two_thousand_seeds_notice_every_mark_and_fault_that_no_longer_occurs() {
+    assertThat(Campaign.belowFloor(Map.of(), 2000))
+        .hasSize(Mark.values().length + FaultKind.values().length);
+    assertThat(Campaign.belowFloor(Map.of(), 3)).isEmpty();
   }
 
   @Test
@@ -68,7 +72,7 @@ class CampaignTest {
         10_000,
         20_000,
         3_000,
-        new EnumMap<>(grapevine.simulator.world.FaultKind.class),
+        new EnumMap<>(FaultKind.class),
         marks,
         belowFloor);
   }

@@ -20,8 +20,9 @@ class SimulationTest {
     Campaign.Result result = Campaign.run(first, first + seeds - 1, threads, progress -> {});
 
     assertThat(result.violations()).isEmpty();
-    if (Sample.SHARE == 1) { // A few seeds say little about how often something occurs.
-      assertThat(result.belowFloor()).isEmpty();
+    assertThat(result.belowFloor()).isEmpty();
+    if (Sample.SHARE == 1) { // These seeds reach even the marks whose floors need a longer range.
+      assertThat(result.marks()).containsOnlyKeys(Mark.values()).doesNotContainValue(0L);
     }
     assertThat(result.seeds()).isEqualTo(seeds);
     assertThat(result.sqliteSeeds()).isEqualTo(seeds / 20);

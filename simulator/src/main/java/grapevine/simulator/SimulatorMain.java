@@ -5,6 +5,7 @@ import grapevine.simulator.diagram.Diagram;
 import grapevine.simulator.diagram.DiagramPage;
 import grapevine.simulator.mutant.Mutant;
 import grapevine.simulator.mutant.MutantCompiler;
+import grapevine.simulator.mutant.MutantIndex;
 import grapevine.simulator.mutant.MutantRefusedException;
 import grapevine.simulator.mutant.MutantResult;
 import grapevine.simulator.mutant.MutantRun;
@@ -63,7 +64,7 @@ public final class SimulatorMain implements Callable<Integer> {
   @Option(
       names = "--threads",
       paramLabel = "N",
-      description = "Number of seeds to run at the same time. Default: one per core.")
+      description = "Number of seeds or mutants to run at the same time. Default: one per core.")
   private int threads = Runtime.getRuntime().availableProcessors();
 
   @Option(names = "--trace", description = "With --seed: print every step on a line.")
@@ -86,6 +87,12 @@ public final class SimulatorMain implements Callable<Integer> {
       defaultValue = "${env:GRAPEVINE_PROJECT:-.}",
       description = "With --mutants: directory of the sources. Default: this project.")
   private Path project;
+
+  @Option(
+      names = "--save-seeds",
+      description =
+          "With --mutants: note in the sources which seed caught each mutant, to try it first next time.")
+  private boolean isSavingSeeds;
 
   @Option(
       names = "--html",
@@ -131,6 +138,8 @@ public final class SimulatorMain implements Callable<Integer> {
   }
 
   public static void main(String[] args) {
+    // A simulated crash closes the database and cuts no power, so syncs would only cost time.
+    System.setProperty("grapevine.unsafe.synchronous", "OFF");
     System.exit(commandLine().execute(args));
   }
 
@@ -153,6 +162,9 @@ public final class SimulatorMain implements Callable<Integer> {
     if (page != null && what.seed == null && what.mutant == null && what.scenario == null) {
       throw new ParameterException(
           spec.commandLine(), "--html needs --seed, --mutant or --scenario");
+    }
+    if (isSavingSeeds && !what.mutants) {
+      throw new ParameterException(spec.commandLine(), "--save-seeds needs --mutants");
     }
     if (threads < 1) {
       throw new ParameterException(spec.commandLine(), "--threads must be at least 1");
@@ -282,18 +294,28 @@ public final class SimulatorMain implements Callable<Integer> {
     }
   }
 
-  private int runMutants() {
+  private int runMutants() throws InterruptedException {
     MutantRun run = new MutantRun(new MutantCompiler(project), MutantRun.SEEDS_MAX);
-    List<MutantResult> results = new ArrayList<>();
     List<String> names = Mutant.names();
-    for (String name : names) {
-      err().printf("%d of %d: %s%n", results.size() + 1, names.size(), name);
-      try {
-        results.add(run.run(Mutant.named(name)));
-      } catch (MutantRefusedException refused) {
-        err().println(refused.getMessage());
-        return WRONG;
+    List<MutantResult> results;
+    try {
+      results =
+          run.runAll(
+              names,
+              threads,
+              done -> {
+                String name = done.mutant().name();
+                err().printf("%d of %d: %s%n", names.indexOf(name) + 1, names.size(), name);
+              });
+      if (isSavingSeeds) {
+        Files.writeString(project.resolve(MutantIndex.FILE), MutantIndex.text(results));
       }
+    } catch (MutantRefusedException refused) {
+      err().println(refused.getMessage());
+      return WRONG;
+    } catch (IOException e) {
+      err().println("--save-seeds: cannot write " + project.resolve(MutantIndex.FILE));
+      return WRONG;
     }
     MutantTable.lines(results).forEach(out()::println);
     return results.stream().allMatch(result -> result.caught().isPresent()) ? WELL : WRONG;

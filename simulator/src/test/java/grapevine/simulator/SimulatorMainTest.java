@@ -56,6 +56,7 @@ class SimulatorMainTest {
     assertThat(err.toString()).contains("--seeds needs a range such as 1..300, not 9..1");
     assertThat(run("--seeds", "1..3", "--threads", "0")).isEqualTo(2);
     assertThat(run("--seeds", "1..3", "--seed", "4")).isEqualTo(2);
+    assertThat(run("--seed", "4", "--save-seeds")).isEqualTo(2);
     assertThat(run()).isEqualTo(2);
   }
 

@@ -50,7 +50,7 @@ public record Mutant(String name, String rule, Optional<String> scenario, List<E
 
   /** The names of all mutants, sorted. */
   public static List<String> names() {
-    return resource("index").lines().toList();
+    return MutantIndex.bundled().names();
   }
 
   public static Mutant named(String name) {
@@ -60,7 +60,7 @@ public record Mutant(String name, String rule, Optional<String> scenario, List<E
     return new MutantParser(name).parse(resource(name + ".mutant"));
   }
 
-  private static String resource(String file) {
+  static String resource(String file) {
     try (InputStream in =
         Mutant.class.getResourceAsStream("/grapevine/simulator/mutants/" + file)) {
       if (in == null) {

@@ -48,8 +48,8 @@ public final class MutantCompiler {
     this.compiler = compiler;
   }
 
-  /** Returns all classes of the changed files by their binary names. */
-  Map<String, byte[]> compile(Mutant mutant) {
+  /** Returns all classes of the changed files by their binary names. Any thread. */
+  synchronized Map<String, byte[]> compile(Mutant mutant) {
     if (compiler == null) {
       throw new MutantRefusedException(
           mutant.name(), "this Java runtime has no compiler: run mutants with a JDK");

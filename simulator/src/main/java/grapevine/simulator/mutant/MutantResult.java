@@ -1,7 +1,7 @@
 package grapevine.simulator.mutant;
 
-import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The result of running a mutant. If nothing caught it, the checkers or the load are too weak, or
@@ -9,10 +9,14 @@ import java.util.Optional;
  *
  * @param caught what caught the mutant; empty if nothing did
  */
-public record MutantResult(Mutant mutant, Optional<Catch> caught, Duration elapsed) {
+public record MutantResult(Mutant mutant, Optional<Catch> caught) {
   /**
-   * @param by the first seed with a violation, such as {@code seed 7}, or {@code scenario}
+   * @param seed the seed with a violation; empty if a scenario caught the mutant
    * @param invariant the short name of the violated invariant, or the name of the scenario
    */
-  public record Catch(String by, String invariant, String detail) {}
+  public record Catch(OptionalLong seed, String invariant, String detail) {
+    String by() {
+      return seed.isPresent() ? "seed " + seed.getAsLong() : "scenario";
+    }
+  }
 }

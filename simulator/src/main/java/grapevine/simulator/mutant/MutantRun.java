@@ -1,10 +1,20 @@
 package grapevine.simulator.mutant;
 
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * Runs a mutant until a seed or scenario catches it. The same seed or scenario must pass with the
@@ -17,34 +27,68 @@ public final class MutantRun {
   private static final String SCENARIO_CHECK = "grapevine.simulator.scenario.ScenarioCheck";
   private static final String SEED_PAGE = "grapevine.simulator.SeedPage";
   private static final String SCENARIO_PAGE = "grapevine.simulator.scenario.ScenarioPage";
-  private static final String SEED = "seed ";
 
   private final MutantCompiler compiler;
+  private final MutantIndex index;
   private final long seedsMax;
   private final String seedCheck;
   private final String scenarioCheck;
+  // By seed: what is wrong with the original sources. Many mutants are caught by the same seed.
+  private final Map<Long, Optional<String>> originals = new ConcurrentHashMap<>();
 
   public MutantRun(MutantCompiler compiler, long seedsMax) {
-    this(compiler, seedsMax, SEED_CHECK, SCENARIO_CHECK);
+    this(compiler, MutantIndex.bundled(), seedsMax, SEED_CHECK, SCENARIO_CHECK);
   }
 
-  MutantRun(MutantCompiler compiler, long seedsMax, String seedCheck, String scenarioCheck) {
+  MutantRun(
+      MutantCompiler compiler,
+      MutantIndex index,
+      long seedsMax,
+      String seedCheck,
+      String scenarioCheck) {
+    this.index = index;
     this.compiler = compiler;
     this.seedsMax = seedsMax;
     this.seedCheck = seedCheck;
     this.scenarioCheck = scenarioCheck;
   }
 
+  /**
+   * Runs mutants on several threads, and returns their results in the same sequence.
+   *
+   * @param onResult gets each result in that sequence, on the caller's thread
+   */
+  public List<MutantResult> runAll(List<String> names, int threads, Consumer<MutantResult> onResult)
+      throws InterruptedException {
+    ExecutorService pool = Executors.newFixedThreadPool(threads);
+    try {
+      List<Future<MutantResult>> runs =
+          names.stream().map(name -> pool.submit(() -> run(Mutant.named(name)))).toList();
+      List<MutantResult> results = new ArrayList<>();
+      for (Future<MutantResult> run : runs) {
+        results.add(run.get());
+        onResult.accept(run.get());
+      }
+      return results;
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof MutantRefusedException refused
+          ? refused
+          : new IllegalStateException(failed.getCause());
+    } finally {
+      pool.shutdownNow();
+    }
+  }
+
   /** Runs a mutant with classes of its own, so that it does not affect anything else. */
   public MutantResult run(Mutant mutant) {
-    long startNanos = System.nanoTime();
+
     ClassLoader original = MutantRun.class.getClassLoader();
     ClassLoader mutated = new MutantClassLoader(compiler.compile(mutant), original);
     Optional<MutantResult.Catch> caught =
         mutant.scenario().isPresent()
             ? byScenario(mutant, mutated, original)
             : bySeed(mutant, mutated, original);
-    return new MutantResult(mutant, caught, Duration.ofNanos(System.nanoTime() - startNanos));
+    return new MutantResult(mutant, caught);
   }
 
   /** A web page with the run that has caught the mutant. */
@@ -58,18 +102,24 @@ public final class MutantRun {
       return page.apply(mutant.scenario().get());
     }
     LongFunction<String> page = (LongFunction<String>) newInstance(mutated, SEED_PAGE);
-    return page.apply(Long.parseLong(caught.by().substring(SEED.length())));
+    return page.apply(caught.seed().orElseThrow());
   }
 
   private Optional<MutantResult.Catch> bySeed(
       Mutant mutant, ClassLoader mutated, ClassLoader original) {
-    for (long seed = 1; seed <= seedsMax; seed++) {
+    LongStream hint = index.hint(mutant.name()).stream();
+    for (long seed :
+        LongStream.concat(hint, LongStream.rangeClosed(1, seedsMax)).distinct().toArray()) {
       Optional<String> wrong = whatIsWrong(mutated, seed);
       if (wrong.isPresent()) {
-        String by = SEED + seed;
-        requirePass(mutant, by, whatIsWrong(original, seed));
+        requirePass(
+            mutant,
+            "seed " + seed,
+            originals.computeIfAbsent(seed, same -> whatIsWrong(original, same)));
         String[] parts = wrong.get().split(": ", 2);
-        return Optional.of(new MutantResult.Catch(by, parts[0], parts.length > 1 ? parts[1] : ""));
+        return Optional.of(
+            new MutantResult.Catch(
+                OptionalLong.of(seed), parts[0], parts.length > 1 ? parts[1] : ""));
       }
     }
     return Optional.empty();
@@ -80,7 +130,7 @@ public final class MutantRun {
     String name = mutant.scenario().orElseThrow();
     requirePass(mutant, "scenario " + name, whatIsWrong(original, name));
     return whatIsWrong(mutated, name)
-        .map(difference -> new MutantResult.Catch("scenario", name, difference));
+        .map(difference -> new MutantResult.Catch(OptionalLong.empty(), name, difference));
   }
 
   private static void requirePass(Mutant mutant, String by, Optional<String> original) {

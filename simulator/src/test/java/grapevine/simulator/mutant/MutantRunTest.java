@@ -7,13 +7,11 @@ import grapevine.protocol.ReplicaManager;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.simulator.Sample;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compiles and runs mutants, which must be caught. */
 class MutantRunTest {
@@ -26,27 +24,41 @@ class MutantRunTest {
 
   private static final MutantCompiler COMPILER = new MutantCompiler(ROOT);
 
-  static List<String> names() {
-    return Sample.of(Mutant.names());
+  /** The printed table shows which seeds differ from the hints in the index. */
+  @Test
+  void every_mutant_is_caught() throws InterruptedException {
+    List<String> names = Sample.of(Mutant.names());
+    int threads = Runtime.getRuntime().availableProcessors();
+
+    List<MutantResult> results =
+        new MutantRun(COMPILER, MutantRun.SEEDS_MAX).runAll(names, threads, result -> {});
+
+    List<String> table = MutantTable.lines(results);
+    table.forEach(System.out::println);
+    assertThat(table)
+        .noneMatch(line -> line.contains("MISSED"))
+        .allMatch(line -> line.length() <= MutantTable.WIDTH_MAX)
+        .endsWith(names.size() + " of " + names.size() + " mutants caught");
   }
 
-  @ParameterizedTest
-  @MethodSource("names")
-  void every_mutant_is_caught(String name) {
-    Mutant mutant = Mutant.named(name);
-    MutantResult result = new MutantRun(COMPILER, MutantRun.SEEDS_MAX).run(mutant);
-    assertThat(result.caught()).as(name).isPresent();
-    assertThat(mutant.rule()).matches("R\\d+[ab]?|I\\d+");
-    assertThat(MutantTable.lines(List.of(result)).get(1))
-        .hasSizeLessThanOrEqualTo(MutantTable.WIDTH_MAX)
-        .contains(" " + mutant.scenario().orElse("seed "));
+  @Test
+  void the_seed_in_the_index_is_tried_first() {
+    MutantResult result = run(UNCOVERED, CoverCheck.class, "m 5");
+    assertThat(MutantIndex.text(List.of(result))).isEqualTo("m 5\n");
+  }
+
+  @Test
+  void a_search_replaces_a_stale_seed() {
+    MutantResult result = run(UNCOVERED, CoverCheck.class, "m 2");
+    assertThat(MutantIndex.text(List.of(result))).isEqualTo("m 3\n");
   }
 
   @Test
   void the_first_seed_with_a_violation_catches_a_mutant() {
     MutantResult.Catch caught = run(UNCOVERED, CoverCheck.class).caught().orElseThrow();
     assertThat(caught)
-        .isEqualTo(new MutantResult.Catch("seed 3", "covered", "answered without {rm2.1=3}"));
+        .isEqualTo(
+            new MutantResult.Catch(OptionalLong.of(3), "covered", "answered without {rm2.1=3}"));
   }
 
   @Test
@@ -64,7 +76,9 @@ class MutantRunTest {
   void a_scenario_catches_the_mutant_that_names_it() {
     Mutant mutant = new Mutant("m", "R7", Optional.of("7"), UNCOVERED.edits());
     assertThat(run(mutant, CoverCheck.class).caught())
-        .contains(new MutantResult.Catch("scenario", "7", "covered: answered without {rm2.1=7}"));
+        .contains(
+            new MutantResult.Catch(
+                OptionalLong.empty(), "7", "covered: answered without {rm2.1=7}"));
   }
 
   @Test
@@ -137,9 +151,8 @@ class MutantRunTest {
     MutantResult caught =
         new MutantResult(
             UNCOVERED,
-            Optional.of(new MutantResult.Catch("seed 300", "covered", "answered")),
-            Duration.ZERO);
-    MutantResult missed = new MutantResult(HARMLESS, Optional.empty(), Duration.ZERO);
+            Optional.of(new MutantResult.Catch(OptionalLong.of(300), "covered", "answered")));
+    MutantResult missed = new MutantResult(HARMLESS, Optional.empty());
     assertThat(MutantTable.lines(List.of(caught, missed)))
         .containsExactly(
             "mutant                            rule by       invariant or scenario",
@@ -149,7 +162,12 @@ class MutantRunTest {
   }
 
   private MutantResult run(Mutant mutant, Class<?> check) {
-    return new MutantRun(COMPILER, 5, check.getName(), check.getName()).run(mutant);
+    return run(mutant, check, "");
+  }
+
+  private MutantResult run(Mutant mutant, Class<?> check, String index) {
+    return new MutantRun(COMPILER, new MutantIndex(index), 5, check.getName(), check.getName())
+        .run(mutant);
   }
 
   private static Mutant mutant(String before, String after) {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +37,7 @@ class MutantTest {
   void every_mutant_fits_today_s_sources_and_the_table() {
     MutantCompiler compiler = new MutantCompiler(ROOT);
     for (Mutant mutant : Mutant.names().stream().map(Mutant::named).toList()) {
+      assertThat(mutant.rule()).matches("R\\d+[ab]?|I\\d+");
       assertThat(compiler.edited(mutant)).as(mutant.name()).isNotEmpty();
       assertThat(MutantTable.lines(List.of(caughtByScenario(mutant))).get(1))
           .hasSizeLessThanOrEqualTo(MutantTable.WIDTH_MAX);
@@ -114,8 +115,8 @@ class MutantTest {
 
   private static MutantResult caughtByScenario(Mutant mutant) {
     MutantResult.Catch caught =
-        new MutantResult.Catch("scenario", mutant.scenario().orElse(""), "");
-    return new MutantResult(mutant, Optional.of(caught), Duration.ZERO);
+        new MutantResult.Catch(OptionalLong.empty(), mutant.scenario().orElse(""), "");
+    return new MutantResult(mutant, Optional.of(caught));
   }
 
   private static Mutant parse(String text) {

@@ -1,0 +1,52 @@
+package grapevine.simulator.mutant;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * The file {@code mutants/index}: a line with the name of each mutant, and perhaps with the seed
+ * that caught it last. That seed is only a hint. If it is stale or missing, a search finds another.
+ */
+public final class MutantIndex {
+  /** Relative to the root of the project. */
+  public static final String FILE =
+      "simulator/src/main/resources/grapevine/simulator/mutants/index";
+
+  private final Map<String, OptionalLong> hints = new LinkedHashMap<>();
+
+  MutantIndex(String text) {
+    for (String line : text.lines().toList()) {
+      String[] words = line.split(" ", 2);
+      hints.put(
+          words[0],
+          words.length == 1 ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(words[1])));
+    }
+  }
+
+  static MutantIndex bundled() {
+    return new MutantIndex(Mutant.resource("index"));
+  }
+
+  List<String> names() {
+    return List.copyOf(hints.keySet());
+  }
+
+  OptionalLong hint(String name) {
+    return hints.getOrDefault(name, OptionalLong.empty());
+  }
+
+  /** The text of an index with the seeds that have caught these mutants. */
+  public static String text(List<MutantResult> results) {
+    StringBuilder text = new StringBuilder();
+    for (MutantResult result : results) {
+      text.append(result.mutant().name());
+      result
+          .caught()
+          .ifPresent(caught -> caught.seed().ifPresent(seed -> text.append(' ').append(seed)));
+      text.append('\n');
+    }
+    return text.toString();
+  }
+}

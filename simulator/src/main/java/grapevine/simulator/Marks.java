@@ -19,7 +19,7 @@ import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.ScannedOrder;
-import grapevine.simulator.client.Business;
+import grapevine.simulator.client.FeatureWorkloads;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,7 +47,7 @@ public final class Marks implements Probe {
   }
 
   /** Adds the marks that only clients can see. */
-  void add(Business.Counts seen) {
+  void add(FeatureWorkloads.Counts seen) {
     reached(Mark.ANSWER_SHOWN, seen.answersShown());
     reached(Mark.MESSAGE_READ, seen.markedAsRead());
     reached(Mark.WRITTEN_FOR_EVERYBODY, seen.written());

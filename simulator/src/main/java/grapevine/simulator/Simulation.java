@@ -6,11 +6,11 @@ import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.NothingOversold;
 import grapevine.simulator.check.Probes;
 import grapevine.simulator.check.SameAsScan;
-import grapevine.simulator.client.Business;
-import grapevine.simulator.client.Pantry;
-import grapevine.simulator.client.Racers;
+import grapevine.simulator.client.FeatureWorkloads;
+import grapevine.simulator.client.NameWorkload;
+import grapevine.simulator.client.OrderWorkload;
+import grapevine.simulator.client.ReservationWorkload;
 import grapevine.simulator.client.SteadyClient;
-import grapevine.simulator.client.Workload;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.history.HistoryChecker;
 import grapevine.simulator.history.HistoryCounts;
@@ -88,9 +88,9 @@ public final class Simulation {
 
   private final long seed;
   private final World world;
-  private final Workload workload;
-  private final Racers racers;
-  private final Business business;
+  private final OrderWorkload orders;
+  private final NameWorkload names;
+  private final FeatureWorkloads features;
   private final Releases releases;
   private final Faults faults;
   private final HistoryChecker history = new HistoryChecker();
@@ -115,7 +115,7 @@ public final class Simulation {
     Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
     boolean isMixed = kinds.contains(FaultKind.OTHER_RELEASE);
     this.releases = new Releases(checkers, dice.fork("releases"), isMixed);
-    NothingOversold reservations = Pantry.newChecker();
+    NothingOversold reservations = ReservationWorkload.newChecker();
     Probes probes =
         new Probes(
             List.of(checkers, reservations, new SameAsScan(marks::changed), marks, releases));
@@ -124,12 +124,13 @@ public final class Simulation {
     new LinkObserver(world, probes).begin();
     boolean isOneDiskEnough =
         !kinds.contains(FaultKind.DISK_LOSS) && !kinds.contains(FaultKind.WRONG_RETIREMENT);
-    this.workload = new Workload(world, dice.fork("workload"), isOneDiskEnough, history::add);
+    this.orders = new OrderWorkload(world, dice.fork("workload"), isOneDiskEnough, history::add);
     this.faults = new Faults(world, kinds, releases, dice.fork("faults"));
     this.fairWeatherClient =
         new SteadyClient("fair", world, dice.fork("fair weather"), this::requireFair);
-    this.racers = new Racers(world, dice.fork("racers"));
-    this.business = new Business(world, reservations, dice.fork("business"), isOneDiskEnough);
+    this.names = new NameWorkload(world, dice.fork("racers"));
+    this.features =
+        new FeatureWorkloads(world, reservations, dice.fork("business"), isOneDiskEnough);
     this.loadMicros = dice.fork("length").between(4, 12) * Timeline.SECOND;
   }
 
@@ -148,26 +149,26 @@ public final class Simulation {
   private void run() {
     world.machineNames().forEach(world::start);
     runFor(FAULTS_BEGIN_MICROS);
-    workload.begin();
-    racers.begin();
-    business.begin();
+    orders.begin();
+    names.begin();
+    features.begin();
     faults.begin();
     runFor(loadMicros);
     faults.heal();
     final long healedMicros = world.timeline().nowMicros();
-    workload.end();
-    racers.end();
-    business.end();
+    orders.end();
+    names.end();
+    features.end();
     runFor(LINKS_MICROS);
     runUntilIdle(CLIENTS_END_MICROS, "a client got no answer");
     runUntilMembersStay();
     runUntilRisen();
     runUntilEqual();
-    workload.readEverything();
+    orders.readEverything();
     runUntilIdle(CLIENTS_END_MICROS, "a client's last read got no answer");
-    racers.settle();
+    names.settle();
     runUntilIdle(CLIENTS_END_MICROS, "a racer got no answer about who won");
-    business.settle();
+    features.settle();
     runUntilIdle(CLIENTS_END_MICROS, "a last read of messages, accounts or orders got no answer");
     world.timeline().runUntil(healedMicros + OLD_MESSAGES_MICROS);
     fairWeatherClient.begin();
@@ -176,11 +177,11 @@ public final class Simulation {
         .underWay()
         .filter(call -> call.micros() > FAIR_CALL_MICROS)
         .ifPresent(this::requireFair);
-    workload.inspect();
-    business.inspect();
-    marks.add(business.counts());
+    orders.inspect();
+    features.inspect();
+    marks.add(features.counts());
     history.finish();
-    racers.finish();
+    names.finish();
   }
 
   private Result result() {
@@ -199,7 +200,7 @@ public final class Simulation {
 
   private void runUntilIdle(long limitMicros, String violation) {
     long end = world.timeline().nowMicros() + limitMicros;
-    while (!(workload.isIdle() && racers.isIdle() && business.isIdle())) {
+    while (!(orders.isIdle() && names.isIdle() && features.isIdle())) {
       if (world.timeline().nowMicros() >= end) {
         throw new InvariantViolated("unanswered", violation);
       }

@@ -22,19 +22,19 @@ import java.util.TreeSet;
 public final class Acceptance implements Probe {
   private static final String NAME = "acceptance";
 
-  private final Roster roster;
+  private final KnownMembers knownMembers;
   private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   /**
    * @param founders number of founders, including those not met yet
    */
   public Acceptance(int founders) {
-    this.roster = new Roster(founders);
+    this.knownMembers = new KnownMembers(founders);
   }
 
   @Override
   public void opened(MemberId replica, DurableState recovered) {
-    roster.opened(replica, recovered);
+    knownMembers.opened(replica, recovered);
   }
 
   @Override
@@ -59,10 +59,10 @@ public final class Acceptance implements Probe {
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    roster.stepped(replica, after);
+    knownMembers.stepped(replica, after);
     Replica known = of(replica);
     for (LogRecord record : known.stampedInStep) {
-      Token prev = roster.clamp(replica, record.update().prev());
+      Token prev = knownMembers.clamp(replica, record.update().prev());
       boolean isCovered =
           after.valueTimestamp().covers(prev.vector())
               && prev.pending().stream().allMatch(write -> isMet(known, write));
@@ -98,7 +98,7 @@ public final class Acceptance implements Probe {
   }
 
   private static final class Replica {
-    private ReplicaAccount account = new ReplicaAccount();
+    private ReplicaModel account = new ReplicaModel();
     private final Set<CallId> stampedHere = new TreeSet<>();
     private final List<LogRecord> stampedInStep = new ArrayList<>();
   }

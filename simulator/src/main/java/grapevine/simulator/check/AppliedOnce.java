@@ -13,7 +13,7 @@ import java.util.TreeMap;
 public final class AppliedOnce implements Probe {
   private static final String NAME = "applied-once";
 
-  private final Map<MemberId, ReplicaAccount> accounts = new TreeMap<>();
+  private final Map<MemberId, ReplicaModel> accounts = new TreeMap<>();
 
   @Override
   public void joined(MemberId donor, MemberId replica) {
@@ -44,7 +44,7 @@ public final class AppliedOnce implements Probe {
     account(replica).rollback();
   }
 
-  private ReplicaAccount account(MemberId replica) {
-    return accounts.computeIfAbsent(replica, member -> new ReplicaAccount());
+  private ReplicaModel account(MemberId replica) {
+    return accounts.computeIfAbsent(replica, member -> new ReplicaModel());
   }
 }

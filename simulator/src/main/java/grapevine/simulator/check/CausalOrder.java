@@ -20,20 +20,20 @@ import java.util.TreeMap;
 public final class CausalOrder implements Probe {
   private static final String NAME = "causal-order";
 
-  private final Roster roster;
-  private final Map<MemberId, ReplicaAccount> accounts = new TreeMap<>();
+  private final KnownMembers knownMembers;
+  private final Map<MemberId, ReplicaModel> accounts = new TreeMap<>();
   private final Map<MemberId, List<LogRecord>> executedInStep = new TreeMap<>();
 
   /**
    * @param founders number of founders, including those not met yet
    */
   public CausalOrder(int founders) {
-    this.roster = new Roster(founders);
+    this.knownMembers = new KnownMembers(founders);
   }
 
   @Override
   public void opened(MemberId replica, DurableState recovered) {
-    roster.opened(replica, recovered);
+    knownMembers.opened(replica, recovered);
   }
 
   @Override
@@ -58,7 +58,7 @@ public final class CausalOrder implements Probe {
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    roster.stepped(replica, after);
+    knownMembers.stepped(replica, after);
     List<LogRecord> records = executedInStep.getOrDefault(replica, List.of());
     for (LogRecord record : records) {
       execute(replica, account(replica), record);
@@ -77,8 +77,8 @@ public final class CausalOrder implements Probe {
     executedInStep.remove(replica);
   }
 
-  private void execute(MemberId replica, ReplicaAccount account, LogRecord record) {
-    Token prev = roster.clamp(replica, record.update().prev());
+  private void execute(MemberId replica, ReplicaModel account, LogRecord record) {
+    Token prev = knownMembers.clamp(replica, record.update().prev());
     VectorTimestamp vector = prev.vector();
     for (int i = 0; i < vector.size(); i++) {
       if (!account.hasExecuted(vector.member(i), vector.count(i))) {
@@ -96,8 +96,8 @@ public final class CausalOrder implements Probe {
     account.apply(record.callId());
   }
 
-  private ReplicaAccount account(MemberId replica) {
-    return accounts.computeIfAbsent(replica, member -> new ReplicaAccount());
+  private ReplicaModel account(MemberId replica) {
+    return accounts.computeIfAbsent(replica, member -> new ReplicaModel());
   }
 
   private static InvariantViolated tooEarly(MemberId replica, LogRecord record, Object missing) {

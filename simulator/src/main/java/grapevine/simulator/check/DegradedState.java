@@ -22,7 +22,7 @@ public final class DegradedState implements Probe {
   private static final String NAME = "degraded-state";
   private static final int AFTER_TICKS = ReplicaSettings.standard(List.of()).degradedAfterTicks();
 
-  private final Roster roster;
+  private final KnownMembers knownMembers;
   private final boolean isOneTolerated;
   private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
@@ -30,7 +30,7 @@ public final class DegradedState implements Probe {
    * @param members number of founders, including those not met yet
    */
   public DegradedState(int members, int tolerated) {
-    this.roster = new Roster(members);
+    this.knownMembers = new KnownMembers(members);
     this.isOneTolerated = tolerated == 1;
   }
 
@@ -38,7 +38,7 @@ public final class DegradedState implements Probe {
   public void opened(MemberId replica, DurableState recovered) {
     Replica process = new Replica();
     replicas.put(replica, process);
-    roster.opened(replica, recovered);
+    knownMembers.opened(replica, recovered);
     process.confirmed = recovered.replica().confirmed();
     recovered.log().stream()
         .filter(record -> record.origin().equals(replica))
@@ -47,7 +47,7 @@ public final class DegradedState implements Probe {
 
   @Override
   public void joined(MemberId donor, MemberId replica) {
-    roster.joined(replica);
+    knownMembers.joined(replica);
   }
 
   @Override
@@ -59,7 +59,7 @@ public final class DegradedState implements Probe {
       process.links.put(link.peer(), link.isUp());
     } else if (input instanceof Input.Received received
         && received.gossip().kind() != Gossip.Kind.FENCED
-        && roster.listensTo(replica, received.gossip().sender())) {
+        && knownMembers.listensTo(replica, received.gossip().sender())) {
       process.confirmed(received.gossip().replicaTimestamp().get(replica));
     }
   }
@@ -74,12 +74,12 @@ public final class DegradedState implements Probe {
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
     Replica process = replicas.get(replica);
-    int othersBefore = roster.othersOf(replica);
-    roster.stepped(replica, after);
+    int othersBefore = knownMembers.othersOf(replica);
+    knownMembers.stepped(replica, after);
     // The list of members changed, so the replica manager may have been alone for part of the step.
-    boolean isChanged = roster.othersOf(replica) != othersBefore;
-    process.links.keySet().removeIf(name -> !roster.isIn(replica, name));
-    boolean isAlone = process.isAlone(roster.othersOf(replica)) && !after.isStarting();
+    boolean isChanged = knownMembers.othersOf(replica) != othersBefore;
+    process.links.keySet().removeIf(name -> !knownMembers.isIn(replica, name));
+    boolean isAlone = process.isAlone(knownMembers.othersOf(replica)) && !after.isStarting();
     boolean must = isAlone || process.isOverdue();
     boolean mayStay = process.isDegraded && !process.isRaised && !process.waitingSince.isEmpty();
     // In a cluster that tolerates two losses, records of others may also wait for a disk.

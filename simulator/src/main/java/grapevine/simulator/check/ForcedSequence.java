@@ -27,7 +27,7 @@ public final class ForcedSequence implements Probe {
   private static final String NAME = "forced-sequence";
 
   private final int tolerated;
-  private final Roster roster;
+  private final KnownMembers knownMembers;
   // These maps are never iterated.
   private final Map<Long, Decided> atPlace = new LinkedHashMap<>();
   private final Map<CallId, Value.Decision> ofCall = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ public final class ForcedSequence implements Probe {
    * @param tolerated how many other replica managers must hold everything a proposal depends on
    */
   public ForcedSequence(int founders, int tolerated) {
-    this.roster = new Roster(founders);
+    this.knownMembers = new KnownMembers(founders);
     this.tolerated = tolerated;
   }
 
@@ -51,7 +51,7 @@ public final class ForcedSequence implements Probe {
 
   @Override
   public void opened(MemberId replica, DurableState recovered) {
-    roster.opened(replica, recovered);
+    knownMembers.opened(replica, recovered);
     of(replica).executed = recovered.replica().value();
     of(replica).commandsWaiting = 0;
   }
@@ -98,10 +98,10 @@ public final class ForcedSequence implements Probe {
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    roster.stepped(replica, after);
+    knownMembers.stepped(replica, after);
     Replica known = of(replica);
     for (LogRecord record : known.decidedInStep) {
-      VectorTimestamp prev = roster.clamp(replica, record.update().prev()).vector();
+      VectorTimestamp prev = knownMembers.clamp(replica, record.update().prev()).vector();
       boolean isInOrder = record.dot().n() <= after.valueTimestamp().forced();
       if (!isInOrder || !after.valueTimestamp().covers(prev)) {
         throw new InvariantViolated(
@@ -141,8 +141,8 @@ public final class ForcedSequence implements Probe {
   public void sent(MemberId replica, Effect effect) {
     if (effect instanceof Effect.Propose propose
         && propose.command() instanceof ForcedCommand.Decide decide) {
-      VectorTimestamp prev = roster.clamp(replica, decide.prev()).vector();
-      int needed = Math.min(tolerated, roster.othersOf(replica));
+      VectorTimestamp prev = knownMembers.clamp(replica, decide.prev()).vector();
+      int needed = Math.min(tolerated, knownMembers.othersOf(replica));
       if (!of(replica).executed.covers(prev)) {
         throw new InvariantViolated(NAME, replica + " proposes " + decide + " before its past");
       }

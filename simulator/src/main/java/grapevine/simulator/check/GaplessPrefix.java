@@ -112,7 +112,7 @@ public final class GaplessPrefix implements Probe {
   }
 
   private static void requireLogged(
-      MemberId replica, ReplicaAccount account, VectorTimestamp timestamp) {
+      MemberId replica, ReplicaModel account, VectorTimestamp timestamp) {
     for (int i = 0; i < timestamp.size(); i++) {
       if (account.logged(timestamp.member(i)) < timestamp.count(i)) {
         throw violated(replica, "not all of " + timestamp.member(i) + " is logged in " + timestamp);
@@ -121,7 +121,7 @@ public final class GaplessPrefix implements Probe {
   }
 
   private static void requireExecuted(
-      MemberId replica, ReplicaAccount account, VectorTimestamp timestamp) {
+      MemberId replica, ReplicaModel account, VectorTimestamp timestamp) {
     for (int i = 0; i < timestamp.size(); i++) {
       if (!account.hasExecuted(timestamp.member(i), timestamp.count(i))) {
         throw violated(
@@ -139,7 +139,7 @@ public final class GaplessPrefix implements Probe {
   }
 
   private static final class Replica {
-    private ReplicaAccount account = new ReplicaAccount();
+    private ReplicaModel account = new ReplicaModel();
     private final List<Dot> appliedInStep = new ArrayList<>();
     private VectorTimestamp value = VectorTimestamp.ZERO;
     private VectorTimestamp logged = VectorTimestamp.ZERO;

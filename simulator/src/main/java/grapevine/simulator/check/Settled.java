@@ -20,19 +20,19 @@ import java.util.TreeSet;
 public final class Settled implements Probe {
   private static final String NAME = "settled";
 
-  private final Roster roster;
+  private final KnownMembers knownMembers;
   private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   /**
    * @param members number of founders, including those not met yet
    */
   public Settled(int members) {
-    this.roster = new Roster(members);
+    this.knownMembers = new KnownMembers(members);
   }
 
   @Override
   public void opened(MemberId replica, DurableState recovered) {
-    roster.opened(replica, recovered);
+    knownMembers.opened(replica, recovered);
     of(replica).executedBefore = recovered.replica().value();
   }
 
@@ -57,7 +57,7 @@ public final class Settled implements Probe {
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    roster.stepped(replica, after);
+    knownMembers.stepped(replica, after);
     of(replica).executedBefore = after.valueTimestamp();
   }
 
@@ -95,14 +95,14 @@ public final class Settled implements Probe {
             executors.add(member);
           }
         });
-    return roster.areAll(replica, executors, false);
+    return knownMembers.areAll(replica, executors, false);
   }
 
   /** Checks only an origin's next record. When it made the later ones, it had executed no less. */
   private void requireNoSurprise(
       MemberId replica, VectorTimestamp settled, MemberId origin, Replica other) {
     long next = of(replica).executed.get(origin) + 1;
-    if (next > other.stampedAfter.size() || roster.isRetired(replica, origin)) {
+    if (next > other.stampedAfter.size() || knownMembers.isRetired(replica, origin)) {
       return;
     }
     VectorTimestamp known = other.stampedAfter.get((int) next - 1);

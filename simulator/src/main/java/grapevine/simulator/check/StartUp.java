@@ -24,24 +24,24 @@ public final class StartUp implements Probe {
   /** After this many ticks a process no longer waits for silent members. */
   static final int TICKS = ReplicaSettings.standard(List.of()).startUpTicks();
 
-  private final Roster roster;
+  private final KnownMembers knownMembers;
   private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   /**
    * @param members number of founders, including those not met yet
    */
   public StartUp(int members) {
-    this.roster = new Roster(members);
+    this.knownMembers = new KnownMembers(members);
   }
 
   @Override
   public void opened(MemberId replica, DurableState recovered) {
-    roster.opened(replica, recovered);
+    knownMembers.opened(replica, recovered);
   }
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    roster.stepped(replica, after);
+    knownMembers.stepped(replica, after);
     Replica process = of(replica);
     for (LogRecord record : process.stampedInStep) {
       requireHeard(replica, process, record);
@@ -68,7 +68,7 @@ public final class StartUp implements Probe {
 
   // Checked at the end of the step, because the step may have changed the members.
   private void requireHeard(MemberId replica, Replica process, LogRecord record) {
-    if (process.ticks < TICKS && process.heard.size() < roster.othersOf(replica)) {
+    if (process.ticks < TICKS && process.heard.size() < knownMembers.othersOf(replica)) {
       throw new InvariantViolated(
           NAME,
           replica

@@ -19,19 +19,19 @@ import java.util.TreeSet;
 public final class Truncation implements Probe {
   private static final String NAME = "truncation";
 
-  private final Roster roster;
+  private final KnownMembers knownMembers;
   private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   /**
    * @param members number of founders, including those not met yet
    */
   public Truncation(int members) {
-    this.roster = new Roster(members);
+    this.knownMembers = new KnownMembers(members);
   }
 
   @Override
   public void opened(MemberId replica, DurableState recovered) {
-    roster.opened(replica, recovered);
+    knownMembers.opened(replica, recovered);
   }
 
   @Override
@@ -75,7 +75,7 @@ public final class Truncation implements Probe {
 
   @Override
   public void stepped(MemberId replica, ReplicaReport after) {
-    roster.stepped(replica, after);
+    knownMembers.stepped(replica, after);
     Replica known = of(replica);
     VectorTimestamp floor = known.discardedInStep;
     if (!after.valueTimestamp().covers(floor)) {
@@ -114,7 +114,7 @@ public final class Truncation implements Probe {
             holders.add(member);
           }
         });
-    return roster.areAll(replica, holders, true);
+    return knownMembers.areAll(replica, holders, true);
   }
 
   private Replica of(MemberId replica) {

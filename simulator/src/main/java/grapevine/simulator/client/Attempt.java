@@ -40,8 +40,8 @@ final class Attempt {
 
   private final Write write;
   private final FrontEndMachine frontEnd;
-  private final Ledger ledger;
-  private final Workload workload;
+  private final AttemptLog attemptLog;
+  private final OrderWorkload workload;
   private final Consumer<Result> whenDone;
   private Token token;
   private List<SeenOrder> seen = List.of();
@@ -52,12 +52,12 @@ final class Attempt {
       Write write,
       FrontEndMachine frontEnd,
       Token token,
-      Workload workload,
+      OrderWorkload workload,
       Consumer<Result> whenDone) {
     this.write = write;
     this.frontEnd = frontEnd;
     this.token = token;
-    this.ledger = workload.ledger();
+    this.attemptLog = workload.attemptLog();
     this.workload = workload;
     this.whenDone = whenDone;
   }
@@ -79,9 +79,9 @@ final class Attempt {
     return Payload.of(Json.bytes(new OrderQuery.GetOrder(order.orderId(), order.owner())));
   }
 
-  static Optional<SeenOrder> answered(Payload answer, Ledger ledger) {
+  static Optional<SeenOrder> answered(Payload answer, AttemptLog attemptLog) {
     return Json.read(answer.bytes(), Answer.class) instanceof OrderQuery.FoundOrder found
-        ? Optional.of(ledger.seen(found.order()))
+        ? Optional.of(attemptLog.seen(found.order()))
         : Optional.empty();
   }
 
@@ -100,7 +100,7 @@ final class Attempt {
       return;
     }
     token = answer.token();
-    Optional<SeenOrder> order = answered(answer.answer(), ledger);
+    Optional<SeenOrder> order = answered(answer.answer(), attemptLog);
     seen = order.map(List::of).orElse(List.of());
     if (order.isPresent() && order.get().writes().contains(write.id())) {
       end(End.DONE);
@@ -118,7 +118,7 @@ final class Attempt {
 
   private void update() {
     hasUpdated = true;
-    Payload facts = write.facts(ledger.newTime(write, workload.timeline().nowMicros()));
+    Payload facts = write.facts(attemptLog.newTime(write, workload.timeline().nowMicros()));
     frontEnd.call(
         call -> new FrontEndInput.Update(call, write.callId(), token, write.requestHash(), facts),
         this::updated);

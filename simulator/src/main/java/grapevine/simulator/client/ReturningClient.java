@@ -31,7 +31,7 @@ public final class ReturningClient {
 
   private final String name;
   private final Dice dice;
-  private final Ledger ledger = new Ledger();
+  private final AttemptLog attemptLog = new AttemptLog();
   private final List<Payload> placed = new ArrayList<>();
   private World world;
   private Token token = Token.EMPTY;
@@ -77,7 +77,7 @@ public final class ReturningClient {
   }
 
   private void place(World in, Write write) {
-    Payload facts = write.facts(ledger.newTime(write, in.timeline().nowMicros()));
+    Payload facts = write.facts(attemptLog.newTime(write, in.timeline().nowMicros()));
     Token carried = token;
     call(
         in,

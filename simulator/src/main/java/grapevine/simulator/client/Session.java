@@ -44,7 +44,7 @@ final class Session {
   private static final int HASTY_ORDERS = Token.PENDING_MAX + 8;
 
   final String name;
-  private final Workload workload;
+  private final OrderWorkload workload;
   private final Dice dice;
   private final List<KnownOrder> known = new ArrayList<>();
   private final List<Write> placed = new ArrayList<>();
@@ -55,7 +55,7 @@ final class Session {
   private boolean isIdle = true;
   private boolean isHasty;
 
-  Session(String name, Workload workload, Dice dice) {
+  Session(String name, OrderWorkload workload, Dice dice) {
     this.name = name;
     this.workload = workload;
     this.dice = dice;
@@ -169,12 +169,12 @@ final class Session {
     workload.record(
         new WriteInvoked(
             name, at, write.id(), write.order().orderId(), write.target(), write.body()));
-    Tries.Ended ended =
+    Attempts.Ended ended =
         (result, seen) -> {
           workload.record(new Completed(name, at, result, seen));
           then.accept(result == Result.OK);
         };
-    new Tries(write, this, workload, own, ended).begin(isInHaste);
+    new Attempts(write, this, workload, own, ended).begin(isInHaste);
   }
 
   Token token() {
@@ -193,7 +193,7 @@ final class Session {
         own,
         List.of(order.orderId()),
         Attempt.question(order),
-        answer -> Attempt.answered(answer, workload.ledger()).map(List::of).orElse(List.of()),
+        answer -> Attempt.answered(answer, workload.attemptLog()).map(List::of).orElse(List.of()),
         seen -> then.accept(seen.stream().findFirst()));
   }
 
@@ -204,7 +204,7 @@ final class Session {
         Payload.of(Json.bytes(new OrderQuery.ListOrders(name, LIST_LIMIT, null))),
         answer ->
             ((OrderQuery.FoundOrders) Json.read(answer.bytes(), Answer.class))
-                .page().items().stream().map(workload.ledger()::seen).toList(),
+                .page().items().stream().map(workload.attemptLog()::seen).toList(),
         seen -> think());
   }
 
@@ -266,7 +266,7 @@ final class Session {
             outcome -> {
               if (outcome instanceof FrontEndMachine.Completed completed
                   && completed.completion() instanceof Answered answered) {
-                Attempt.answered(answered.answer(), workload.ledger());
+                Attempt.answered(answered.answer(), workload.attemptLog());
               } else if (outcome instanceof FrontEndMachine.Completed completed
                   && completed.completion() instanceof Refused refused
                   && refused.refusal() == Refusal.NOT_COVERED) {
@@ -283,7 +283,8 @@ final class Session {
       return;
     }
     Write other = own.pick(placed).withOtherBody();
-    Payload facts = other.facts(workload.ledger().newTime(other, workload.timeline().nowMicros()));
+    Payload facts =
+        other.facts(workload.attemptLog().newTime(other, workload.timeline().nowMicros()));
     Token carried = token;
     own.pick(workload.frontEnds())
         .call(

@@ -24,7 +24,7 @@ public final class SteadyClient {
   private final World world;
   private final Dice dice;
   private final Consumer<Call> onCall;
-  private final Ledger ledger = new Ledger();
+  private final AttemptLog attemptLog = new AttemptLog();
   private Token token = Token.EMPTY;
   private int writes;
   private Optional<Call> open = Optional.empty();
@@ -60,7 +60,7 @@ public final class SteadyClient {
 
   private void write() {
     Write write = Write.placing(name, name + "-" + writes++, "one burger");
-    Payload facts = write.facts(ledger.newTime(write, world.timeline().nowMicros()));
+    Payload facts = write.facts(attemptLog.newTime(write, world.timeline().nowMicros()));
     Token carried = token;
     call(
         true,

@@ -63,7 +63,7 @@ record Write(String id, CallId callId, KnownOrder order, OrderMove move, String 
   }
 
   Operation placed(long atMillis) {
-    long total = Ledger.priceAt(atMillis);
+    long total = AttemptLog.priceAt(atMillis);
     return new PlaceOrder(
         order.orderId(),
         order.owner(),

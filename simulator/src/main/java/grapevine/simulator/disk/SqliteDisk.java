@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The real database, in a directory of its own. It is slow, because every commit is a sync. Tests
- * compare {@link MemoryDisk} with it.
+ * The real database, in a directory of its own. It is slow. Tests compare {@link MemoryDisk} with
+ * it.
  */
 public final class SqliteDisk implements Disk {
   /** A small number, so that a run writes the tables often and may crash before and after. */

@@ -15,14 +15,14 @@ import java.util.TreeSet;
  */
 final class Answer {
   private final String where;
-  private final ObservedWrites ledger;
+  private final ObservedWrites attemptLog;
   private final TreeSet<String> orders = new TreeSet<>();
   private final List<ObservedWrite> writes = new ArrayList<>();
   private final BitSet numbers = new BitSet();
 
-  Answer(String where, List<SeenOrder> seen, ObservedWrites ledger) {
+  Answer(String where, List<SeenOrder> seen, ObservedWrites attemptLog) {
     this.where = where;
-    this.ledger = ledger;
+    this.attemptLog = attemptLog;
     for (SeenOrder order : seen) {
       if (!orders.add(order.order())) {
         throw shows(Promise.DUPLICATE, "order " + order.order() + " twice");
@@ -59,7 +59,7 @@ final class Answer {
       joined = StatusRank.higher(joined, write.status());
     }
     ObservedWrite placing =
-        ledger
+        attemptLog
             .placing(order.order())
             .filter(this::shows)
             .orElseThrow(() -> shows(Promise.THIN_AIR, order + ", which was never placed"));
@@ -73,7 +73,7 @@ final class Answer {
 
   private ObservedWrite take(String id, SeenOrder order) {
     ObservedWrite write =
-        ledger
+        attemptLog
             .find(id)
             .filter(found -> found.order().equals(order.order()))
             .orElseThrow(() -> shows(Promise.THIN_AIR, id + " in " + order + ", never written"));

@@ -7,11 +7,11 @@ import java.util.TreeMap;
  * client. So if only some replicas have a write that no client ever saw, that is a divergence.
  */
 final class FinalStates {
-  private final ObservedWrites ledger;
+  private final ObservedWrites attemptLog;
   private final TreeMap<String, TreeMap<String, SeenOrder>> states = new TreeMap<>();
 
-  FinalStates(ObservedWrites ledger) {
-    this.ledger = ledger;
+  FinalStates(ObservedWrites attemptLog) {
+    this.attemptLog = attemptLog;
   }
 
   void add(HistoryEvent.AtTheEnd event) {
@@ -19,7 +19,7 @@ final class FinalStates {
     if (states.containsKey(event.replica())) {
       throw Promise.BAD_HISTORY.broken(where + " is reported twice");
     }
-    requireNothingLost(where, new Answer(where, event.orders(), ledger));
+    requireNothingLost(where, new Answer(where, event.orders(), attemptLog));
     TreeMap<String, SeenOrder> state = new TreeMap<>();
     event.orders().forEach(order -> state.put(order.order(), order));
     states.forEach((replica, other) -> requireSame(where, state, replica, other));
@@ -31,7 +31,7 @@ final class FinalStates {
   }
 
   private void requireNothingLost(String where, Answer answer) {
-    for (ObservedWrite write : ledger.all()) {
+    for (ObservedWrite write : attemptLog.all()) {
       if (write.hasHappened() && !answer.shows(write)) {
         throw Promise.LOST_WRITE.broken(where + " lacks " + write);
       }

@@ -33,7 +33,7 @@ final class Cluster implements AutoCloseable {
   private static final int DELIVERIES_MAX = 1000;
 
   private final ReplicaSettings settings;
-  private final Words words;
+  private final OutputText words;
   private final Clients clients;
   private final Consumer<String> output;
   private final Recorder recorder;
@@ -47,7 +47,7 @@ final class Cluster implements AutoCloseable {
   /** Each replica manager has these settings, and all others as its peers. */
   Cluster(
       ReplicaSettings settings,
-      Words words,
+      OutputText words,
       Clients clients,
       Consumer<String> output,
       Recorder recorder) {
@@ -283,7 +283,7 @@ final class Cluster implements AutoCloseable {
       } else if (effect instanceof Effect.Answer answer) {
         reply(name, process(name).answer(answer));
       } else if (effect instanceof Effect.Fenced fenced) {
-        output.accept(name + ": ends: " + Words.plain(fenced.reason()));
+        output.accept(name + ": ends: " + OutputText.plain(fenced.reason()));
         end(name);
         return;
       } else if (effect instanceof Effect.Behind behind) {

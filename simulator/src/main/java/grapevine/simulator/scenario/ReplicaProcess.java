@@ -30,7 +30,7 @@ final class ReplicaProcess {
   private static final int HELD_SHOWN_MAX = 8;
 
   private final OpenDisk disk;
-  private final Words words;
+  private final OutputText words;
   private final Consumer<String> output;
   private final MemberId me;
   private final ReplicaManager core;
@@ -43,7 +43,8 @@ final class ReplicaProcess {
   private boolean isStalled;
   private boolean isStopped;
 
-  ReplicaProcess(ReplicaSettings settings, OpenDisk disk, Words words, Consumer<String> output) {
+  ReplicaProcess(
+      ReplicaSettings settings, OpenDisk disk, OutputText words, Consumer<String> output) {
     DurableState recovered = disk.recovered();
     this.disk = disk;
     this.words = words;
@@ -101,7 +102,7 @@ final class ReplicaProcess {
     List<String> awaited =
         held.stream()
             .flatMap(call -> call.awaited().stream())
-            .map(each -> Words.plain(each.origin()) + ":" + each.wanted())
+            .map(each -> OutputText.plain(each.origin()) + ":" + each.wanted())
             .distinct()
             .toList();
     if (held.isEmpty()) {
@@ -123,7 +124,7 @@ final class ReplicaProcess {
     printState();
     Optional<Effect.Stop> stop = groupCommit.collect(effects);
     if (stop.isPresent()) {
-      print("stops: " + Words.plain(stop.get().reason()));
+      print("stops: " + OutputText.plain(stop.get().reason()));
       isStopped = true;
       return List.of();
     }
@@ -140,7 +141,7 @@ final class ReplicaProcess {
 
   private void printSaved(Effect effect) {
     if (effect instanceof Effect.Discard discard) {
-      print("discard up to " + Words.plain(discard.floor()));
+      print("discard up to " + OutputText.plain(discard.floor()));
     } else if (effect instanceof Effect.Save save) {
       printSaved(save);
     }
@@ -152,8 +153,8 @@ final class ReplicaProcess {
         boolean isFounder = member.since() == 0;
         print(
             isFounder
-                ? "pins " + Words.plain(member.id())
-                : "knows " + Words.plain(member.id()) + " as " + member.state());
+                ? "pins " + OutputText.plain(member.id())
+                : "knows " + OutputText.plain(member.id()) + " as " + member.state());
       }
     }
     DurableState.Timestamps now = save.timestamps();
@@ -172,7 +173,7 @@ final class ReplicaProcess {
   }
 
   private static String changed(String name, Object before, Object now) {
-    return now.equals(before) ? "" : " " + name + " " + Words.plain(now);
+    return now.equals(before) ? "" : " " + name + " " + OutputText.plain(now);
   }
 
   // The core executes records before it returns their appends, but the output shows the log first.
@@ -211,7 +212,7 @@ final class ReplicaProcess {
   }
 
   private void print(String what) {
-    output.accept(Words.plain(me) + ": " + what);
+    output.accept(OutputText.plain(me) + ": " + what);
   }
 
   private final class PrintingValue extends ForwardingValue {

@@ -34,7 +34,7 @@ final class ScenarioRun implements AutoCloseable {
   private static final String DEFAULT_SESSION = "somebody";
 
   private final Orders orders = new Orders();
-  private final Words words = new Words(orders);
+  private final OutputText words = new OutputText(orders);
   private final Clients clients = new Clients();
   private final TreeMap<Long, String> values = new TreeMap<>();
   private final Recorder recorder = new Recorder(orders::keysIn);
@@ -377,9 +377,9 @@ final class ScenarioRun implements AutoCloseable {
       print(
           name
               + ": holds "
-              + Words.plain(report.replicaTimestamp())
+              + OutputText.plain(report.replicaTimestamp())
               + " executed "
-              + Words.plain(report.valueTimestamp())
+              + OutputText.plain(report.valueTimestamp())
               + " log "
               + report.logLength()
               + " value "

@@ -35,7 +35,7 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
 
   private final FrontEndSettings settings;
   private final Probe probe;
-  private final Post post;
+  private final Transport transport;
   private final TreeMap<Long, Consumer<Outcome>> calls = new TreeMap<>();
   private final TreeMap<Long, CallId> updates = new TreeMap<>();
   private ReplicaDirectory directory;
@@ -46,14 +46,14 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
       String name,
       FrontEndSettings settings,
       Probe probe,
-      Post post,
+      Transport transport,
       Timeline timeline,
       Trace trace,
       Dice dice) {
     super(name, timeline, trace, dice, TICKS_AT_ONCE_MAX);
     this.settings = settings;
     this.probe = probe;
-    this.post = post;
+    this.transport = transport;
   }
 
   /** Makes a client's call. Runs {@code whenDone} once, unless the front end hangs for ever. */
@@ -147,7 +147,7 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
     for (FrontEndEffect effect : core.step(input)) {
       trace.note(timeline.nowMicros(), name, "says", effect);
       if (effect instanceof FrontEndEffect.Send send) {
-        post.call(this, send.replica(), send.call());
+        transport.call(this, send.replica(), send.call());
       } else if (effect instanceof FrontEndEffect.Complete complete) {
         complete(complete);
       }

@@ -43,7 +43,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private final Disk disk;
   private final ReplicaSettings settings;
   private final Probe probe;
-  private final Post post;
+  private final Transport transport;
   private final CrashPoint crashPoint = new CrashPoint();
   private final PendingCalls pendingCalls = new PendingCalls();
   private long syncMicros;
@@ -64,7 +64,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
       Disk disk,
       ReplicaSettings settings,
       Probe probe,
-      Post post,
+      Transport transport,
       Timeline timeline,
       Trace trace,
       Dice dice) {
@@ -72,7 +72,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     this.disk = disk;
     this.settings = settings;
     this.probe = probe;
-    this.post = post;
+    this.transport = transport;
   }
 
   /** Adds updates of the earlier incarnation, to resubmit before this one answers calls. */
@@ -159,7 +159,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
           endBatch();
         });
     during(dice.between(0, REPORT_MICROS), this::reportAgain);
-    post.started(name, openDisk.recovered().replica().forcedIndex());
+    transport.started(name, openDisk.recovered().replica().forcedIndex());
   }
 
   void receive(Input input) {
@@ -302,7 +302,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     if (!openDisk.journal().hasWork()) {
       state = core.report();
       probe.committed(me, state);
-      post.committed(state);
+      transport.committed(state);
     }
     if (isFailing) {
       throw new CrashPoint.Struck("by a failed sync, with everything on the disk");
@@ -341,9 +341,9 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
       return;
     }
     if (effect instanceof Effect.Send send) {
-      post.gossip(name, send);
+      transport.gossip(name, send);
     } else if (effect instanceof Effect.Propose propose) {
-      post.propose(name, propose.command());
+      transport.propose(name, propose.command());
     } else if (effect instanceof Effect.Fenced fenced) {
       leave(fenced);
     } else if (effect instanceof Effect.Reply reply) {
@@ -358,7 +358,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private void leave(Effect.Fenced fenced) {
     List<Update> own = resubmitted.withOwn(me, core.log());
     die(fenced.reason());
-    post.fenced(me, own);
+    transport.fenced(me, own);
   }
 
   // Another thread answers, from a snapshot that may be newer by then.
@@ -383,7 +383,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     }
     PendingCalls.Origin origin = pendingCalls.remove(reply);
     if (!origin.isOwn()) {
-      post.reply(name, origin, reply.withCall(origin.call()));
+      transport.reply(name, origin, reply.withCall(origin.call()));
     }
   }
 
@@ -395,7 +395,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private void report() {
     if (isRunning() && state != null) {
       boolean isWorse = isWaitingForRoom && status == ReplicaStatus.ACTIVE;
-      post.report(name, isWorse ? ReplicaStatus.OVERLOADED : status, state);
+      transport.report(name, isWorse ? ReplicaStatus.OVERLOADED : status, state);
     }
   }
 

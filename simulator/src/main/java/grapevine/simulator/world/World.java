@@ -42,7 +42,7 @@ public final class World implements AutoCloseable {
   private final Dice deaths;
   private final Probe probe;
   private final Dice dice;
-  private final Post post;
+  private final Transport transport;
   private final ForcedLogModel forcedLog;
   private final Operator operator;
   private Consumer<String> deathListener = name -> {};
@@ -62,7 +62,7 @@ public final class World implements AutoCloseable {
     this.deaths = dice.fork("deaths");
     this.probe = probe;
     this.dice = dice;
-    this.post = new Posting();
+    this.transport = new NetworkTransport();
     this.forcedLog = new ForcedLogModel(this, timeline, trace, dice.fork("order"));
     this.operator = new Operator(this, dice.fork("operator"));
     long incarnation = 1;
@@ -73,7 +73,7 @@ public final class World implements AutoCloseable {
       frontEnds.put(
           name,
           new FrontEndMachine(
-              name, settings.frontEnd(), probe, post, timeline, trace, dice.fork(name)));
+              name, settings.frontEnd(), probe, transport, timeline, trace, dice.fork(name)));
     }
     frontEnds.values().forEach(frontEnd -> frontEnd.deathListener(this::died));
     for (Machine<?> from : machines()) {
@@ -87,7 +87,7 @@ public final class World implements AutoCloseable {
     disks.put(name, disk);
     ReplicaMachine machine =
         new ReplicaMachine(
-            name, disk, settings.replica(name), probe, post, timeline, trace, dice.fork(name));
+            name, disk, settings.replica(name), probe, transport, timeline, trace, dice.fork(name));
     machine.deathListener(this::died);
     replicas.put(name, machine);
   }
@@ -301,7 +301,7 @@ public final class World implements AutoCloseable {
   }
 
   /** Sends the messages of all machines over the network. */
-  private final class Posting implements Post {
+  private final class NetworkTransport implements Transport {
     /** Sends a message on a connection. The message is lost if the connection ends first. */
     private void send(Link link, int connection, Network.Message message) {
       if (!settings.bindsMessages()) {

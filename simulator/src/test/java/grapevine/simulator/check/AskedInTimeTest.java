@@ -45,7 +45,7 @@ class AskedInTimeTest {
   /** It may learn later than the front ends that it is no longer a member. */
   @Test
   void a_replica_manager_that_is_no_longer_a_member_need_not_be_called() {
-    Course rm2 = new Course(checker, "rm2").open();
+    ReplicaScript rm2 = new ReplicaScript(checker, "rm2").open();
     rm2.members = List.of(new Member(RM1, Member.State.FENCED, "", 1, 0));
     rm2.commit();
     assertThatCode(

@@ -1,9 +1,9 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.after;
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.record;
-import static grapevine.simulator.check.Course.timestamp;
+import static grapevine.simulator.check.ReplicaScript.after;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.record;
+import static grapevine.simulator.check.ReplicaScript.timestamp;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.Dot;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class CallDeadlinesTest {
   private static final int DEADLINE_TICKS = 3;
 
-  private final Course rm1 = new Course(new CallDeadlines(), "rm1").open();
+  private final ReplicaScript rm1 = new ReplicaScript(new CallDeadlines(), "rm1").open();
   private final LogRecord cause = record("rm2", 1, 1);
   private final ReplicaCall query = query(1, after(timestamp("rm2", 1)));
   private final ReplicaCall update = update(2, after(timestamp("rm2", 1)));
@@ -117,7 +117,7 @@ class CallDeadlinesTest {
   }
 
   private static Dot dot(String origin, long n) {
-    return new Dot(Course.member(origin), n);
+    return new Dot(ReplicaScript.member(origin), n);
   }
 
   private static ReplicaCall query(long call, Token prev) {

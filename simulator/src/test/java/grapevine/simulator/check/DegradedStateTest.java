@@ -1,9 +1,9 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.member;
-import static grapevine.simulator.check.Course.record;
-import static grapevine.simulator.check.Course.timestamp;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.member;
+import static grapevine.simulator.check.ReplicaScript.record;
+import static grapevine.simulator.check.ReplicaScript.timestamp;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.Gossip;
@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 class DegradedStateTest {
   private static final int AFTER_TICKS = 50;
 
-  private final Course rm1 = new Course(new DegradedState(3, 1), "rm1").open();
+  private final ReplicaScript rm1 = new ReplicaScript(new DegradedState(3, 1), "rm1").open();
 
   /** Another member reports that its disk has this many of rm1's records. */
-  private Course confirm(int n) {
+  private ReplicaScript confirm(int n) {
     VectorTimestamp held = timestamp("rm1", n);
     VectorTimestamp nothing = VectorTimestamp.ZERO;
     return rm1.receive(
@@ -26,7 +26,7 @@ class DegradedStateTest {
             Gossip.Kind.ANSWER, member("rm2"), rm1.me, 1, held, nothing, nothing, 0, List.of()));
   }
 
-  private Course degraded(boolean isDegraded) {
+  private ReplicaScript degraded(boolean isDegraded) {
     rm1.isDegraded = isDegraded;
     return rm1;
   }

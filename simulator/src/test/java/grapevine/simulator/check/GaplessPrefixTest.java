@@ -1,8 +1,8 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.record;
-import static grapevine.simulator.check.Course.timestamp;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.record;
+import static grapevine.simulator.check.ReplicaScript.timestamp;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.LogRecord;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** R2, invariants 13, 14, 16. */
 class GaplessPrefixTest {
-  private final Course rm1 = new Course(new GaplessPrefix(), "rm1").open();
+  private final ReplicaScript rm1 = new ReplicaScript(new GaplessPrefix(), "rm1").open();
   private final LogRecord own1 = record("rm1", 1, 1);
   private final LogRecord own2 = record("rm1", 2, 2);
   private final LogRecord duplicate = record("rm2", 1, 1);

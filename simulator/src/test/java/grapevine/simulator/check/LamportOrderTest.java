@@ -1,10 +1,10 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.after;
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.pending;
-import static grapevine.simulator.check.Course.record;
-import static grapevine.simulator.check.Course.timestamp;
+import static grapevine.simulator.check.ReplicaScript.after;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.pending;
+import static grapevine.simulator.check.ReplicaScript.record;
+import static grapevine.simulator.check.ReplicaScript.timestamp;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.LogRecord;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /** R9. The lamport of these records is the number of their call id. */
 class LamportOrderTest {
   private final LamportOrder checker = new LamportOrder();
-  private final Course rm1 = new Course(checker, "rm1").open();
-  private final Course rm2 = new Course(checker, "rm2").open();
+  private final ReplicaScript rm1 = new ReplicaScript(checker, "rm1").open();
+  private final ReplicaScript rm2 = new ReplicaScript(checker, "rm2").open();
   private final LogRecord high = record("rm1", 1, 9);
   private final LogRecord low = record("rm1", 2, 4);
 

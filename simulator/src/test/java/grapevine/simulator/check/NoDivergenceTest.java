@@ -1,8 +1,8 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.member;
-import static grapevine.simulator.check.Course.record;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.member;
+import static grapevine.simulator.check.ReplicaScript.record;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.Effect;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Divergences that a replica manager reports itself count too. */
 class NoDivergenceTest {
-  private final Course rm1 = new Course(new NoDivergence(), "rm1");
+  private final ReplicaScript rm1 = new ReplicaScript(new NoDivergence(), "rm1");
 
   @Test
   void gossip_and_acknowledgements_are_no_divergence() {

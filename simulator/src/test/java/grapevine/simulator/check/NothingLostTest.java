@@ -1,6 +1,6 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.record;
+import static grapevine.simulator.check.ReplicaScript.record;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,7 +1,7 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.member;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;

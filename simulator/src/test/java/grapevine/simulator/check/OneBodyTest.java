@@ -1,7 +1,7 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.record;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.record;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.LogRecord;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Invariant 11. */
 class OneBodyTest {
   private final OneBody checker = new OneBody();
-  private final Course rm1 = new Course(checker, "rm1");
-  private final Course rm2 = new Course(checker, "rm2");
+  private final ReplicaScript rm1 = new ReplicaScript(checker, "rm1");
+  private final ReplicaScript rm2 = new ReplicaScript(checker, "rm2");
   private final LogRecord first = record("rm1", 1, 1);
   private final LogRecord other = record("rm1", 1, 2);
 

@@ -1,6 +1,6 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.Effect;
@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 /** R12. */
 class OneInFlightTest {
-  private final Course rm1 = new Course(new OneInFlight(), "rm1").open();
+  private final ReplicaScript rm1 = new ReplicaScript(new OneInFlight(), "rm1").open();
 
-  private Course push(long sequence) {
+  private ReplicaScript push(long sequence) {
     return rm1.emit(new Effect.Send("rm2", gossip(Gossip.Kind.PUSH, "rm1", sequence)));
   }
 
-  private Course answered(long sequence) {
+  private ReplicaScript answered(long sequence) {
     return rm1.receive(gossip(Gossip.Kind.ANSWER, "rm2", sequence));
   }
 
@@ -25,8 +25,8 @@ class OneInFlightTest {
     VectorTimestamp nothing = VectorTimestamp.ZERO;
     return new Gossip(
         kind,
-        Course.member(sender),
-        Course.member("rm9"),
+        ReplicaScript.member(sender),
+        ReplicaScript.member("rm9"),
         sequence,
         nothing,
         nothing,

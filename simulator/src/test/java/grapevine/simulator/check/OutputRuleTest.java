@@ -1,8 +1,8 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.record;
-import static grapevine.simulator.check.Course.timestamp;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.record;
+import static grapevine.simulator.check.ReplicaScript.timestamp;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.Effect;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 /** R8, invariants 10, 15, 17. */
 class OutputRuleTest {
   private final OutputRule checker = new OutputRule();
-  private final Course rm1 = new Course(checker, "rm1").open();
-  private final Course rm2 = new Course(checker, "rm2").open();
+  private final ReplicaScript rm1 = new ReplicaScript(checker, "rm1").open();
+  private final ReplicaScript rm2 = new ReplicaScript(checker, "rm2").open();
   private final LogRecord first = record("rm1", 1, 1);
 
   @Test

@@ -1,10 +1,10 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.after;
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.pending;
-import static grapevine.simulator.check.Course.record;
-import static grapevine.simulator.check.Course.timestamp;
+import static grapevine.simulator.check.ReplicaScript.after;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.pending;
+import static grapevine.simulator.check.ReplicaScript.record;
+import static grapevine.simulator.check.ReplicaScript.timestamp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -37,8 +37,8 @@ class ProbesTest {
   @Test
   void a_correct_run_of_two_members_passes_all_checkers() {
     Probe all = Probes.all(2, 1);
-    Course rm1 = new Course(all, "rm1").open().ticks(StartUp.TICKS);
-    Course rm2 = new Course(all, "rm2").open().ticks(StartUp.TICKS);
+    ReplicaScript rm1 = new ReplicaScript(all, "rm1").open().ticks(StartUp.TICKS);
+    ReplicaScript rm2 = new ReplicaScript(all, "rm2").open().ticks(StartUp.TICKS);
     LogRecord placed = record("rm1", 1, 1);
     LogRecord twin = record("rm2", 1, 1);
     LogRecord moved = record("rm1", 2, 2, pending(placed));
@@ -61,7 +61,7 @@ class ProbesTest {
 
   @Test
   void one_checker_that_finds_a_violation_is_enough() {
-    Course rm1 = new Course(Probes.all(1, 1), "rm1").open();
+    ReplicaScript rm1 = new ReplicaScript(Probes.all(1, 1), "rm1").open();
     LogRecord placed = record("rm1", 1, 1);
     rm1.isDegraded = true; // there is no other member
     rm1.append(placed).step();

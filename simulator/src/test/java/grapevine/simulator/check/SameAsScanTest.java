@@ -1,6 +1,6 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -39,7 +39,7 @@ class SameAsScanTest {
 
   private final List<OrderStatus> changes = new ArrayList<>();
   private final SameAsScan checker = new SameAsScan((before, after) -> changes.add(after.status()));
-  private final Course rm1 = new Course(checker, "rm1");
+  private final ReplicaScript rm1 = new ReplicaScript(checker, "rm1");
   private final RowsInMemory disk = new RowsInMemory();
 
   @Test
@@ -95,7 +95,7 @@ class SameAsScanTest {
     execute(PLACED, ACCEPTED);
     RowsInMemory other = new RowsInMemory();
     List.of(PLACED, ACCEPTED, COOKING).forEach(other::put);
-    Course rm2 = new Course(checker, "rm2");
+    ReplicaScript rm2 = new ReplicaScript(checker, "rm2");
     checker.joined(rm1.me, rm2.me);
     assertViolates("order-version", () -> start(rm2, other));
   }
@@ -112,14 +112,14 @@ class SameAsScanTest {
   @Test
   void a_restored_member_must_also_list_what_the_backup_had_only_logged() {
     start(rm1, disk).append(PLACED).commit().append(CANCELLED).step();
-    Course restored = new Course(checker, "rm2");
+    ReplicaScript restored = new ReplicaScript(checker, "rm2");
     checker.backedUp(rm1.me, restored.me);
     assertViolates("same-as-scan", () -> start(restored, disk));
     disk.put(PLACED);
     assertThatCode(() -> start(restored, disk)).doesNotThrowAnyException();
   }
 
-  private Course start(Course replica, RowsInMemory rows) {
+  private ReplicaScript start(ReplicaScript replica, RowsInMemory rows) {
     checker.shows(
         replica.open().me, OpenLists.inMemory(() -> rows.stateAt(DurableState.Timestamps.ZERO)));
     return replica;
@@ -170,7 +170,7 @@ class SameAsScanTest {
 
   private static LogRecord record(CallId callId, long lamport, Operation operation) {
     return new LogRecord(
-        new Dot(Course.member("rm1"), lamport),
+        new Dot(ReplicaScript.member("rm1"), lamport),
         new Update(callId, Token.EMPTY, lamport, 0, Payload.of(Json.bytes(operation))));
   }
 }

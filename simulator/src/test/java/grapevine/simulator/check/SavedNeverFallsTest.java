@@ -1,6 +1,6 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.DurableState;
@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 
 /** Invariant 14, R6a, R9. */
 class SavedNeverFallsTest {
-  private final Course rm1 = new Course(new SavedNeverFalls(), "rm1").open();
+  private final ReplicaScript rm1 = new ReplicaScript(new SavedNeverFalls(), "rm1").open();
 
-  private Course save(long released, long confirmed, long lamport) {
+  private ReplicaScript save(long released, long confirmed, long lamport) {
     VectorTimestamp nothing = VectorTimestamp.ZERO;
     return rm1.save(
         new DurableState.Timestamps(nothing, nothing, nothing, released, confirmed, lamport));

@@ -1,8 +1,8 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.record;
-import static grapevine.simulator.check.Course.timestamp;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.record;
+import static grapevine.simulator.check.ReplicaScript.timestamp;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.LogRecord;
@@ -13,8 +13,8 @@ class SettledTest {
   private static final VectorTimestamp SETTLED = timestamp("rm1", 1);
 
   private final Settled checker = new Settled(2);
-  private final Course rm1 = new Course(checker, "rm1").open();
-  private final Course rm2 = new Course(checker, "rm2").open();
+  private final ReplicaScript rm1 = new ReplicaScript(checker, "rm1").open();
+  private final ReplicaScript rm2 = new ReplicaScript(checker, "rm2").open();
   private final LogRecord placed = record("rm1", 1, 1);
   private final LogRecord ignorant = record("rm2", 1, 2);
   private final LogRecord knowing = record("rm2", 1, 3);
@@ -80,7 +80,7 @@ class SettledTest {
 
   @Test
   void nothing_is_settled_before_every_member_was_met() {
-    Course alone = new Course(new Settled(2), "rm1").open();
+    ReplicaScript alone = new ReplicaScript(new Settled(2), "rm1").open();
     assertViolates("settled", () -> alone.append(placed).apply(placed).settle(SETTLED).commit());
   }
 

@@ -1,8 +1,8 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.member;
-import static grapevine.simulator.check.Course.record;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.member;
+import static grapevine.simulator.check.ReplicaScript.record;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.Gossip;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** R16: what a starting replica manager has to wait for. */
 class StartUpTest {
-  private final Course rm1 = new Course(new StartUp(3), "rm1").open();
+  private final ReplicaScript rm1 = new ReplicaScript(new StartUp(3), "rm1").open();
 
   private void hear(Gossip.Kind kind, String sender) {
     VectorTimestamp nothing = VectorTimestamp.ZERO;

@@ -1,8 +1,8 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.record;
-import static grapevine.simulator.check.Course.timestamp;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.record;
+import static grapevine.simulator.check.ReplicaScript.timestamp;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.LogRecord;
@@ -17,9 +17,9 @@ class TruncationTest {
   private static final VectorTimestamp FLOOR = timestamp("rm1", 1);
 
   private final Truncation checker = new Truncation(3);
-  private final Course rm1 = new Course(checker, "rm1").open();
-  private final Course rm2 = new Course(checker, "rm2").open();
-  private final Course rm3 = new Course(checker, "rm3").open();
+  private final ReplicaScript rm1 = new ReplicaScript(checker, "rm1").open();
+  private final ReplicaScript rm2 = new ReplicaScript(checker, "rm2").open();
+  private final ReplicaScript rm3 = new ReplicaScript(checker, "rm3").open();
   private final LogRecord first = record("rm1", 1, 1);
   private final LogRecord second = record("rm1", 2, 2);
 
@@ -54,7 +54,7 @@ class TruncationTest {
 
   @Test
   void nothing_is_discarded_before_every_member_was_met() {
-    Course alone = new Course(new Truncation(2), "rm1").open();
+    ReplicaScript alone = new ReplicaScript(new Truncation(2), "rm1").open();
     assertViolates("truncation", () -> alone.append(first).apply(first).discard(FLOOR).step());
   }
 
@@ -62,7 +62,7 @@ class TruncationTest {
   void records_that_a_replaced_disk_had_still_count() {
     rm2.append(first).commit();
     rm3.append(first).commit();
-    new Course(checker, new MemberId("rm3", 2)).open().commit();
+    new ReplicaScript(checker, new MemberId("rm3", 2)).open().commit();
     assertThatCode(() -> rm1.append(first).apply(first).discard(FLOOR).commit())
         .doesNotThrowAnyException();
   }
@@ -70,7 +70,7 @@ class TruncationTest {
   @Test
   void a_new_disk_with_an_old_name_is_not_another_member() {
     rm2.append(first).commit();
-    new Course(checker, new MemberId("rm2", 2)).open().append(first).commit();
+    new ReplicaScript(checker, new MemberId("rm2", 2)).open().append(first).commit();
     assertViolates("truncation", () -> rm1.append(first).apply(first).discard(FLOOR).step());
   }
 
@@ -135,6 +135,6 @@ class TruncationTest {
   }
 
   private static Member member(String name, Member.State state) {
-    return new Member(Course.member(name), state, "", 0, 0);
+    return new Member(ReplicaScript.member(name), state, "", 0, 0);
   }
 }

@@ -1,8 +1,8 @@
 package grapevine.simulator.check;
 
-import static grapevine.simulator.check.Course.assertViolates;
-import static grapevine.simulator.check.Course.record;
-import static grapevine.simulator.check.Course.timestamp;
+import static grapevine.simulator.check.ReplicaScript.assertViolates;
+import static grapevine.simulator.check.ReplicaScript.record;
+import static grapevine.simulator.check.ReplicaScript.timestamp;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import grapevine.protocol.LogRecord;
@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 /** R6a, invariant 12. */
 class VisibleAtTwoTest {
   private final VisibleAtTwo checker = new VisibleAtTwo(2);
-  private final Course rm1 = new Course(checker, "rm1");
-  private final Course rm2 = new Course(checker, "rm2");
+  private final ReplicaScript rm1 = new ReplicaScript(checker, "rm1");
+  private final ReplicaScript rm2 = new ReplicaScript(checker, "rm2");
   private final LogRecord first = record("rm1", 1, 1);
   private final LogRecord second = record("rm1", 2, 2);
 

@@ -29,7 +29,7 @@ import java.util.function.LongFunction;
  * A client who makes one call after the other, through any front end, and carries the token from
  * one call to the next. It retries an update with the same call id but new facts.
  */
-final class TokenHolder {
+final class SequentialClient {
   private static final int TRIES_MAX = 3;
   private static final long RETRY_MICROS = 100 * Timeline.MILLI;
   private static final long FIRST_MILLIS = 1_700_000_000_000L;
@@ -49,7 +49,7 @@ final class TokenHolder {
     }
   }
 
-  TokenHolder(String name, World world, Dice dice, boolean isOneDiskEnough) {
+  SequentialClient(String name, World world, Dice dice, boolean isOneDiskEnough) {
     this.name = name;
     this.world = world;
     this.dice = dice;
@@ -175,7 +175,7 @@ final class TokenHolder {
   }
 
   /** Merges this token into another client's, as when one tells the other about an order. */
-  void shareToken(TokenHolder other) {
+  void shareToken(SequentialClient other) {
     other.token = other.token.merge(token);
   }
 

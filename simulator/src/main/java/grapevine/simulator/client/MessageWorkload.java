@@ -6,33 +6,33 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** People who write messages to each other, and notices and reviews for everybody. */
-final class Talkers implements Party {
+final class MessageWorkload implements Workload {
   private final SentMessages sent = new SentMessages();
-  private final Board board = new Board();
-  private final List<Talker> all = new ArrayList<>();
+  private final PublicMessages publicMessages = new PublicMessages();
+  private final List<MessageClient> all = new ArrayList<>();
 
-  Talkers(World world, Dice dice, boolean isOneDiskEnough) {
+  MessageWorkload(World world, Dice dice, boolean isOneDiskEnough) {
     int count = dice.between(2, 3);
     for (int i = 1; i <= count; i++) {
       String name = "t" + i;
-      TokenHolder self = new TokenHolder(name, world, dice.fork(name), isOneDiskEnough);
-      all.add(new Talker(self, sent, board, all));
+      SequentialClient self = new SequentialClient(name, world, dice.fork(name), isOneDiskEnough);
+      all.add(new MessageClient(self, sent, publicMessages, all));
     }
   }
 
   @Override
   public void begin() {
-    all.forEach(Talker::think);
+    all.forEach(MessageClient::think);
   }
 
   @Override
   public void end() {
-    all.forEach(Talker::end);
+    all.forEach(MessageClient::end);
   }
 
   @Override
   public boolean isIdle() {
-    return all.stream().allMatch(Talker::isIdle);
+    return all.stream().allMatch(MessageClient::isIdle);
   }
 
   @Override
@@ -50,9 +50,9 @@ final class Talkers implements Party {
   }
 
   @Override
-  public void inspect(Witnesses witnesses) {
-    all.forEach(talker -> talker.inspect(witnesses));
-    board.inspect(witnesses);
+  public void inspect(FinalAnswers finalAnswers) {
+    all.forEach(talker -> talker.inspect(finalAnswers));
+    publicMessages.inspect(finalAnswers);
   }
 
   int answersShown() {
@@ -60,10 +60,10 @@ final class Talkers implements Party {
   }
 
   int markedAsRead() {
-    return all.stream().mapToInt(Talker::markedAsRead).sum();
+    return all.stream().mapToInt(MessageClient::markedAsRead).sum();
   }
 
   int written() {
-    return board.written();
+    return publicMessages.written();
   }
 }

@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * first command all founders count, by name, even those not met yet. If a founder's disk was wiped,
  * the incarnation that held the records counts.
  */
-final class Roster {
+final class KnownMembers {
   private final int founders;
   private final Map<MemberId, View> views = new TreeMap<>();
   private final Set<String> joined = new TreeSet<>();
@@ -30,7 +30,7 @@ final class Roster {
   /**
    * @param founders number of founders, including those not met yet
    */
-  Roster(int founders) {
+  KnownMembers(int founders) {
     this.founders = founders;
   }
 

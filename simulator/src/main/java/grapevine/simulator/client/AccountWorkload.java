@@ -16,7 +16,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.client.TokenHolder.Request;
+import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Timeline;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +29,11 @@ import java.util.function.LongFunction;
  * name, but gets no more restaurants. If the outcome of a step is unknown, the account is left as
  * it is.
  */
-final class Registrar implements Party {
+final class AccountWorkload implements Workload {
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
   private static final PasswordHash HASH = new PasswordHash("$argon2id$");
 
-  private final TokenHolder self;
+  private final SequentialClient self;
   private final List<Life> lives = new ArrayList<>();
   private boolean isIdle = true;
 
@@ -63,7 +63,7 @@ final class Registrar implements Party {
     }
   }
 
-  Registrar(TokenHolder self) {
+  AccountWorkload(SequentialClient self) {
     this.self = self;
   }
 
@@ -255,15 +255,15 @@ final class Registrar implements Party {
   }
 
   @Override
-  public void inspect(Witnesses witnesses) {
+  public void inspect(FinalAnswers finalAnswers) {
     for (Life life : lives) {
-      requireAccount(life, witnesses.all(new AccountQuery.FindAccount(life.name())));
-      requireSession(life, witnesses.all(session(life)));
-      Answer owner = witnesses.all(new AccountQuery.GetOwner(life.restaurant()));
+      requireAccount(life, finalAnswers.all(new AccountQuery.FindAccount(life.name())));
+      requireSession(life, finalAnswers.all(session(life)));
+      Answer owner = finalAnswers.all(new AccountQuery.GetOwner(life.restaurant()));
       boolean isOwner = life.id.equals(((AccountQuery.FoundOwner) owner).accountId());
       require(!life.isGiven || isOwner, life, owner);
     }
-    witnesses.all(new AccountQuery.ListAccounts(null, Query.MAX_LIMIT, null));
+    finalAnswers.all(new AccountQuery.ListAccounts(null, Query.MAX_LIMIT, null));
   }
 
   int deleted() {

@@ -27,13 +27,13 @@ import java.util.TreeMap;
  * Clients who compete for names. Each name must have one winner, and all others must be refused. A
  * retry with the same key must get the same answer. A refused call must have had no effect.
  */
-public final class Racers {
+public final class NameWorkload {
   private static final int TRIES_MAX = 3;
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
 
   private final World world;
   private final Dice dice;
-  private final int racers;
+  private final int names;
   // The winner of each name.
   private final TreeMap<String, String> winners = new TreeMap<>();
   // The first result that each key got.
@@ -56,10 +56,10 @@ public final class Racers {
     }
   }
 
-  public Racers(World world, Dice dice) {
+  public NameWorkload(World world, Dice dice) {
     this.world = world;
     this.dice = dice;
-    this.racers = dice.between(2, 4);
+    this.names = dice.between(2, 4);
   }
 
   public void begin() {
@@ -71,7 +71,7 @@ public final class Racers {
       return;
     }
     String name = "prize " + ++lastRace;
-    for (int i = 1; i <= racers; i++) {
+    for (int i = 1; i <= names; i++) {
       Race race = new Race(name, "r" + i);
       world.timeline().after(dice.around(PAUSE_MICROS / 20), () -> run(race, 1));
     }

@@ -13,7 +13,7 @@ import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.reviews.ReviewPage;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.client.TokenHolder.Request;
+import grapevine.simulator.client.SequentialClient.Request;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * The notices and reviews that everybody can read. Each notice must be listed once. Of several
  * reviews of one order only the newest counts.
  */
-final class Board {
+final class PublicMessages {
   private static final String RESTAURANT = "dh1-3le-burger";
   private static final String ORDER = CanonicalHash.orderId(CanonicalHash.callId("board", "order"));
 
@@ -37,10 +37,10 @@ final class Board {
   private int notices;
   private int reviewsAsked;
 
-  void act(TokenHolder by, Runnable then) {
+  void act(SequentialClient by, Runnable then) {
     int choice = by.dice().between(0, 3);
     if (choice == 0 && notices < NOTICES_MAX) {
-      post(by, then);
+      transport(by, then);
     } else if (choice == 1) {
       list(by, then);
     } else if (choice == 2) {
@@ -50,11 +50,11 @@ final class Board {
     }
   }
 
-  private static Author author(TokenHolder by) {
+  private static Author author(SequentialClient by) {
     return new Author(by.name, by.name, by.name);
   }
 
-  private void post(TokenHolder by, Runnable then) {
+  private void transport(SequentialClient by, Runnable then) {
     String text = "notice " + ++notices;
     Hash128 hash = CanonicalHash.callId(by.name, text);
     String id = Notice.idOf(hash);
@@ -69,11 +69,11 @@ final class Board {
         });
   }
 
-  private TreeSet<String> knownTo(TokenHolder reader) {
+  private TreeSet<String> knownTo(SequentialClient reader) {
     return known.computeIfAbsent(reader.name, name -> new TreeSet<>());
   }
 
-  private void list(TokenHolder by, Runnable then) {
+  private void list(SequentialClient by, Runnable then) {
     by.ask(
         notices(),
         answer -> {
@@ -109,7 +109,7 @@ final class Board {
     }
   }
 
-  private void review(TokenHolder by, Runnable then) {
+  private void review(SequentialClient by, Runnable then) {
     int number = ++reviewsAsked;
     Hash128 hash = CanonicalHash.callId(by.name, "review " + number);
     by.update(
@@ -130,7 +130,7 @@ final class Board {
     return reviews.computeIfAbsent(name, writer -> new TreeSet<>());
   }
 
-  private void readReviews(TokenHolder by, Runnable then) {
+  private void readReviews(SequentialClient by, Runnable then) {
     by.ask(
         reviews(),
         answer -> {
@@ -165,9 +165,9 @@ final class Board {
     return notices + reviewsAsked;
   }
 
-  void inspect(Witnesses witnesses) {
-    requireShown("everybody at the end", acknowledged, requireOnce(witnesses.all(notices())));
-    Answer newest = witnesses.all(reviews());
+  void inspect(FinalAnswers finalAnswers) {
+    requireShown("everybody at the end", acknowledged, requireOnce(finalAnswers.all(notices())));
+    Answer newest = finalAnswers.all(reviews());
     reviews.keySet().forEach(writer -> requireNewest(writer, newest));
   }
 }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * too, until {@link #rollback}. A record counts as executed when its call id is applied, because
  * further records of the same call id are skipped.
  */
-final class ReplicaAccount {
+final class ReplicaModel {
   private final Map<MemberId, List<CallId>> logged = new TreeMap<>();
   // Never iterated, so its sequence does not matter.
   private final Set<CallId> applied = new LinkedHashSet<>();
@@ -73,8 +73,8 @@ final class ReplicaAccount {
   }
 
   /** Copies the committed part, for a disk that is copied. */
-  ReplicaAccount copy() {
-    ReplicaAccount copy = new ReplicaAccount();
+  ReplicaModel copy() {
+    ReplicaModel copy = new ReplicaModel();
     logged.forEach((origin, run) -> copy.logged.put(origin, new ArrayList<>(run)));
     copy.applied.addAll(applied);
     copy.appendedSinceCommit.addAll(appendedSinceCommit);

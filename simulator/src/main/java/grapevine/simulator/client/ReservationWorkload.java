@@ -33,7 +33,7 @@ import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.NothingOversold;
 import grapevine.simulator.check.NothingOversold.Amount;
-import grapevine.simulator.client.TokenHolder.Request;
+import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
@@ -50,7 +50,7 @@ import java.util.TreeSet;
  * {@link NothingOversold} checks each decision. This class checks that the counts follow the
  * decisions, and that in the end they are what the orders really have.
  */
-public final class Pantry implements Party {
+public final class ReservationWorkload implements Workload {
   private static final String RESTAURANT = "pantry";
   private static final String PIE = "pie";
   private static final String VOUCHER = "PANTRY";
@@ -70,8 +70,8 @@ public final class Pantry implements Party {
 
   private final World world;
   private final NothingOversold decisions;
-  private final TokenHolder owner;
-  private final List<TokenHolder> customers = new ArrayList<>();
+  private final SequentialClient owner;
+  private final List<SequentialClient> customers = new ArrayList<>();
   // By order id: all that were sent, whatever became of them.
   private final TreeMap<String, PlaceOrder> orders = new TreeMap<>();
   // By order id: commands that arrive only after the order has given everything back.
@@ -87,17 +87,17 @@ public final class Pantry implements Party {
   private int underWay;
   private int stopped;
 
-  Pantry(World world, NothingOversold decisions, Dice dice, boolean isOneDiskEnough) {
+  ReservationWorkload(World world, NothingOversold decisions, Dice dice, boolean isOneDiskEnough) {
     this.world = world;
     this.decisions = decisions;
     this.isOneDiskEnough = isOneDiskEnough;
-    owner = new TokenHolder("pantry's owner", world, dice.fork("owner"), isOneDiskEnough);
+    owner = new SequentialClient("pantry's owner", world, dice.fork("owner"), isOneDiskEnough);
     for (String name : List.of("p1", "p2")) {
-      customers.add(new TokenHolder(name, world, dice.fork(name), isOneDiskEnough));
+      customers.add(new SequentialClient(name, world, dice.fork(name), isOneDiskEnough));
     }
   }
 
-  /** The probe that the world of a pantry needs. */
+  /** The probe that the world of this workload needs. */
   public static NothingOversold newChecker() {
     return new NothingOversold(RESTAURANT, SUPPLY);
   }
@@ -176,11 +176,11 @@ public final class Pantry implements Party {
     return due;
   }
 
-  private void think(TokenHolder customer) {
+  private void think(SequentialClient customer) {
     customer.after(PAUSE_MICROS, () -> order(customer));
   }
 
-  private void order(TokenHolder customer) {
+  private void order(SequentialClient customer) {
     if (customer.isOver() || orders.size() == ORDERS_MAX) {
       return;
     }
@@ -203,7 +203,7 @@ public final class Pantry implements Party {
         });
   }
 
-  private static PlaceOrder newOrder(Hash128 hash, TokenHolder customer) {
+  private static PlaceOrder newOrder(Hash128 hash, SequentialClient customer) {
     int pies = customer.dice().between(1, 2);
     long discount = customer.dice().chance(0.5) ? DISCOUNT : 0;
     return new PlaceOrder(
@@ -231,9 +231,9 @@ public final class Pantry implements Party {
   }
 
   /** The cook saw the order before its cancellation, and the command may take long to arrive. */
-  private void cook(TokenHolder customer, PlaceOrder order) {
+  private void cook(SequentialClient customer, PlaceOrder order) {
     Dice dice = customer.dice().fork(order.orderId());
-    TokenHolder cook = new TokenHolder("cook", world, dice, isOneDiskEnough);
+    SequentialClient cook = new SequentialClient("cook", world, dice, isOneDiskEnough);
     customer.shareToken(cook);
     Runnable finish =
         () -> {
@@ -251,7 +251,7 @@ public final class Pantry implements Party {
     }
   }
 
-  private void move(TokenHolder who, PlaceOrder order, OrderMove move, Runnable then) {
+  private void move(SequentialClient who, PlaceOrder order, OrderMove move, Runnable then) {
     if (owner.isOver()) {
       return;
     }
@@ -273,7 +273,7 @@ public final class Pantry implements Party {
 
   @Override
   public void end() {
-    customers.forEach(TokenHolder::end);
+    customers.forEach(SequentialClient::end);
     owner.end();
   }
 
@@ -288,7 +288,7 @@ public final class Pantry implements Party {
   }
 
   @Override
-  public void inspect(Witnesses witnesses) {
+  public void inspect(FinalAnswers finalAnswers) {
     isInspected = true;
     if (!isOpen) {
       return;
@@ -297,7 +297,7 @@ public final class Pantry implements Party {
     Amount sold = Amount.NONE;
     for (PlaceOrder sent : orders.values()) {
       OrderQuery.GetOrder get = new OrderQuery.GetOrder(sent.orderId(), sent.customerId());
-      if (witnesses.all(get) instanceof OrderQuery.FoundOrder found) {
+      if (finalAnswers.all(get) instanceof OrderQuery.FoundOrder found) {
         Reserved kept = keptBy(found);
         taken = taken.plus(Amount.of(sent, kept));
         if (kept == Reserved.ALL && !excepted.contains(sent.orderId())) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * Remembers all tries of all writes. Each try has a unique time, in milliseconds, which identifies
  * it in the answers of replica managers. The time also determines the price.
  */
-final class Ledger {
+final class AttemptLog {
   private static final long FIRST_MILLIS = 1_700_000_000_000L;
 
   // The keys are times in the format of the answers.

@@ -11,7 +11,7 @@ import grapevine.protocol.Update;
 import java.util.List;
 
 /** What a machine sends: messages to other machines, and events to the forced log and operator. */
-interface Post {
+interface Transport {
   void gossip(String from, Effect.Send send);
 
   void call(FrontEndMachine from, String replica, ReplicaCall call);

@@ -23,7 +23,7 @@ import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.SetQuarterLimit;
 import grapevine.ordering.orders.ShortenOrder;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.client.TokenHolder.Request;
+import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
@@ -39,7 +39,7 @@ import java.util.TreeMap;
  * orders than the limit, a dish that was taken off may not come back, and an order's total must
  * always be what its lines say.
  */
-final class Diners implements Party {
+final class QuarterWorkload implements Workload {
   private static final String RESTAURANT = "diner";
   private static final Viewer OPERATOR = new Viewer("op", "op", Role.OPERATOR);
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
@@ -50,9 +50,9 @@ final class Diners implements Party {
   private static final long PRICE = 500;
   private static final long DISCOUNT = 100;
 
-  private final TokenHolder owner;
-  private final List<TokenHolder> customers = new ArrayList<>();
-  private final List<TokenHolder> cooks = new ArrayList<>();
+  private final SequentialClient owner;
+  private final List<SequentialClient> customers = new ArrayList<>();
+  private final List<SequentialClient> cooks = new ArrayList<>();
   private final List<Meal> meals = new ArrayList<>();
   // By quarter: the orders whose customers know that they are placed.
   private final TreeMap<Long, Integer> placed = new TreeMap<>();
@@ -63,7 +63,7 @@ final class Diners implements Party {
   private int shortened;
 
   private static final class Meal {
-    private final TokenHolder customer;
+    private final SequentialClient customer;
     private final String orderId;
     // By line: the smallest quantity that certainly counts, and the smallest that anybody sent.
     private final TreeMap<Integer, Integer> certain = new TreeMap<>();
@@ -71,7 +71,7 @@ final class Diners implements Party {
     private boolean isAsked;
     private boolean isCancelled;
 
-    Meal(TokenHolder customer, String orderId) {
+    Meal(SequentialClient customer, String orderId) {
       this.customer = customer;
       this.orderId = orderId;
     }
@@ -81,13 +81,13 @@ final class Diners implements Party {
     }
   }
 
-  Diners(World world, Dice dice, boolean isOneDiskEnough) {
-    owner = new TokenHolder("diner's owner", world, dice.fork("owner"), isOneDiskEnough);
+  QuarterWorkload(World world, Dice dice, boolean isOneDiskEnough) {
+    owner = new SequentialClient("diner's owner", world, dice.fork("owner"), isOneDiskEnough);
     for (String name : List.of("d1", "d2", "d3")) {
-      customers.add(new TokenHolder(name, world, dice.fork(name), isOneDiskEnough));
+      customers.add(new SequentialClient(name, world, dice.fork(name), isOneDiskEnough));
     }
     for (String name : List.of("chef", "helper")) {
-      cooks.add(new TokenHolder(name, world, dice.fork(name), isOneDiskEnough));
+      cooks.add(new SequentialClient(name, world, dice.fork(name), isOneDiskEnough));
     }
   }
 
@@ -134,11 +134,11 @@ final class Diners implements Party {
         });
   }
 
-  private void think(TokenHolder customer) {
+  private void think(SequentialClient customer) {
     customer.after(PAUSE_MICROS, () -> order(customer));
   }
 
-  private void order(TokenHolder customer) {
+  private void order(SequentialClient customer) {
     if (customer.isOver()) {
       return;
     }
@@ -176,7 +176,7 @@ final class Diners implements Party {
   private void cancel(Meal meal) {
     underWay++;
     meal.isAsked = true;
-    TokenHolder customer = meal.customer;
+    SequentialClient customer = meal.customer;
     OrderMove move =
         customer.dice().chance(0.5) ? OrderMove.CUSTOMER_DECLINES : OrderMove.OPERATOR_CANCELS;
     customer.update(
@@ -240,7 +240,7 @@ final class Diners implements Party {
   }
 
   /** Both cooks take dishes off the same orders, without waiting for each other. */
-  private void cook(TokenHolder cook, int next) {
+  private void cook(SequentialClient cook, int next) {
     if (cook.isOver()) {
       return;
     }
@@ -270,7 +270,7 @@ final class Diners implements Party {
   }
 
   /** The cook must see the own change, and perhaps that of the other one. */
-  private void look(TokenHolder cook, Meal meal, Map<Integer, Integer> own, int next) {
+  private void look(SequentialClient cook, Meal meal, Map<Integer, Integer> own, int next) {
     cook.ask(
         meal.question(),
         answer -> {
@@ -320,8 +320,8 @@ final class Diners implements Party {
 
   @Override
   public void end() {
-    customers.forEach(TokenHolder::end);
-    cooks.forEach(TokenHolder::end);
+    customers.forEach(SequentialClient::end);
+    cooks.forEach(SequentialClient::end);
     owner.end();
   }
 
@@ -332,7 +332,7 @@ final class Diners implements Party {
 
   @Override
   public void settle(Runnable whenDone) {
-    customers.forEach(TokenHolder::healed);
+    customers.forEach(SequentialClient::healed);
     settleFrom(0, whenDone);
   }
 
@@ -354,12 +354,12 @@ final class Diners implements Party {
 
   /** Counts also the orders whose customers never got an answer. */
   @Override
-  public void inspect(Witnesses witnesses) {
-    meals.forEach(meal -> requireAll(meal, witnesses.all(meal.question())));
+  public void inspect(FinalAnswers finalAnswers) {
+    meals.forEach(meal -> requireAll(meal, finalAnswers.all(meal.question())));
     TreeMap<String, Integer> orders = new TreeMap<>();
     OrderQuery.ListInbox all =
         new OrderQuery.ListInbox(RESTAURANT, OPERATOR, false, Query.MAX_LIMIT, null);
-    for (Order order : ((OrderQuery.FoundOrders) witnesses.all(all)).page().items()) {
+    for (Order order : ((OrderQuery.FoundOrders) finalAnswers.all(all)).page().items()) {
       requireRoom(
           Rfc3339.toMillis(order.wantedAt()), orders.merge(order.wantedAt(), 1, Integer::sum));
     }

@@ -17,7 +17,7 @@ import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.client.TokenHolder.Request;
+import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
@@ -31,7 +31,7 @@ import java.util.TreeSet;
  * shown value reveals who set it. An owner must never see an own value that the same owner has
  * replaced, or the built-in value after an own edit was acknowledged.
  */
-final class Owners implements Party {
+final class KitchenEditWorkload implements Workload {
   private static final String RESTAURANT = "dh1-3le-burger";
   private static final long PAUSE_MICROS = 500 * Timeline.MILLI;
   private static final int DISHES_MAX = 8;
@@ -54,7 +54,7 @@ final class Owners implements Party {
   private int edits;
 
   private static final class Owner {
-    private final TokenHolder self;
+    private final SequentialClient self;
     private final TreeSet<String> knownDishes = new TreeSet<>();
     // For each register: the acknowledged values. Each was set after the earlier ones were known.
     private final TreeMap<String, TreeSet<Long>> own = new TreeMap<>();
@@ -63,7 +63,7 @@ final class Owners implements Party {
     /** Whether an answer has shown that the cluster knows profiles and whole menus (R26). */
     private boolean isRaised;
 
-    Owner(TokenHolder self) {
+    Owner(SequentialClient self) {
       this.self = self;
     }
 
@@ -76,9 +76,9 @@ final class Owners implements Party {
     Operation of(long number, long atMillis);
   }
 
-  Owners(World world, Dice dice, boolean isOneDiskEnough) {
+  KitchenEditWorkload(World world, Dice dice, boolean isOneDiskEnough) {
     for (String name : List.of("o1", "o2")) {
-      all.add(new Owner(new TokenHolder(name, world, dice.fork(name), isOneDiskEnough)));
+      all.add(new Owner(new SequentialClient(name, world, dice.fork(name), isOneDiskEnough)));
     }
   }
 
@@ -102,8 +102,8 @@ final class Owners implements Party {
       case 1 -> set(owner, REST, (n, at) -> new KitchenEdit.SetPause(RESTAURANT, n, at));
       case 2 -> add(owner);
       case 3 -> editSome(owner);
-      case 6 -> set(owner, PROFILE, Owners::profile);
-      case 7 -> set(owner, MENU, Owners::menu);
+      case 6 -> set(owner, PROFILE, KitchenEditWorkload::profile);
+      case 7 -> set(owner, MENU, KitchenEditWorkload::menu);
       default -> read(owner);
     }
   }
@@ -273,8 +273,8 @@ final class Owners implements Party {
   }
 
   @Override
-  public void inspect(Witnesses witnesses) {
-    Answer common = witnesses.all(question());
+  public void inspect(FinalAnswers finalAnswers) {
+    Answer common = finalAnswers.all(question());
     all.forEach(owner -> require(owner, common));
   }
 

@@ -18,7 +18,7 @@ import grapevine.ordering.orders.Quarter;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.places.Position;
-import grapevine.simulator.client.TokenHolder.Request;
+import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
@@ -33,7 +33,7 @@ import java.util.function.LongFunction;
  * come, change and go. A rival sometimes acts at the same moment, even under the same key. The
  * lists are checked by {@link grapevine.simulator.check.SameAsScan}.
  */
-final class Deliveries implements Party {
+final class DeliveryWorkload implements Workload {
   private static final long PAUSE_MICROS = 40 * Timeline.MILLI;
   private static final int AT_ONCE = 2;
   private static final List<String> RESTAURANTS = List.of("north", "south");
@@ -45,8 +45,8 @@ final class Deliveries implements Party {
   private static final Set<OrderMove> MOVES =
       EnumSet.complementOf(EnumSet.of(OrderMove.CUSTOMER_DECLINES, OrderMove.OPERATOR_CANCELS));
 
-  private final TokenHolder dispatcher;
-  private final TokenHolder rival;
+  private final SequentialClient dispatcher;
+  private final SequentialClient rival;
   private final Dice dice;
   private final List<Delivery> open = new ArrayList<>();
   private boolean isRaised;
@@ -70,9 +70,10 @@ final class Deliveries implements Party {
     }
   }
 
-  Deliveries(String name, World world, Dice dice, boolean isOneDiskEnough) {
-    this.dispatcher = new TokenHolder(name, world, dice.fork("dispatcher"), isOneDiskEnough);
-    this.rival = new TokenHolder("rival of " + name, world, dice.fork("rival"), isOneDiskEnough);
+  DeliveryWorkload(String name, World world, Dice dice, boolean isOneDiskEnough) {
+    this.dispatcher = new SequentialClient(name, world, dice.fork("dispatcher"), isOneDiskEnough);
+    this.rival =
+        new SequentialClient("rival of " + name, world, dice.fork("rival"), isOneDiskEnough);
     this.dice = dice;
   }
 
@@ -161,7 +162,7 @@ final class Deliveries implements Party {
     delivery.status = move.to();
   }
 
-  private void claimOrRelease(TokenHolder by, Delivery delivery) {
+  private void claimOrRelease(SequentialClient by, Delivery delivery) {
     String before = delivery.courier;
     delivery.courier = before == null ? dice.pick(COURIERS) : null;
     Operation operation =
@@ -172,7 +173,7 @@ final class Deliveries implements Party {
     by.force(new Request(newKey(), atMillis -> operation), result -> ended());
   }
 
-  private void update(TokenHolder by, Hash128 key, LongFunction<Operation> facts) {
+  private void update(SequentialClient by, Hash128 key, LongFunction<Operation> facts) {
     underWay++;
     by.update(new Request(key, facts), isDone -> ended());
   }
@@ -263,9 +264,9 @@ final class Deliveries implements Party {
   }
 
   @Override
-  public void inspect(Witnesses witnesses) {
+  public void inspect(FinalAnswers finalAnswers) {
     for (String courier : COURIERS) {
-      witnesses.all(new DeliveryQuery.ListClaimed(courier, Query.MAX_LIMIT, null));
+      finalAnswers.all(new DeliveryQuery.ListClaimed(courier, Query.MAX_LIMIT, null));
     }
   }
 }

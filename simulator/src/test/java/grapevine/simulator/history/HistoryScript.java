@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Sends a history to a checker with short calls, and counts the positions of every session. */
-final class Story {
+final class HistoryScript {
   private final HistoryChecker checker = new HistoryChecker();
   private final TreeMap<String, Integer> positions = new TreeMap<>();
 
@@ -24,15 +24,16 @@ final class Story {
     return seen(order, OrderStatus.PLACED, write);
   }
 
-  Story places(String session, String write, String order) {
+  HistoryScript places(String session, String write, String order) {
     return writes(session, write, order, OrderStatus.PLACED, Result.OK);
   }
 
-  Story moves(String session, String write, String order, OrderStatus status, SeenOrder... before) {
+  HistoryScript moves(
+      String session, String write, String order, OrderStatus status, SeenOrder... before) {
     return writes(session, write, order, status, Result.OK, before);
   }
 
-  Story writes(
+  HistoryScript writes(
       String session,
       String write,
       String order,
@@ -42,7 +43,7 @@ final class Story {
     return ends(session, begins(session, write, order, status), result, before);
   }
 
-  Story reads(String session, List<String> orders, SeenOrder... seen) {
+  HistoryScript reads(String session, List<String> orders, SeenOrder... seen) {
     return ends(session, beginsToRead(session, orders), Result.OK, seen);
   }
 
@@ -59,17 +60,17 @@ final class Story {
     return position;
   }
 
-  Story ends(String session, int position, Result result, SeenOrder... seen) {
+  HistoryScript ends(String session, int position, Result result, SeenOrder... seen) {
     checker.add(new Completed(session, position, result, List.of(seen)));
     return this;
   }
 
-  Story handsOver(String from, String to) {
+  HistoryScript handsOver(String from, String to) {
     checker.add(new HandedOver(from, to));
     return this;
   }
 
-  Story holdsAtTheEnd(String replica, SeenOrder... orders) {
+  HistoryScript holdsAtTheEnd(String replica, SeenOrder... orders) {
     checker.add(new AtTheEnd(replica, List.of(orders)));
     return this;
   }

@@ -13,7 +13,7 @@ import java.util.List;
  * a success. They may go through different front ends. The key makes sure that they have one
  * effect.
  */
-final class Tries {
+final class Attempts {
   private static final int TRIES_MAX = 4;
 
   /** Called once at the end, with the orders that the write depended on or that show it. */
@@ -23,7 +23,7 @@ final class Tries {
 
   private final Write write;
   private final Session session;
-  private final Workload workload;
+  private final OrderWorkload workload;
   private final Dice own;
   private final Ended whenDone;
   private final Token tokenBefore;
@@ -34,7 +34,7 @@ final class Tries {
   private boolean isRepeated;
   private List<SeenOrder> seen = List.of();
 
-  Tries(Write write, Session session, Workload workload, Dice own, Ended whenDone) {
+  Attempts(Write write, Session session, OrderWorkload workload, Dice own, Ended whenDone) {
     this.write = write;
     this.session = session;
     this.workload = workload;

@@ -28,7 +28,7 @@ import java.util.List;
  * Sends the events of one replica manager to a checker. It keeps correct timestamps for these
  * events. A test can set wrong ones.
  */
-final class Course {
+final class ReplicaScript {
   final MemberId me;
   VectorTimestamp executed = VectorTimestamp.ZERO;
   VectorTimestamp logged = VectorTimestamp.ZERO;
@@ -43,43 +43,43 @@ final class Course {
   private VectorTimestamp executedOnDisk = VectorTimestamp.ZERO;
   private VectorTimestamp loggedOnDisk = VectorTimestamp.ZERO;
 
-  Course(Probe probe, String name) {
+  ReplicaScript(Probe probe, String name) {
     this(probe, member(name));
   }
 
-  Course(Probe probe, MemberId me) {
+  ReplicaScript(Probe probe, MemberId me) {
     this.probe = probe;
     this.me = me;
   }
 
-  Course open() {
+  ReplicaScript open() {
     return open(executedOnDisk, log);
   }
 
-  Course open(VectorTimestamp value, List<LogRecord> recoveredLog) {
+  ReplicaScript open(VectorTimestamp value, List<LogRecord> recoveredLog) {
     DurableState.Timestamps timestamps =
         new DurableState.Timestamps(value, VectorTimestamp.ZERO, VectorTimestamp.ZERO, 0, 0, 0);
     probe.opened(me, new DurableState(me, List.of(), timestamps, recoveredLog));
     return this;
   }
 
-  Course receive(Gossip gossip) {
+  ReplicaScript receive(Gossip gossip) {
     probe.receives(me, new Input.Received(gossip));
     return this;
   }
 
-  Course link(String peer, boolean isUp) {
+  ReplicaScript link(String peer, boolean isUp) {
     probe.receives(me, new Input.Link(peer, isUp));
     return step();
   }
 
-  Course receive(ReplicaCall call) {
+  ReplicaScript receive(ReplicaCall call) {
     probe.receives(me, new Input.Call(call));
     return this;
   }
 
   /** Sends this many ticks, with a step for each. */
-  Course ticks(int count) {
+  ReplicaScript ticks(int count) {
     for (int i = 0; i < count; i++) {
       probe.receives(me, new Input.Tick());
       step();
@@ -87,7 +87,7 @@ final class Course {
     return this;
   }
 
-  Course append(LogRecord... records) {
+  ReplicaScript append(LogRecord... records) {
     for (LogRecord record : records) {
       probe.appended(me, record);
       log.add(record);
@@ -96,7 +96,7 @@ final class Course {
     return this;
   }
 
-  Course apply(LogRecord... records) {
+  ReplicaScript apply(LogRecord... records) {
     for (LogRecord record : records) {
       probe.applied(me, record);
       executed = executed.with(record.origin(), record.dot().n());
@@ -104,39 +104,39 @@ final class Course {
     return this;
   }
 
-  Course reconcile(LogRecord record) {
+  ReplicaScript reconcile(LogRecord record) {
     probe.reconciled(me, record);
     return skip(record);
   }
 
   /** Skips a further record of an executed call id. The checker gets no event for that. */
-  Course skip(LogRecord record) {
+  ReplicaScript skip(LogRecord record) {
     executed = executed.with(record.origin(), record.dot().n());
     return this;
   }
 
-  Course discard(VectorTimestamp floor) {
+  ReplicaScript discard(VectorTimestamp floor) {
     probe.discarded(me, floor);
     return this;
   }
 
-  Course settle(VectorTimestamp settled) {
+  ReplicaScript settle(VectorTimestamp settled) {
     probe.saved(me, new DurableState.Timestamps(executed, VectorTimestamp.ZERO, settled, 0, 0, 0));
     return this;
   }
 
-  Course save(DurableState.Timestamps timestamps) {
+  ReplicaScript save(DurableState.Timestamps timestamps) {
     probe.saved(me, timestamps);
     return this;
   }
 
-  Course step() {
+  ReplicaScript step() {
     probe.stepped(me, report());
     return this;
   }
 
   /** Ends the step and commits. */
-  Course commit() {
+  ReplicaScript commit() {
     step();
     probe.committed(me, report());
     logLengthOnDisk = log.size();
@@ -145,27 +145,27 @@ final class Course {
     return this;
   }
 
-  Course emit(Effect effect) {
+  ReplicaScript emit(Effect effect) {
     probe.sent(me, effect);
     return this;
   }
 
-  Course send(Gossip gossip) {
+  ReplicaScript send(Gossip gossip) {
     return emit(new Effect.Send("rm9", gossip));
   }
 
-  Course acknowledge(Dot dot) {
+  ReplicaScript acknowledge(Dot dot) {
     return emit(new Effect.Reply(new ReplicaReply.UpdateReply(1, Outcome.DONE, dot, false, 0)));
   }
 
-  Course answer(VectorTimestamp valueTimestamp, int durability) {
+  ReplicaScript answer(VectorTimestamp valueTimestamp, int durability) {
     probe.answered(
         me,
         new ReplicaReply.QueryReply(1, Outcome.DONE, Payload.EMPTY, valueTimestamp, 0, durability));
     return this;
   }
 
-  Course crash() {
+  ReplicaScript crash() {
     probe.crashed(me);
     log.subList(logLengthOnDisk, log.size()).clear();
     executed = executedOnDisk;

@@ -25,12 +25,12 @@ import java.util.stream.Collectors;
  * Turns messages and records into the text of a scenario's output, which is short and the same on
  * every machine. Leaves out the incarnation of a member if it is the first.
  */
-final class Words {
+final class OutputText {
   private final Orders orders;
   // Only accessed by dot, so its sequence does not matter.
   private final Map<Dot, String> keys = new LinkedHashMap<>();
 
-  Words(Orders orders) {
+  OutputText(Orders orders) {
     this.orders = orders;
   }
 
@@ -157,7 +157,7 @@ final class Words {
   private String write(PendingWrite write) {
     return orders.keyOf(write.callId())
         + "("
-        + write.dots().stream().map(Words::dot).collect(Collectors.joining(" or "))
+        + write.dots().stream().map(OutputText::dot).collect(Collectors.joining(" or "))
         + ")";
   }
 }

@@ -16,7 +16,7 @@ import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
 import grapevine.ordering.messages.Threads;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.client.TokenHolder.Request;
+import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Timeline;
 import java.util.List;
 import java.util.Optional;
@@ -27,16 +27,16 @@ import java.util.TreeSet;
  * A person who writes messages to others, answers theirs, and marks messages as read. Acknowledged
  * messages, and those seen once, must be visible from then on.
  */
-final class Talker {
+final class MessageClient {
   private static final long THINK_MICROS = 400 * Timeline.MILLI;
 
   /** Few enough for one page in every list. */
   private static final int WRITTEN_MAX = 30;
 
-  final TokenHolder self;
+  final SequentialClient self;
   private final SentMessages sent;
-  private final Board board;
-  private final List<Talker> all;
+  private final PublicMessages publicMessages;
+  private final List<MessageClient> all;
   // For each partner: the known messages between the two.
   private final TreeMap<String, TreeSet<String>> known = new TreeMap<>();
   private final TreeSet<String> received = new TreeSet<>();
@@ -49,10 +49,14 @@ final class Talker {
   /**
    * @param all everybody who takes part, including this one later
    */
-  Talker(TokenHolder self, SentMessages sent, Board board, List<Talker> all) {
+  MessageClient(
+      SequentialClient self,
+      SentMessages sent,
+      PublicMessages publicMessages,
+      List<MessageClient> all) {
     this.self = self;
     this.sent = sent;
-    this.board = board;
+    this.publicMessages = publicMessages;
     this.all = all;
   }
 
@@ -84,7 +88,7 @@ final class Talker {
     } else if (choice < 85) {
       lookWithoutToken();
     } else {
-      board.act(self, this::think);
+      publicMessages.act(self, this::think);
     }
   }
 
@@ -242,24 +246,24 @@ final class Talker {
         });
   }
 
-  void inspect(Witnesses witnesses) {
-    for (Talker other : all) {
+  void inspect(FinalAnswers finalAnswers) {
+    for (MessageClient other : all) {
       if (other != this) {
         Query<?> query = new MessageQuery.ListConversation(self.name, other.self.name, 100, null);
-        List<Message> shown = page(witnesses.all(query)).items();
+        List<Message> shown = page(finalAnswers.all(query)).items();
         TreeSet<String> ids = sent.checkShown("everybody", shown, true);
         SentMessages.requireShown("at the end " + self.name, knownOf(other.self.name), ids);
-        other.requireReceived(witnesses, knownOf(other.self.name));
+        other.requireReceived(finalAnswers, knownOf(other.self.name));
       }
     }
     Query<?> unread = new MessageQuery.ListMessages(viewer(), true, Query.MAX_LIMIT, null);
-    requireUnread(page(witnesses.all(unread)));
+    requireUnread(page(finalAnswers.all(unread)));
   }
 
   /** Checks that acknowledged messages to this person are in the inbox. */
-  private void requireReceived(Witnesses witnesses, TreeSet<String> ids) {
+  private void requireReceived(FinalAnswers finalAnswers, TreeSet<String> ids) {
     Query<?> query = new MessageQuery.ListMessages(viewer(), false, Query.MAX_LIMIT, null);
-    List<Message> inbox = page(witnesses.all(query)).items();
+    List<Message> inbox = page(finalAnswers.all(query)).items();
     TreeSet<String> shown = sent.checkShown("everybody", inbox, false);
     TreeSet<String> owed = new TreeSet<>();
     ids.stream().filter(id -> sent.isTo(id, self.name)).forEach(owed::add);

@@ -10,10 +10,10 @@ import grapevine.simulator.world.World;
 import java.util.List;
 
 /** Asks all replica managers one by one after the run, when they must be equal. */
-final class Witnesses {
+final class FinalAnswers {
   private final World world;
 
-  Witnesses(World world) {
+  FinalAnswers(World world) {
     this.world = world;
   }
 

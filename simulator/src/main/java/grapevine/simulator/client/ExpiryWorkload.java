@@ -9,7 +9,7 @@ import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.check.InvariantViolated;
-import grapevine.simulator.client.TokenHolder.Request;
+import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
@@ -20,14 +20,14 @@ import java.util.List;
  * replica managers let each order expire at about the same time, but this must give one update. An
  * order that has expired must be expired for everybody, even if the cook's acceptance succeeded.
  */
-final class Kitchen implements Party {
+final class ExpiryWorkload implements Workload {
   private static final long PAUSE_MICROS = 500 * Timeline.MILLI;
   private static final long EXPIRY_MICROS = 250 * Timeline.MILLI;
   private static final int LOOKS = 3;
 
   private final World world;
-  private final TokenHolder customer;
-  private final TokenHolder cook;
+  private final SequentialClient customer;
+  private final SequentialClient cook;
   private final List<Meal> meals = new ArrayList<>();
   private int underWay;
 
@@ -48,7 +48,7 @@ final class Kitchen implements Party {
     }
   }
 
-  Kitchen(World world, TokenHolder customer, TokenHolder cook) {
+  ExpiryWorkload(World world, SequentialClient customer, SequentialClient cook) {
     this.world = world;
     this.customer = customer;
     this.cook = cook;
@@ -174,9 +174,9 @@ final class Kitchen implements Party {
   }
 
   @Override
-  public void inspect(Witnesses witnesses) {
+  public void inspect(FinalAnswers finalAnswers) {
     for (Meal meal : meals) {
-      require(meal, witnesses.all(meal.question()));
+      require(meal, finalAnswers.all(meal.question()));
     }
   }
 

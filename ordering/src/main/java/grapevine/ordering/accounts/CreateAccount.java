@@ -12,6 +12,8 @@ import grapevine.ordering.accounts.AccountFacts.NameFact;
 import java.util.Optional;
 
 /**
+ * Forced: creates an account, and registers its name.
+ *
  * @param name as it is shown
  * @param key as in {@link RegisterName}
  * @param guestId the guest whose orders the account takes over, unless another account already has

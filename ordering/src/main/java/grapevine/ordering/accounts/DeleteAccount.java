@@ -8,6 +8,7 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts.AccountFact;
 import java.util.Optional;
 
+/** Forced: nobody can log in with the account any more. */
 public record DeleteAccount(String accountId, long atMillis) implements ForcedOperation {
   static final OperationType TYPE = new OperationType("delete-account", DeleteAccount.class);
 

@@ -7,8 +7,11 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts.OwnedFact;
 import grapevine.ordering.accounts.AccountFacts.OwnerFact;
+import java.util.Objects;
 
 /**
+ * Forced: gives a restaurant to an account.
+ *
  * @param accountId the new owner; null if the restaurant has no owner from now on
  */
 public record GiveRestaurant(String restaurantId, String accountId) implements ForcedOperation {
@@ -28,7 +31,7 @@ public record GiveRestaurant(String restaurantId, String accountId) implements F
     }
     String key = AccountFacts.ownerKey(restaurantId);
     String from = state.find(key, OwnerFact.class).map(OwnerFact::accountId).orElse(null);
-    if (to == null ? from == null : to.equals(from)) {
+    if (Objects.equals(from, to)) {
       return ForcedResult.DONE;
     }
     if (to != null) {

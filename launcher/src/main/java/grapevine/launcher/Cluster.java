@@ -138,13 +138,9 @@ final class Cluster {
   void startArchiver() throws IOException {
     boolean isUsed = System.getenv("GRAPEVINE_JAVA_OPTS") == null;
     if ((installation.isPackage() ? hasOwnArchives() : isUsed) && !archivers.isRunning(ARCHIVER)) {
+      List<String> nice = Shell.has("nice") ? List.of("nice", "-n", "19") : List.of();
       archivers.start(
-          ARCHIVER,
-          withArchives(),
-          "nice",
-          "-n",
-          19,
-          installation.root().resolve("scripts/class-archives.sh"));
+          ARCHIVER, withArchives(), nice, installation.root().resolve("scripts/class-archives.sh"));
     }
   }
 

@@ -79,10 +79,10 @@ final class Processes {
       Files.move(log(name), Path.of(log(name) + ".1"), StandardCopyOption.REPLACE_EXISTING);
     }
     // Java cannot make a group, and dash only on a terminal. Systems without bash have setsid.
-    String detach = "nohup \"$@\" </dev/null >\"$0\" 2>&1 & echo $!";
+    String detach = "\"$@\" </dev/null >\"$0\" 2>&1 & echo $!";
     List<String> shell =
         Shell.has("bash")
-            ? List.of("bash", "-c", "set -m; " + detach)
+            ? List.of("bash", "-c", "trap '' HUP; set -m; " + detach)
             : List.of("sh", "-c", "setsid " + detach);
     writePidFile(
         name, Long.parseLong(Shell.output(Shell.command(shell, log(name), List.of(command)))));

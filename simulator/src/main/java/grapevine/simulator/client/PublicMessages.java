@@ -40,7 +40,7 @@ final class PublicMessages {
   void act(SequentialClient by, Runnable then) {
     int choice = by.dice().between(0, 3);
     if (choice == 0 && notices < NOTICES_MAX) {
-      transport(by, then);
+      post(by, then);
     } else if (choice == 1) {
       list(by, then);
     } else if (choice == 2) {
@@ -54,7 +54,7 @@ final class PublicMessages {
     return new Author(by.name, by.name, by.name);
   }
 
-  private void transport(SequentialClient by, Runnable then) {
+  private void post(SequentialClient by, Runnable then) {
     String text = "notice " + ++notices;
     Hash128 hash = CanonicalHash.callId(by.name, text);
     String id = Notice.idOf(hash);

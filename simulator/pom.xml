@@ -6,8 +6,8 @@
   <artifactId>simulator</artifactId>
   <name>Grapevine simulator</name>
   <description>Runs the real cores and the real database under one seed</description>
-  <!-- Seeds run long enough for the JVM's second compiler. -->
-  <properties><test.compilers>-XX:+TieredCompilation</test.compilers></properties>
+  <!-- A simulated crash cuts no power, so syncs would only cost time. -->
+  <properties><argLine>-Xmn300m -Dgrapevine.unsafe.synchronous=OFF</argLine></properties>
 
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>protocol</artifactId></dependency>

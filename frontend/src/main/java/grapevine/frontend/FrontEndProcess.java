@@ -3,7 +3,6 @@ package grapevine.frontend;
 import grapevine.common.HostPort;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.security.ClusterKey;
-import grapevine.frontend.api.PublicApi;
 import grapevine.frontend.api.cluster.ClusterFeed;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.ReplicaCluster;
@@ -28,7 +27,6 @@ public final class FrontEndProcess {
   private final FrontEndLoop loop;
   private final LiveStreams streams;
   private final ClusterFeed feed;
-  private final ReplicaCluster cluster;
   private final ClusterKey key;
   private final LongSupplier nowMillis;
   private final String url;
@@ -41,7 +39,6 @@ public final class FrontEndProcess {
       ClusterKey key,
       LongSupplier nowMillis)
       throws IOException {
-    this.cluster = cluster;
     this.key = key;
     this.nowMillis = nowMillis;
     process.links(cluster.counters());
@@ -98,8 +95,7 @@ public final class FrontEndProcess {
     metrics.admission(admission::limit, admission::underWay);
     metrics.streams(streams::count);
     server.start(
-        PublicApi.router(
-            loop, metrics, requests, admission, streams, feed, cluster::url, key, nowMillis),
+        PublicApi.router(loop, metrics, requests, admission, streams, feed, key, nowMillis),
         admission,
         loop::isFrontEnd);
   }

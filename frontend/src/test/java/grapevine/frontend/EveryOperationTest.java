@@ -284,7 +284,7 @@ class EveryOperationTest {
 
   private void operateTheCluster() throws IOException {
     try (FakeReplicaPort port = new FakeReplicaPort()) {
-      port.with("/admin/status", 200, ClusterLiveTest.STATUS)
+      port.with("/admin/status", 200, FakeReplicaPort.STATUS)
           .with("/admin/chaos", 200, "{}")
           .with("/internal/calls/", 200, "{\"name\":\"rm1\",\"received\":true}");
       frontEnd.cluster().serve("rm1", port.url());

@@ -142,7 +142,7 @@ class RolesTest {
     String annLee = "{\"name\":\"Ann Lee\",\"password\":\"correct horse\"}";
     assertThat(frontEnd.post("/v1/accounts", annLee, "Idempotency-Key", "ann").status())
         .isEqualTo(201);
-    port.with("/admin/status", 200, ClusterLiveTest.STATUS)
+    port.with("/admin/status", 200, FakeReplicaPort.STATUS)
         .with("/admin/chaos", 200, "{}")
         .with("/internal/calls/", 200, "{\"name\":\"rm1\",\"received\":true}");
     for (String name : List.of("rm1", "rm2", "rm3")) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.OpenRestaurant;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
 import java.util.List;

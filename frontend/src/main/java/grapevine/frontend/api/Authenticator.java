@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * Finds out who sent a request: a guest, who has a signed id, or an account, which has a session.
  * The client keeps both and sends them with each request; a guest who has logged in sends both.
  */
-final class Authenticator {
+public final class Authenticator {
   static final String GUEST = "Grapevine-Guest";
   private static final Duration COOKIE_LIFE = Duration.ofDays(365);
 
@@ -29,7 +29,7 @@ final class Authenticator {
   private final SessionSigner sessions;
   private final LongSupplier nowMillis;
 
-  Authenticator(GuestSigner signer, SessionSigner sessions, LongSupplier nowMillis) {
+  public Authenticator(GuestSigner signer, SessionSigner sessions, LongSupplier nowMillis) {
     this.signer = signer;
     this.sessions = sessions;
     this.nowMillis = nowMillis;

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -26,19 +27,27 @@ public final class CallHandler {
   private final SessionChecks sessions;
   private final CausalTokens tokens;
   private final Admission admission;
+  private final LongSupplier nowMillis;
   private final LongAccumulator forcedSeen = new LongAccumulator(Math::max, 0);
 
-  CallHandler(
+  public CallHandler(
       FrontEndLoop loop,
       Authenticator authenticator,
       SessionChecks sessions,
       CausalTokens tokens,
-      Admission admission) {
+      Admission admission,
+      LongSupplier nowMillis) {
+    this.nowMillis = nowMillis;
     this.loop = loop;
     this.authenticator = authenticator;
     this.sessions = sessions;
     this.tokens = tokens;
     this.admission = admission;
+  }
+
+  /** This front end's time of day. */
+  public long nowMillis() {
+    return nowMillis.getAsLong();
   }
 
   /** The highest F, the length of the forced sequence, that any client has seen here. */
@@ -77,7 +86,8 @@ public final class CallHandler {
 
   private CompletableFuture<Reply> answer(
       ApiRequest request, Customer customer, Function<ClusterCall, CompletableFuture<Reply>> work) {
-    ClusterCall call = new ClusterCall(request, customer, tokens.of(request), loop, forcedSeen);
+    ClusterCall call =
+        new ClusterCall(request, customer, tokens.of(request), loop, forcedSeen, nowMillis);
     if (!admission.enterCustomer(customer.id())) {
       throw Problem.of(ProblemCode.TOO_MANY_REQUESTS).refused();
     }

@@ -1,7 +1,6 @@
 package grapevine.frontend.api;
 
 import grapevine.common.Json;
-import grapevine.frontend.api.cluster.TimestampNames;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.protocol.FrontEndEffect.CallTrace;
 import java.util.ArrayList;

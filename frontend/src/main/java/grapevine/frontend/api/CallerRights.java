@@ -20,6 +20,11 @@ public final class CallerRights {
     return accountId;
   }
 
+  /** Requires a courier's account and returns its id. */
+  public static String requireCourier(ClusterCall call) {
+    return require(call, Role.COURIER, "This is for couriers: log in with a courier's account.");
+  }
+
   /** Requires an account with this role and returns its id. */
   public static String require(ClusterCall call, Role role, String otherwise) {
     require(call, call.customer().viewer().is(role), otherwise);

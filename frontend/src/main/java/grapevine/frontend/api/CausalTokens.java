@@ -27,7 +27,7 @@ public final class CausalTokens {
   private final TokenSigner signer;
   private final LongSupplier nowMillis;
 
-  CausalTokens(TokenSigner signer, LongSupplier nowMillis) {
+  public CausalTokens(TokenSigner signer, LongSupplier nowMillis) {
     this.signer = signer;
     this.nowMillis = nowMillis;
   }
@@ -40,7 +40,7 @@ public final class CausalTokens {
     return texts.stream().map(this::verify).reduce(Token::merge);
   }
 
-  String sign(Token token) {
+  public String sign(Token token) {
     return signer.sign(token, nowMillis.getAsLong());
   }
 

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * The queries and updates that the cluster executes for one API request, and who sent it. Each step
@@ -43,6 +44,7 @@ public final class ClusterCall {
   private final Customer customer;
   private final FrontEndLoop loop;
   private final LongAccumulator forcedSeen;
+  private final LongSupplier nowMillis;
   private final CallTraces traces = new CallTraces();
   private Optional<Token> token;
 
@@ -54,7 +56,9 @@ public final class ClusterCall {
       Customer customer,
       Optional<Token> token,
       FrontEndLoop loop,
-      LongAccumulator forcedSeen) {
+      LongAccumulator forcedSeen,
+      LongSupplier nowMillis) {
+    this.nowMillis = nowMillis;
     this.forcedSeen = forcedSeen;
     this.request = request;
     this.customer = customer;
@@ -74,11 +78,16 @@ public final class ClusterCall {
 
   /** A separate call for the same sender. Neither call depends on the other. */
   public ClusterCall aside() {
-    return new ClusterCall(request, customer, Optional.empty(), loop, forcedSeen);
+    return new ClusterCall(request, customer, Optional.empty(), loop, forcedSeen, nowMillis);
   }
 
   public ApiRequest request() {
     return request;
+  }
+
+  /** This front end's time of day. */
+  public long nowMillis() {
+    return nowMillis.getAsLong();
   }
 
   public Customer customer() {
@@ -105,7 +114,7 @@ public final class ClusterCall {
   }
 
   /** Like {@link #ask}, but gives the body that clients get. */
-  public <A extends Answer> CompletableFuture<byte[]> ask(Query<A> query, KnownBodies<A> bodies) {
+  public <A extends Answer> CompletableFuture<byte[]> ask(Query<A> query, BodyCache<A> bodies) {
     return loop.query(token, Payload.of(Json.bytes(query)))
         .thenApply(
             completion -> {

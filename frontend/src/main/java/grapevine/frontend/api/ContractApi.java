@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code GET /openapi.json}: the API's contract, docs/openapi.yaml as JSON. */
-final class ContractApi {
+public final class ContractApi {
   static final String PATH = "/openapi.json";
 
   /** Loaded on the first request, so that it does not slow down the start. */
@@ -28,7 +28,7 @@ final class ContractApi {
     }
   }
 
-  void addTo(Router router) {
+  public void addTo(Router router) {
     router.getOpen(
         PATH,
         request ->

@@ -1,13 +1,16 @@
 package grapevine.frontend.api;
 
 import grapevine.common.Json;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** The last step of a request that needs a forced update. */
+/** Makes a forced update as the last step of a request, and turns its refusal into a problem. */
 public final class ForcedCall {
   private ForcedCall() {}
 
@@ -27,8 +30,52 @@ public final class ForcedCall {
             operation)
         .thenApply(
             ruled -> {
-              ForcedRefusals.requireDone(ruled.result());
+              requireDone(ruled.result());
               return done.get();
             });
+  }
+
+  public static void requireDone(ForcedResult result) {
+    if (!(result instanceof ForcedResult.Done)) {
+      throw problem(result).refused();
+    }
+  }
+
+  private static Problem problem(ForcedResult result) {
+    if (result instanceof ForcedResult.NameTaken) {
+      return Problem.of(ProblemCode.NAME_TAKEN);
+    }
+    if (result instanceof ForcedResult.ClaimLost) {
+      // Strangers must not learn which courier has it.
+      return Problem.of(ProblemCode.CLAIM_LOST);
+    }
+    if (result instanceof ForcedResult.SoldOut soldOut) {
+      return soldOut(soldOut);
+    }
+    if (result instanceof ForcedResult.VoucherUsedUp) {
+      return Problem.of(ProblemCode.VOUCHER_USED_UP);
+    }
+    if (result instanceof ForcedResult.VoucherTaken) {
+      return Problem.of(ProblemCode.VOUCHER_TAKEN);
+    }
+    if (result instanceof ForcedResult.VoucherChanged) {
+      return Problem.of(
+          ProblemCode.PRICE_CHANGED, "The voucher's discount has changed. Ask for a new quote.");
+    }
+    if (result instanceof ForcedResult.AccountGone) {
+      return Problem.of(ProblemCode.ACCOUNT_UNKNOWN);
+    }
+    // Not the client's fault: replica manager and front end run different releases.
+    throw new IllegalStateException("a forced update was decided as " + result);
+  }
+
+  private static Problem soldOut(ForcedResult.SoldOut soldOut) {
+    String detail =
+        soldOut.left() == 0
+            ? "This dish is sold out. No order was placed. Order again without it."
+            : "Only " + soldOut.left() + " left. No order was placed. Order again with fewer.";
+    return Problem.of(ProblemCode.SOLD_OUT, detail)
+        .with("itemId", soldOut.itemId())
+        .with("portionsLeft", soldOut.left());
   }
 }

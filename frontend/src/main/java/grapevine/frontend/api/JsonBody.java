@@ -21,6 +21,9 @@ public final class JsonBody {
 
   private JsonBody() {}
 
+  /** The body of a request that needs none. */
+  public record NoFields() {}
+
   public static <T> T read(ApiRequest request, Class<T> type) {
     if (!isDeclaredAsJson(request.header("Content-Type").orElse(""))) {
       throw Problem.of(ProblemCode.UNSUPPORTED_MEDIA_TYPE).refused();

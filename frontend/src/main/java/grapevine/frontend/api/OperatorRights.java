@@ -18,7 +18,7 @@ public final class OperatorRights {
 
   private final ClusterKey key;
 
-  OperatorRights(ClusterKey key) {
+  public OperatorRights(ClusterKey key) {
     this.key = key;
   }
 

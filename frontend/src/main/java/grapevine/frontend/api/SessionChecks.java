@@ -24,7 +24,7 @@ public final class SessionChecks {
   /** The ids of sessions and accounts that ended at this front end. */
   private final BoundedTable<Boolean> ended = new BoundedTable<>(ENTRIES_MAX);
 
-  SessionChecks(LongSupplier nowMillis) {
+  public SessionChecks(LongSupplier nowMillis) {
     this.nowMillis = nowMillis;
   }
 

@@ -23,7 +23,7 @@ import java.util.zip.GZIPOutputStream;
  * end fails (ADR 19). Browsers check every cached file before they use it, so that a page never
  * mixes files of two releases.
  */
-final class WebPages {
+public final class WebPages {
   private static final String CONTENT_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
           + " connect-src 'self' http: https:; base-uri 'none'; form-action 'self';"
@@ -61,7 +61,7 @@ final class WebPages {
     }
   }
 
-  void addTo(Router router) {
+  public void addTo(Router router) {
     router.getOpen("/", this::home);
     PAGES.forEach((path, file) -> router.getOpen(path, request -> done(page(file, request))));
     // Browsers request it without being told to.

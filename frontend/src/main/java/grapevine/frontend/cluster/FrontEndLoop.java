@@ -59,7 +59,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   private final String url;
   private final ReplicaCluster cluster;
   private final FrontEndMetrics metrics;
-  private final Turns turns = new Turns("front-end-loop", new CoreTurns());
+  private final CombiningLoop turns = new CombiningLoop("front-end-loop", new CoreTurns());
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final KnownOrigins webOrigins = new KnownOrigins(System::nanoTime);
   private volatile ChangeObserver observer = ChangeObserver.NONE;
@@ -67,7 +67,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   // Below: used only during turns.
   private final FrontEnd core;
   private final Map<Long, OpenCall> calls = new HashMap<>();
-  private final FrontEndSightings sightings;
+  private final FrontEndDirectory sightings;
   private final ReleaseDirectory releases = new ReleaseDirectory();
   private final FollowedMembers members;
   private final Completions completions;
@@ -100,7 +100,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
     this.completions = new Completions(executor);
     this.metrics = metrics;
     this.core = new FrontEnd(settings);
-    this.sightings = new FrontEndSightings(webOrigins);
+    this.sightings = new FrontEndDirectory(webOrigins);
     metrics.queue(turns::waiting);
   }
 
@@ -360,7 +360,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
     return new FrontEndEffect.Refused(refusal, nothing);
   }
 
-  private final class CoreTurns implements Turns.Loop {
+  private final class CoreTurns implements CombiningLoop.Loop {
     private long nextTickNanos = System.nanoTime() + TICK_NANOS;
 
     @Override

@@ -62,7 +62,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
   private CompletableFuture<Reply> answer(Request request, Router.Match match) {
     if (match.bodyBytesMax() == 0) {
       return admit(
-          match, new ApiRequest(request, match.captures(), new byte[0], new Place(admission)));
+          match, new ApiRequest(request, match.captures(), new byte[0], new Permit(admission)));
     }
     // The body is read first: a client that sends slowly must not use up the limit, and a refusal
     // before the body has arrived would cost the client its connection.
@@ -70,7 +70,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
         .thenCompose(
             body ->
                 admit(
-                    match, new ApiRequest(request, match.captures(), body, new Place(admission))));
+                    match, new ApiRequest(request, match.captures(), body, new Permit(admission))));
   }
 
   private CompletableFuture<Reply> admit(Router.Match match, ApiRequest request) {

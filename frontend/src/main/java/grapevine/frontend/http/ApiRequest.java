@@ -22,9 +22,9 @@ public final class ApiRequest {
   private final QueryParameters parameters;
   private final String remoteAddress;
   private final byte[] body;
-  private final Place place;
+  private final Permit place;
 
-  ApiRequest(Request request, List<String> captures, byte[] body, Place place) {
+  ApiRequest(Request request, List<String> captures, byte[] body, Permit place) {
     this.path = request.getHttpURI().getPath();
     this.captures = List.copyOf(captures);
     this.headers = request.getHeaders().asImmutable();
@@ -36,7 +36,7 @@ public final class ApiRequest {
     this.place = place;
   }
 
-  Place place() {
+  Permit place() {
     return place;
   }
 

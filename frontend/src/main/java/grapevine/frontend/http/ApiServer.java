@@ -34,7 +34,7 @@ public final class ApiServer {
   private static final long CERTIFICATE_CHECK_SECONDS = 5;
 
   private final QueuedThreadPool threads = new QueuedThreadPool(THREADS_MAX, THREADS_MIN);
-  private final FollowingExecutor executor = new FollowingExecutor(threads);
+  private final TrampolineExecutor executor = new TrampolineExecutor(threads);
   private final Server server = new Server(threads);
   private final Access access;
   private final RequestMetrics requests;
@@ -59,10 +59,10 @@ public final class ApiServer {
     OpenStreams streams = new OpenStreams();
     connector.addBean(streams);
     SlowClients slowClients = new SlowClients(connector, streams);
-    connector.addBean(new Repeated(connector, SlowClients.CHECK_SECONDS, slowClients::check));
+    connector.addBean(new PeriodicTask(connector, SlowClients.CHECK_SECONDS, slowClients::check));
     access
         .certificate()
-        .map(served -> new Repeated(connector, CERTIFICATE_CHECK_SECONDS, served::check))
+        .map(served -> new PeriodicTask(connector, CERTIFICATE_CHECK_SECONDS, served::check))
         .ifPresent(connector::addBean);
     server.setErrorHandler(new ProblemErrorHandler(requests));
     server.setStopTimeout(STOP_MILLIS_MAX);
@@ -93,7 +93,7 @@ public final class ApiServer {
     CrossOrigin crossOrigin = new CrossOrigin(isFrontEnd);
     GracefulHandler graceful =
         new GracefulHandler(
-            new Doorkeeper(
+            new CallerFilter(
                 new ApiHandler(router, admission, crossOrigin),
                 new Callers(access.proxies()),
                 access.certificate().isPresent(),
@@ -104,7 +104,7 @@ public final class ApiServer {
     server.setHandler(graceful);
     server.start();
     if (!connector.isOpen()) {
-      Rehearsal.run(server, Protocols.plain());
+      WarmUp.run(server, Protocols.plain());
     }
     server.addConnector(connector);
     connector.start();

@@ -15,7 +15,7 @@ import org.eclipse.jetty.util.Callback;
  * A response of server-sent events. Only one write runs at a time, and nothing is queued here: the
  * owner is called back when it may write again. Thread-safe.
  */
-public final class EventStream implements Outlet {
+public final class EventStream implements EventSink {
   private static final byte[] KEEP_ALIVE = ": still here\n\n".getBytes(StandardCharsets.UTF_8);
 
   private final Response response;

@@ -1,7 +1,7 @@
 package grapevine.frontend.watch;
 
+import grapevine.frontend.http.EventSink;
 import grapevine.frontend.http.EventStream;
-import grapevine.frontend.http.Outlet;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ final class LiveStream implements EventStream.Owner {
 
   private final Host host;
   private final Client client;
-  private final Outlet out;
+  private final EventSink out;
   private final List<Watcher> watchers = new ArrayList<>();
   private Token seen;
   private long sentNanos;
@@ -43,7 +43,7 @@ final class LiveStream implements EventStream.Owner {
     void ended(LiveStream stream);
   }
 
-  LiveStream(Host host, Client client, List<Watch> watches, Outlet out, long nowNanos) {
+  LiveStream(Host host, Client client, List<Watch> watches, EventSink out, long nowNanos) {
     this.host = host;
     this.client = client;
     this.out = out;

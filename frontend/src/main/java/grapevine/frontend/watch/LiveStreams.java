@@ -128,7 +128,8 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
       throw Problem.of(ProblemCode.TOO_MANY_REQUESTS, detail).refused();
     }
     if (reserved >= STREAMS_MAX || bytes > BYTES_MAX) {
-      throw Openings.refusal("This front end has too many streams. Try another, or poll instead.");
+      throw OpeningQueue.refusal(
+          "This front end has too many streams. Try another, or poll instead.");
     }
     customers.put(customerId, own + 1);
     reserved++;

@@ -16,6 +16,21 @@ import java.util.concurrent.Executors;
 
 /** A replica manager's HTTP port. It sends prepared answers and records the requests. */
 public final class FakeReplicaPort implements AutoCloseable {
+  public static final String STATUS =
+      """
+      {"name":"rm1","incarnation":"1","status":"ACTIVE","orderedStatus":"AUTO","lamport":3,
+       "confirmed":1,"degraded":false,"starting":false,"diverged":null,"inputsWaiting":0,
+       "callsRefused":0,"callsTooLate":0,"links":2,"peers":[],"executed":4,
+       "callsAnswered":{"updates":1,"queries":2,"forced":0},"p95Micros":700,
+       "callsOfFrontEnds":{"fe1":3},"held":[{"kind":"QUERY","millisLeft":20,
+       "awaited":[{"component":"rm2","wanted":3,"here":1,"alternative":false}]}],
+       "chaos":null,"chaosDropped":0}""";
+
+  public static final String PROVIDERS =
+      """
+      {"name":"rm1","providers":[{"provider":"OSM","state":"OPEN","sinceSuccessMillis":null,
+       "lastError":null,"lastErrorAt":null,"callsToday":1,"attribution":"-"}]}""";
+
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();

@@ -2,7 +2,7 @@ package grapevine.frontend.watch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
-import grapevine.frontend.http.Outlet;
+import grapevine.frontend.http.EventSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A client in memory, which builds its lists from the events as a page does. */
-final class Screen implements Outlet {
+final class Screen implements EventSink {
   private final Map<String, List<JsonNode>> lists = new TreeMap<>();
   private final Map<String, Boolean> more = new TreeMap<>();
   private final List<String> events = new ArrayList<>();

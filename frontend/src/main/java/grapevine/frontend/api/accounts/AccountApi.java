@@ -5,7 +5,6 @@ import grapevine.common.Json;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.ForcedRefusals;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
@@ -34,24 +33,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /** {@code /v1/accounts}: signing up, and listing and deleting accounts. */
-public final class AccountApi {
+final class AccountApi {
   private final CallHandler calls;
   private final OperatorRights operators;
   private final Passwords passwords;
-  private final LongSupplier nowMillis;
 
-  public AccountApi(
-      CallHandler calls, OperatorRights operators, Passwords passwords, LongSupplier nowMillis) {
+  AccountApi(CallHandler calls, OperatorRights operators, Passwords passwords) {
     this.calls = calls;
     this.operators = operators;
     this.passwords = passwords;
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .post("/v1/accounts", this::create)
         .get("/v1/accounts", this::list)
@@ -123,12 +118,12 @@ public final class AccountApi {
             role,
             hash,
             guestOf(call),
-            nowMillis.getAsLong());
+            calls.nowMillis());
     byte[] shape = Json.bytes(new Shape(name.shown(), role));
     return call.force(callId, CanonicalHash.requestHash(call.request().path(), shape), operation)
         .thenCompose(
             ruled -> {
-              ForcedRefusals.requireDone(ruled.result());
+              ForcedCall.requireDone(ruled.result());
               return call.readBack(new AccountQuery.FindAccount(name.shown()));
             })
         .thenApply(seen -> Reply.json(201, shown(seen.answer().account())));
@@ -188,7 +183,7 @@ public final class AccountApi {
   }
 
   private CompletableFuture<Reply> delete(ClusterCall call, IdempotencyKey key, Account account) {
-    Operation operation = new DeleteAccount(account.id(), nowMillis.getAsLong());
+    Operation operation = new DeleteAccount(account.id(), calls.nowMillis());
     return ForcedCall.decide(call, key, account.id(), operation, () -> deleted(account));
   }
 

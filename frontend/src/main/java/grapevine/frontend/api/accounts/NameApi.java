@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code POST /v1/names}: registers a name. The first to ask for it keeps it for ever. */
-public final class NameApi {
+final class NameApi {
   private final CallHandler calls;
 
-  public NameApi(CallHandler calls) {
+  NameApi(CallHandler calls) {
     this.calls = calls;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router.post("/v1/names", this::register);
   }
 

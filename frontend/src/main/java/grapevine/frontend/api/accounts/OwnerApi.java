@@ -7,7 +7,7 @@ import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
-import grapevine.frontend.api.restaurants.RestaurantApi;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -22,21 +22,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /** {@code PUT /v1/restaurants/{id}/owner}: operators give a restaurant to an account. */
-public final class OwnerApi {
+final class OwnerApi {
   private final CallHandler calls;
   private final OperatorRights operators;
-  private final LongSupplier nowMillis;
 
-  public OwnerApi(CallHandler calls, OperatorRights operators, LongSupplier nowMillis) {
+  OwnerApi(CallHandler calls, OperatorRights operators) {
     this.calls = calls;
     this.operators = operators;
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router.put("/v1/restaurants/{id}/owner", this::give);
   }
 
@@ -55,8 +52,8 @@ public final class OwnerApi {
         call -> {
           operators.require(call);
           OwnerRequest body = JsonBody.read(request, OwnerRequest.class);
-          String restaurantId = RestaurantApi.restaurantId(request);
-          return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, nowMillis.getAsLong()))
+          String restaurantId = PathIds.restaurant(request);
+          return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis()))
               .thenCompose(known -> account(call, body))
               .thenCompose(account -> give(call, key, body, restaurantId, account));
         });

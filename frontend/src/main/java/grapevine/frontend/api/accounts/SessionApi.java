@@ -28,26 +28,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /** {@code /v1/sessions}: logging in and out, and who the caller is. */
-public final class SessionApi {
+final class SessionApi {
   private final CallHandler calls;
   private final Passwords passwords;
   private final SessionSigner signer;
-  private final LongSupplier nowMillis;
   private final LoginAttempts attempts;
 
-  public SessionApi(
-      CallHandler calls, Passwords passwords, SessionSigner signer, LongSupplier nowMillis) {
+  SessionApi(CallHandler calls, Passwords passwords, SessionSigner signer) {
     this.calls = calls;
     this.passwords = passwords;
     this.signer = signer;
-    this.nowMillis = nowMillis;
-    this.attempts = new LoginAttempts(nowMillis);
+    this.attempts = new LoginAttempts(calls::nowMillis);
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .post("/v1/sessions", this::logIn)
         .get("/v1/sessions", this::whoAmI)
@@ -109,7 +105,7 @@ public final class SessionApi {
   }
 
   private Reply loggedIn(Account account) {
-    long now = nowMillis.getAsLong();
+    long now = calls.nowMillis();
     Session session =
         new Session(
             "s-" + UUID.randomUUID(),
@@ -168,7 +164,7 @@ public final class SessionApi {
                   .session()
                   .orElseThrow(() -> Problem.of(ProblemCode.SESSION_INVALID).refused());
           Operation operation =
-              new EndSession(session.id(), session.accountId(), nowMillis.getAsLong());
+              new EndSession(session.id(), session.accountId(), calls.nowMillis());
           return call.update(Session.endCallId(session.id()), endHash(request, session), operation)
               .thenApply(
                   acknowledged -> {

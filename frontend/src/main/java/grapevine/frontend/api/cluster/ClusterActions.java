@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Passes operators' instructions to one replica manager: its status, and faults to inject if it was
  * started with --chaos. On a playground, everybody may inject faults. Each instruction is logged.
  */
-public final class ClusterActions {
+final class ClusterActions {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
   private static final int DELAY_MILLIS_MAX = 10_000;
   private static final int PEERS_MAX = 64;
@@ -33,7 +33,7 @@ public final class ClusterActions {
   private final OperatorRights operators;
   private final ClusterFeed feed;
 
-  public ClusterActions(CallHandler calls, OperatorRights operators, ClusterFeed feed) {
+  ClusterActions(CallHandler calls, OperatorRights operators, ClusterFeed feed) {
     this.calls = calls;
     this.operators = operators;
     this.feed = feed;
@@ -74,7 +74,7 @@ public final class ClusterActions {
     }
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .put("/v1/cluster/replicas/{name}/status", this::setStatus)
         .put("/v1/cluster/replicas/{name}/chaos", this::setChaos);

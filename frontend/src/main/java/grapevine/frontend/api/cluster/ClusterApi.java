@@ -1,6 +1,7 @@
 package grapevine.frontend.api.cluster;
 
 import grapevine.common.link.LinkMessage.FrontEndReport;
+import grapevine.frontend.api.TimestampNames;
 import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.ApiRequest;
@@ -23,13 +24,13 @@ import java.util.function.UnaryOperator;
  * The state of the cluster as this front end sees it, and whether the front end can serve requests.
  * For operators, scripts and load balancers.
  */
-public final class ClusterApi {
+final class ClusterApi {
   private static final HexFormat HEX = HexFormat.of();
 
   private final FrontEndLoop loop;
   private final UnaryOperator<String> urlOfReplica;
 
-  public ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
+  ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
     this.loop = loop;
     this.urlOfReplica = urlOfReplica;
   }
@@ -66,7 +67,7 @@ public final class ClusterApi {
       String release,
       Integer level) {}
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .getOpen("/v1/cluster", this::cluster)
         .getOpen(

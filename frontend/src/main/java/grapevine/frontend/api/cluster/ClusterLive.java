@@ -6,7 +6,8 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.frontend.api.CausalTokens;
 import grapevine.frontend.api.Futures;
-import grapevine.frontend.api.orders.OrderApi;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.TimestampNames;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.ReplicaPort;
 import grapevine.frontend.http.ApiRequest;
@@ -32,7 +33,7 @@ import java.util.function.LongSupplier;
  * have an order at {@code /v1/cluster/orders/{id}}. None of it reveals what was ordered, so
  * everybody may read it.
  */
-public final class ClusterLive {
+final class ClusterLive {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
   private static final int FOLLOWED_MAX = 16;
 
@@ -42,8 +43,7 @@ public final class ClusterLive {
   private final LongSupplier nowMillis;
   private final Semaphore followed = new Semaphore(FOLLOWED_MAX);
 
-  public ClusterLive(
-      FrontEndLoop loop, ClusterFeed feed, CausalTokens tokens, LongSupplier nowMillis) {
+  ClusterLive(FrontEndLoop loop, ClusterFeed feed, CausalTokens tokens, LongSupplier nowMillis) {
     this.loop = loop;
     this.feed = feed;
     this.tokens = tokens;
@@ -68,7 +68,7 @@ public final class ClusterLive {
 
   private record TokenDocument(Map<String, Long> timestamp, List<List<RecordEntry>> pending) {}
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .getOpenStream("/v1/cluster/events", this::watch)
         .getOpen("/v1/cluster/token", this::token)
@@ -98,7 +98,7 @@ public final class ClusterLive {
 
   private CompletableFuture<Reply> follow(ApiRequest request) {
     request.parameters().requireOnly(List.of());
-    String orderId = OrderApi.requireId(request);
+    String orderId = PathIds.order(request);
     Hash128 hash = CanonicalHash.parseOrderId(orderId).orElseThrow();
     String path = String.format("/internal/calls/%016x%016x", hash.high(), hash.low());
     if (!followed.tryAcquire()) {

@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  * live view's space-time diagram. An update is named by a part of its order id, which shows the
  * diagram's readers their own orders and is of no other use. Thread-safe.
  */
-public final class ClusterSteps {
+final class ClusterSteps {
   private static final String PATH = "/internal/steps";
   private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
 
@@ -46,13 +46,13 @@ public final class ClusterSteps {
 
   private record Steps(String at, List<Of> replicaManagers) {}
 
-  public ClusterSteps(FrontEndLoop loop, ClusterFeed feed, LongSupplier nowMillis) {
+  ClusterSteps(FrontEndLoop loop, ClusterFeed feed, LongSupplier nowMillis) {
     this.loop = loop;
     this.feed = feed;
     this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router.getOpen("/v1/cluster/steps", this::answer);
   }
 

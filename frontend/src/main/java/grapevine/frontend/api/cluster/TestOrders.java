@@ -14,14 +14,13 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * {@code POST /v1/cluster/test-orders}: an order like any other, but at a restaurant that does not
  * exist. So no kitchen sees it, and it counts in nobody's takings. It ends by itself, as every
  * order does that no restaurant answers.
  */
-public final class TestOrders {
+final class TestOrders {
   /** No restaurant can have this id: theirs are in the catalogue or begin with a prefix. */
   static final String RESTAURANT = "test-order";
 
@@ -29,17 +28,15 @@ public final class TestOrders {
   private static final Hash128 REQUEST = Hash128.of("grapevine/test-order/1");
 
   private final CallHandler calls;
-  private final LongSupplier nowMillis;
 
   /** The body has no fields yet. */
   record Empty() {}
 
-  public TestOrders(CallHandler calls, LongSupplier nowMillis) {
+  TestOrders(CallHandler calls) {
     this.calls = calls;
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router.post("/v1/cluster/test-orders", this::place);
   }
 
@@ -63,7 +60,7 @@ public final class TestOrders {
         CanonicalHash.orderId(callId),
         customerId,
         REQUEST,
-        nowMillis.getAsLong(),
+        calls.nowMillis(),
         RESTAURANT,
         NAME,
         Service.COLLECTION,

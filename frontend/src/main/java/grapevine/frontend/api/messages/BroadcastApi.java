@@ -4,9 +4,9 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.Posts.TextRequest;
 import grapevine.frontend.api.messages.SendMessage.Address;
-import grapevine.frontend.api.restaurants.RestaurantApi;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -15,22 +15,19 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.messages.Threads;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * Sends one message to many accounts: {@code POST /v1/restaurants/{id}/broadcasts} to everybody who
  * has ordered there, and {@code POST /v1/broadcasts} to all couriers.
  */
-public final class BroadcastApi {
+final class BroadcastApi {
   private final CallHandler calls;
-  private final SendMessage sending;
 
-  public BroadcastApi(CallHandler calls, LongSupplier nowMillis) {
+  BroadcastApi(CallHandler calls) {
     this.calls = calls;
-    this.sending = new SendMessage(nowMillis);
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .post("/v1/restaurants/{id}/broadcasts", this::toCustomers)
         .post("/v1/broadcasts", this::toCouriers);
@@ -44,7 +41,7 @@ public final class BroadcastApi {
           Viewer viewer = call.customer().viewer();
           CallerRights.require(call, Role.RESTAURANT, "Log in as the restaurant's owner.");
           TextRequest body = JsonBody.read(request, TextRequest.class);
-          String restaurantId = RestaurantApi.restaurantId(request);
+          String restaurantId = PathIds.restaurant(request);
           Address to =
               Address.broadcast(Threads.toCustomersOf(restaurantId), restaurantId, Role.RESTAURANT);
           return call.ask(new AccountQuery.GetOwner(restaurantId))
@@ -55,7 +52,7 @@ public final class BroadcastApi {
                         call,
                         viewer.accountId().equals(owner),
                         "Only the restaurant's owner can write to its customers.");
-                    return sending.send(call, key, body, body.text(), to);
+                    return SendMessage.send(call, key, body, body.text(), to);
                   });
         });
   }
@@ -68,7 +65,7 @@ public final class BroadcastApi {
           CallerRights.require(call, Role.OPERATOR, "Log in as an operator to do this.");
           TextRequest body = JsonBody.read(request, TextRequest.class);
           Address to = Address.broadcast(Threads.TO_COURIERS, null, Role.OPERATOR);
-          return sending.send(call, key, body, body.text(), to);
+          return SendMessage.send(call, key, body, body.text(), to);
         });
   }
 }

@@ -28,21 +28,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /** {@code /v1/messages}: messages between accounts, and the caller's inbox. */
-public final class MessageApi {
+final class MessageApi {
   private final CallHandler calls;
-  private final SendMessage sending;
-  private final LongSupplier nowMillis;
 
-  public MessageApi(CallHandler calls, LongSupplier nowMillis) {
+  MessageApi(CallHandler calls) {
     this.calls = calls;
-    this.sending = new SendMessage(nowMillis);
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .get("/v1/messages", this::list)
         .post("/v1/messages", this::post)
@@ -120,7 +115,7 @@ public final class MessageApi {
           return accountOf(call, body.to())
               .thenCompose(
                   to ->
-                      sending.send(
+                      SendMessage.send(
                           call,
                           key,
                           body,
@@ -166,7 +161,7 @@ public final class MessageApi {
                       return CompletableFuture.completedFuture(done);
                     }
                     Operation facts =
-                        new MarkRead(Threads.inboxOf(accountId), unread, nowMillis.getAsLong());
+                        new MarkRead(Threads.inboxOf(accountId), unread, calls.nowMillis());
                     return call.update(call.callId(key), Posts.requestHash(call, body), facts)
                         .thenApply(acknowledged -> done);
                   });

@@ -16,19 +16,16 @@ import grapevine.ordering.messages.Notice;
 import grapevine.ordering.messages.PostNotice;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /** {@code /v1/notices}: the notice board, which everybody can read and write. */
-public final class NoticeApi {
+final class NoticeApi {
   private final CallHandler calls;
-  private final LongSupplier nowMillis;
 
-  public NoticeApi(CallHandler calls, LongSupplier nowMillis) {
+  NoticeApi(CallHandler calls) {
     this.calls = calls;
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router.get("/v1/notices", this::list).post("/v1/notices", this::post);
   }
 
@@ -49,7 +46,7 @@ public final class NoticeApi {
         call -> {
           TextRequest body = JsonBody.read(request, TextRequest.class);
           Hash128 callId = call.callId(key);
-          PostNotice facts = new PostNotice(Posts.author(call), body.text(), nowMillis.getAsLong());
+          PostNotice facts = new PostNotice(Posts.author(call), body.text(), calls.nowMillis());
           return Posts.post(
               call,
               key,

@@ -4,8 +4,8 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.Posts.TextRequest;
-import grapevine.frontend.api.orders.OrderApi;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -19,22 +19,19 @@ import grapevine.ordering.messages.Threads;
 import grapevine.ordering.orders.Actor;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * {@code /v1/orders/{id}/messages}: messages between an order's customer, its restaurant and the
  * courier who has the delivery. Operators can only read them.
  */
-public final class OrderMessages {
+final class OrderMessages {
   private final CallHandler calls;
-  private final SendMessage sending;
 
-  public OrderMessages(CallHandler calls, LongSupplier nowMillis) {
+  OrderMessages(CallHandler calls) {
     this.calls = calls;
-    this.sending = new SendMessage(nowMillis);
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router.get("/v1/orders/{id}/messages", this::list).post("/v1/orders/{id}/messages", this::post);
   }
 
@@ -48,7 +45,7 @@ public final class OrderMessages {
         call ->
             call.ask(
                     new MessageQuery.ListOrderMessages(
-                        OrderApi.requireId(request), call.customer().viewer(), limit, cursor))
+                        PathIds.order(request), call.customer().viewer(), limit, cursor))
                 .thenApply(seen -> Reply.json(200, ShownMessage.of(seen.answer().page()))));
   }
 
@@ -58,11 +55,12 @@ public final class OrderMessages {
         request,
         call -> {
           TextRequest body = JsonBody.read(request, TextRequest.class);
-          String orderId = OrderApi.requireId(request);
+          String orderId = PathIds.order(request);
           return call.ask(new MessageQuery.GetOrderPart(orderId, call.customer().viewer()))
               .thenCompose(
                   seen ->
-                      sending.send(call, key, body, body.text(), address(orderId, seen.answer())));
+                      SendMessage.send(
+                          call, key, body, body.text(), address(orderId, seen.answer())));
         });
   }
 

@@ -11,15 +11,11 @@ import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.ThreadKind;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /** Sends a message: the last step of every request that does. */
 final class SendMessage {
-  private final LongSupplier nowMillis;
 
-  SendMessage(LongSupplier nowMillis) {
-    this.nowMillis = nowMillis;
-  }
+  private SendMessage() {}
 
   /**
    * Where a message goes. {@link PostMessage} explains the fields.
@@ -35,7 +31,7 @@ final class SendMessage {
   /**
    * @param body the parsed body; a retry must have an equal one
    */
-  CompletableFuture<Reply> send(
+  static CompletableFuture<Reply> send(
       ClusterCall call, IdempotencyKey key, Object body, String text, Address to) {
     Hash128 callId = call.callId(key);
     PostMessage facts =
@@ -47,7 +43,7 @@ final class SendMessage {
             Posts.author(call),
             to.as(),
             text,
-            nowMillis.getAsLong());
+            call.nowMillis());
     return Posts.post(
         call,
         key,

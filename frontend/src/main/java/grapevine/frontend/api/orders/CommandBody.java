@@ -1,6 +1,7 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -30,8 +31,6 @@ public record CommandBody(Object body, String reason, Long readyAtMillis) {
   }
 
   record ReadyAt(String readyAt) {}
-
-  public record NoFields() {}
 
   static CommandBody of(ApiRequest request, OrderCommandKind kind) {
     return switch (kind) {

@@ -5,6 +5,7 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -26,7 +27,6 @@ import grapevine.ordering.orders.OrderStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * {@code POST /v1/orders/{id}/{command}}: changes the status of an order, for its customer,
@@ -35,11 +35,9 @@ import java.util.function.LongSupplier;
  */
 final class CommandOrder {
   private final CallHandler calls;
-  private final LongSupplier nowMillis;
 
-  CommandOrder(CallHandler calls, LongSupplier nowMillis) {
+  CommandOrder(CallHandler calls) {
     this.calls = calls;
-    this.nowMillis = nowMillis;
   }
 
   private record Command(
@@ -59,7 +57,7 @@ final class CommandOrder {
         request,
         call -> {
           CommandBody body = CommandBody.of(request, kind);
-          Command command = new Command(OrderApi.requireId(request), kind, body, key);
+          Command command = new Command(PathIds.order(request), kind, body, key);
           OrderQuery.GetOrder order =
               new OrderQuery.GetOrder(command.orderId, call.customer().viewer());
           return ReadRetry.ask(
@@ -132,7 +130,7 @@ final class CommandOrder {
 
   private CompletableFuture<Reply> make(
       ClusterCall call, Command command, OrderQuery.FoundOrder found, Actor by) {
-    long now = nowMillis.getAsLong();
+    long now = calls.nowMillis();
     command.body.requireReadySoon(now, found.order().wantedAt());
     if (by == Actor.OPERATOR) {
       command.body.requireReason();
@@ -159,7 +157,7 @@ final class CommandOrder {
                   Reply.json(
                       200, ShownOrder.changed(after(found, facts), acknowledged.durability()));
               return facts.target().isLost()
-                  ? GivingBack.of(call, command.orderId).thenApply(done -> reply)
+                  ? ReservationRelease.of(call, command.orderId).thenApply(done -> reply)
                   : CompletableFuture.completedFuture(reply);
             });
   }

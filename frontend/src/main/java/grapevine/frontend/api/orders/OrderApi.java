@@ -1,22 +1,22 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.frontend.api.BodyCache;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.KnownBodies;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
-import grapevine.frontend.api.deliveries.Deliveries;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
-import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Query;
+import grapevine.ordering.Watched;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderQuery;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * {@code /v1/orders}. Only an order's customer, restaurant and courier can see it, and operators.
@@ -29,26 +29,25 @@ public final class OrderApi {
   private final PlaceOrderApi placeOrder;
   private final CommandOrder commandOrder;
   private final OrderShortening shortening;
-  private final Deliveries deliveries;
-  private final KnownBodies<OrderQuery.FoundOrder> bodies =
-      new KnownBodies<>(seen -> ShownOrder.of(seen.answer().order(), seen.durability()));
 
-  public OrderApi(CallHandler calls, LongSupplier nowMillis) {
+  private final BodyCache<OrderQuery.FoundOrder> bodies =
+      new BodyCache<>(seen -> ShownOrder.of(seen.answer().order(), seen.durability()));
+
+  OrderApi(CallHandler calls) {
     this.calls = calls;
-    this.placeOrder = new PlaceOrderApi(calls, nowMillis);
-    this.commandOrder = new CommandOrder(calls, nowMillis);
-    this.shortening = new OrderShortening(calls, nowMillis);
-    this.deliveries = new Deliveries(calls);
+    this.placeOrder = new PlaceOrderApi(calls);
+    this.commandOrder = new CommandOrder(calls);
+    this.shortening = new OrderShortening(calls);
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .post("/v1/orders", placeOrder::answer)
         .get("/v1/orders", this::list)
         .get("/v1/orders/{id}", this::order)
         .post("/v1/orders/{id}/shorten", shortening::answer)
-        .post("/v1/orders/{id}/claim", deliveries::claim)
-        .post("/v1/orders/{id}/release", deliveries::release);
+        .get("/v1/orders/{id}/basket", this::basket)
+        .get("/v1/restaurants/{id}/orders", this::inbox);
     commandOrder.addTo(router);
   }
 
@@ -56,24 +55,14 @@ public final class OrderApi {
     return "/v1/orders/" + orderId;
   }
 
-  /** Refuses malformed ids here, without asking the cluster. */
-  public static String requireId(ApiRequest request) {
-    return requireId(request.capture(0));
-  }
-
-  public static String requireId(String id) {
-    if (CanonicalHash.parseOrderId(id).isEmpty()) {
-      throw Problem.of(ProblemCode.ORDER_UNKNOWN).refused();
-    }
-    return id;
-  }
-
   private CompletableFuture<Reply> order(ApiRequest request) {
     request.parameters().requireOnly(List.of());
     return calls.answer(
         request,
         call ->
-            call.ask(new OrderQuery.GetOrder(requireId(request), call.customer().viewer()), bodies)
+            call.ask(
+                    new OrderQuery.GetOrder(PathIds.order(request), call.customer().viewer()),
+                    bodies)
                 .thenApply(body -> Reply.of(200, "application/json", body)));
   }
 
@@ -84,10 +73,49 @@ public final class OrderApi {
     String cursor = Paging.cursor(parameters);
     return calls.answer(
         request,
+        call -> list(call, new OrderQuery.ListOrders(call.customer().id(), limit, cursor)));
+  }
+
+  /** An old order as the body of a new quote, for ordering the same again. */
+  private CompletableFuture<Reply> basket(ApiRequest request) {
+    request.parameters().requireOnly(List.of());
+    String orderId = PathIds.order(request);
+    return calls.answer(
+        request,
         call ->
-            call.ask(new OrderQuery.ListOrders(call.customer().id(), limit, cursor))
-                .thenApply(
-                    seen ->
-                        Reply.json(200, ShownOrder.of(seen.answer().page(), seen.durability()))));
+            call.ask(new OrderQuery.GetBasket(orderId, call.customer().id()))
+                .thenApply(seen -> Reply.json(200, seen.answer().basket())));
+  }
+
+  private CompletableFuture<Reply> inbox(ApiRequest request) {
+    request.parameters().requireOnly(List.of("status", "limit", "cursor"));
+    Watched.Board board = board(request);
+    String cursor = Paging.cursor(request.parameters());
+    return calls.answer(
+        request,
+        call -> {
+          CallerRights.requireAccount(call);
+          return list(
+              call, board.query(call.customer().viewer(), cursor, calls.nowMillis(), call.level()));
+        });
+  }
+
+  /** Which orders of a restaurant are asked for. */
+  public static Watched.Board board(ApiRequest request) {
+    String restaurantId = PathIds.restaurant(request);
+    Watched.Status status =
+        switch (request.parameters().text("status").orElse("open")) {
+          case "open" -> Watched.Status.OPEN;
+          case "later" -> Watched.Status.LATER;
+          case "all" -> Watched.Status.ALL;
+          default -> throw QueryParameters.refusal("status must be open, later or all.").refused();
+        };
+    return new Watched.Board(restaurantId, status, Paging.limit(request.parameters()));
+  }
+
+  public static CompletableFuture<Reply> list(
+      ClusterCall call, Query<OrderQuery.FoundOrders> query) {
+    return call.ask(query)
+        .thenApply(seen -> Reply.json(200, ShownOrder.of(seen.answer().page(), seen.durability())));
   }
 }

@@ -6,6 +6,7 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -35,11 +35,9 @@ final class OrderShortening {
       EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING);
 
   private final CallHandler calls;
-  private final LongSupplier nowMillis;
 
-  OrderShortening(CallHandler calls, LongSupplier nowMillis) {
+  OrderShortening(CallHandler calls) {
     this.calls = calls;
-    this.nowMillis = nowMillis;
   }
 
   /**
@@ -67,7 +65,7 @@ final class OrderShortening {
         call -> {
           Body body = JsonBody.read(request, Body.class);
           OrderQuery.GetOrder order =
-              new OrderQuery.GetOrder(OrderApi.requireId(request), call.customer().viewer());
+              new OrderQuery.GetOrder(PathIds.order(request), call.customer().viewer());
           return ReadRetry.ask(call, order, found -> found.exactStatus() == OrderStatus.PLACED)
               .thenCompose(seen -> shorten(call, key, body, seen));
         });
@@ -95,7 +93,7 @@ final class OrderShortening {
       throw invalid("Nothing would be left of the order. Cancel it instead.");
     }
     ShortenOrder facts =
-        new ShortenOrder(order.id(), body.lines(), body.reason(), nowMillis.getAsLong());
+        new ShortenOrder(order.id(), body.lines(), body.reason(), calls.nowMillis());
     return call.update(
             call.callId(key),
             CanonicalHash.requestHash(OrderApi.pathOf(order.id()) + "/shorten", Json.bytes(body)),

@@ -3,10 +3,10 @@ package grapevine.frontend.api.orders;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
-import grapevine.frontend.api.ForcedRefusals;
+import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
-import grapevine.frontend.api.orders.PricedBaskets.Priced;
+import grapevine.frontend.api.orders.QuoteCache.Priced;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -24,7 +24,6 @@ import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * {@code POST /v1/orders} in two steps. First a query prices the basket, unless it was priced a
@@ -38,12 +37,10 @@ public final class PlaceOrderApi {
   private static final String REPLAYED = "Idempotent-Replayed";
 
   private final CallHandler calls;
-  private final LongSupplier nowMillis;
-  private final PricedBaskets pricedBaskets = new PricedBaskets();
+  private final QuoteCache quotes = new QuoteCache();
 
-  PlaceOrderApi(CallHandler calls, LongSupplier nowMillis) {
+  PlaceOrderApi(CallHandler calls) {
     this.calls = calls;
-    this.nowMillis = nowMillis;
   }
 
   CompletableFuture<Reply> answer(ApiRequest request) {
@@ -62,10 +59,10 @@ public final class PlaceOrderApi {
 
   private CompletableFuture<Reply> place(
       ClusterCall call, IdempotencyKey key, OrderRequest request) {
-    Placement placement = Placement.of(call, key, request, nowMillis.getAsLong());
+    Placement placement = Placement.of(call, key, request, calls.nowMillis());
     Token token = call.token().orElse(Token.EMPTY);
     Optional<Priced> known =
-        pricedBaskets
+        quotes
             .find(placement.basket(), token, calls.forcedSeen(), placement.atMillis())
             .filter(priced -> isPriceAgreed(request, priced.quote()));
     if (known.isPresent()) {
@@ -81,7 +78,7 @@ public final class PlaceOrderApi {
     OrderQuery.Prepared prepared = seen.answer();
     if (prepared.quote() != null && !prepared.mustBeForced()) {
       VectorTimestamp shown = call.token().orElse(Token.EMPTY).vector();
-      pricedBaskets.put(
+      quotes.put(
           placement.basket(),
           new Priced(
               prepared.quote(),
@@ -150,7 +147,7 @@ public final class PlaceOrderApi {
               if (ruled.result() instanceof ForcedResult.QuarterFull full) {
                 return SlotApi.refuse(call, facts, full);
               }
-              ForcedRefusals.requireDone(ruled.result());
+              ForcedCall.requireDone(ruled.result());
               return conclude(call, facts, ruled.known(), ruled.durability());
             });
   }

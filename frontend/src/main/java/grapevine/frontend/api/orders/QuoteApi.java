@@ -9,19 +9,16 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /** {@code POST /v1/quotes}: prices a basket. If it cannot be ordered, the quote lists why. */
-public final class QuoteApi {
+final class QuoteApi {
   private final CallHandler calls;
-  private final LongSupplier nowMillis;
 
-  public QuoteApi(CallHandler calls, LongSupplier nowMillis) {
+  QuoteApi(CallHandler calls) {
     this.calls = calls;
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router.post("/v1/quotes", this::quote);
   }
 
@@ -41,6 +38,6 @@ public final class QuoteApi {
     boolean isPersonal =
         basket.voucher() != null && call.level() >= OrderQuery.GetQuote.CUSTOMER_LEVEL;
     return new OrderQuery.GetQuote(
-        basket, nowMillis.getAsLong(), isPersonal ? call.customer().id() : null);
+        basket, calls.nowMillis(), isPersonal ? call.customer().id() : null);
   }
 }

@@ -7,12 +7,11 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.ForcedRefusals;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.places.PostcodeField;
-import grapevine.frontend.api.restaurants.RestaurantApi;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -45,27 +44,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * {@code /v1/restaurants/{id}/slots}: the quarters of an hour for which a restaurant takes orders.
  * Its owner or an operator limits how many.
  */
-public final class SlotApi {
+final class SlotApi {
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final int OFFERED = 4;
 
   private final CallHandler calls;
   private final OperatorRights operators;
-  private final LongSupplier nowMillis;
 
-  public SlotApi(CallHandler calls, OperatorRights operators, LongSupplier nowMillis) {
+  SlotApi(CallHandler calls, OperatorRights operators) {
     this.calls = calls;
     this.operators = operators;
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .get("/v1/restaurants/{id}/slots", this::list)
         .put("/v1/restaurants/{id}/slots", this::limit);
@@ -88,8 +84,8 @@ public final class SlotApi {
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
     parameters.requireOnly(List.of("date", "postcode"));
-    String restaurantId = RestaurantApi.restaurantId(request);
-    long now = nowMillis.getAsLong();
+    String restaurantId = PathIds.restaurant(request);
+    long now = calls.nowMillis();
     LocalDate date = date(parameters, now);
     OrderQuery.ListSlots query =
         new OrderQuery.ListSlots(
@@ -137,7 +133,7 @@ public final class SlotApi {
         key,
         call -> {
           Limit body = JsonBody.read(request, Limit.class);
-          String restaurantId = RestaurantApi.restaurantId(request);
+          String restaurantId = PathIds.restaurant(request);
           Map<String, Object> shown = new LinkedHashMap<>();
           shown.put("restaurantId", restaurantId);
           shown.put("perQuarter", body.perQuarter());
@@ -145,8 +141,7 @@ public final class SlotApi {
               .requireToRun(call, restaurantId)
               .thenCompose(
                   allowed ->
-                      call.ask(
-                          new RestaurantQuery.GetRestaurant(restaurantId, nowMillis.getAsLong())))
+                      call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis())))
               .thenCompose(
                   found ->
                       body.perQuarter() == null || call.level() < Reservation.LEVEL
@@ -170,7 +165,7 @@ public final class SlotApi {
   }
 
   private List<ReservePlaces.Place> places(List<Order> orders) {
-    long now = Quarter.of(nowMillis.getAsLong());
+    long now = Quarter.of(calls.nowMillis());
     List<ReservePlaces.Place> places = new ArrayList<>();
     for (Order order : orders) {
       long placed = Rfc3339.toMillis(order.placedAt());
@@ -191,7 +186,7 @@ public final class SlotApi {
     Operation first = new ReservePlaces(restaurantId, places.subList(0, count));
     Hash128 id = Hash128.of("grapevine/call/places/1", Json.bytes(first));
     return call.force(id, id, first)
-        .thenAccept(ruled -> ForcedRefusals.requireDone(ruled.result()))
+        .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()))
         .thenCompose(done -> reserve(call, restaurantId, places.subList(count, places.size())));
   }
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /** {@code /v1/postcodes}: looks up a postcode, and completes one as it is typed. */
@@ -21,13 +20,11 @@ public final class PlaceApi {
   private static final Pattern PREFIX = Pattern.compile("[A-Za-z][A-Za-z0-9 ]{0,7}");
 
   private final CallHandler calls;
-  private final LiveData live;
-  private final LongSupplier nowMillis;
+  private final OpenDataQueries openData;
 
-  public PlaceApi(CallHandler calls, LiveData live, LongSupplier nowMillis) {
+  public PlaceApi(CallHandler calls, OpenDataQueries openData) {
     this.calls = calls;
-    this.live = live;
-    this.nowMillis = nowMillis;
+    this.openData = openData;
   }
 
   public void addTo(Router router) {
@@ -37,10 +34,11 @@ public final class PlaceApi {
   private CompletableFuture<Reply> postcode(ApiRequest request) {
     request.parameters().requireOnly(List.of());
     Postcode postcode = PostcodeField.require(request.capture(0));
-    PlaceQuery.GetPostcode query = new PlaceQuery.GetPostcode(postcode, nowMillis.getAsLong());
+    PlaceQuery.GetPostcode query = new PlaceQuery.GetPostcode(postcode, calls.nowMillis());
     return calls.answer(
         request,
-        call -> live.ask(call, query).thenApply(seen -> Reply.json(200, seen.answer().place())));
+        call ->
+            openData.ask(call, query).thenApply(seen -> Reply.json(200, seen.answer().place())));
   }
 
   private CompletableFuture<Reply> list(ApiRequest request) {

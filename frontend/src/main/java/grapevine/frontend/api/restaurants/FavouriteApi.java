@@ -4,16 +4,15 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.JsonBody.NoFields;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.Posts;
-import grapevine.frontend.api.orders.CommandBody.NoFields;
-import grapevine.frontend.api.orders.OrderApi;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.restaurants.SetFavourite;
@@ -21,29 +20,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
-/**
- * {@code /v1/favourites}: a customer's favourite restaurants. {@code GET /v1/orders/{id}/basket}:
- * an old order as the body of a new quote, for ordering the same again.
- */
-public final class FavouriteApi {
+/** {@code /v1/favourites}: a customer's favourite restaurants. */
+final class FavouriteApi {
   private static final String FAVOURITE = "/v1/favourites/{restaurantId}";
 
   private final CallHandler calls;
-  private final LongSupplier nowMillis;
 
-  public FavouriteApi(CallHandler calls, LongSupplier nowMillis) {
+  FavouriteApi(CallHandler calls) {
     this.calls = calls;
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .get("/v1/favourites", this::list)
         .put(FAVOURITE, request -> set(request, true))
-        .delete(FAVOURITE, request -> set(request, false))
-        .get("/v1/orders/{id}/basket", this::basket);
+        .delete(FAVOURITE, request -> set(request, false));
   }
 
   private CompletableFuture<Reply> list(ApiRequest request) {
@@ -55,7 +47,7 @@ public final class FavouriteApi {
 
   private CompletableFuture<Reply> set(ApiRequest request, boolean on) {
     IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
-    String restaurantId = RestaurantApi.restaurantId(request);
+    String restaurantId = PathIds.restaurant(request);
     return calls.answerFirst(
         request,
         key,
@@ -81,7 +73,7 @@ public final class FavouriteApi {
     if (on && now.size() >= Bounds.FAVOURITES) {
       throw Problem.of(ProblemCode.FAVOURITES_FULL).refused();
     }
-    long at = nowMillis.getAsLong();
+    long at = calls.nowMillis();
     return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, at))
         .thenCompose(
             known ->
@@ -92,18 +84,8 @@ public final class FavouriteApi {
   }
 
   private CompletableFuture<List<RestaurantSummary>> favourites(ClusterCall call) {
-    return call.ask(new RestaurantQuery.ListFavourites(call.customer().id(), nowMillis.getAsLong()))
+    return call.ask(new RestaurantQuery.ListFavourites(call.customer().id(), calls.nowMillis()))
         .thenApply(seen -> seen.answer().page().items());
-  }
-
-  private CompletableFuture<Reply> basket(ApiRequest request) {
-    request.parameters().requireOnly(List.of());
-    String orderId = OrderApi.requireId(request);
-    return calls.answer(
-        request,
-        call ->
-            call.ask(new OrderQuery.GetBasket(orderId, call.customer().id()))
-                .thenApply(seen -> Reply.json(200, seen.answer().basket())));
   }
 
   private static Map<String, Object> shown(String restaurantId, boolean on) {

@@ -5,6 +5,7 @@ import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.Posts;
 import grapevine.frontend.api.orders.AffectedOrders;
 import grapevine.frontend.http.ApiRequest;
@@ -27,26 +28,23 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /**
  * A restaurant's dishes, hours, pause and delivery terms, for its owner and for operators. The
  * first query of each request also checks the caller's rights. Each {@code PUT} replaces one
  * setting, so the idempotency key is optional. The reply shows the setting after the change.
  */
-public final class KitchenApi {
+final class KitchenApi {
   private static final String ITEMS = "/v1/restaurants/{id}/menu/items";
   private static final String ITEM = ITEMS + "/{itemId}";
 
   private final CallHandler calls;
-  private final LongSupplier nowMillis;
 
-  public KitchenApi(CallHandler calls, LongSupplier nowMillis) {
+  KitchenApi(CallHandler calls) {
     this.calls = calls;
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .get(ITEMS, request -> shown(request, KitchenApi::dishes))
         .post(ITEMS, this::add)
@@ -64,7 +62,7 @@ public final class KitchenApi {
 
   private CompletableFuture<Reply> shown(ApiRequest request, Function<Kitchen, Object> part) {
     request.parameters().requireOnly(List.of());
-    String restaurantId = RestaurantApi.restaurantId(request);
+    String restaurantId = PathIds.restaurant(request);
     return calls.answer(
         request,
         call ->
@@ -77,7 +75,7 @@ public final class KitchenApi {
         request,
         call -> {
           DishRequest body = JsonBody.read(request, DishRequest.class);
-          String restaurantId = RestaurantApi.restaurantId(request);
+          String restaurantId = PathIds.restaurant(request);
           String itemId = CanonicalHash.dishId(call.callId(key));
 
           return kitchen(call, restaurantId)
@@ -191,22 +189,17 @@ public final class KitchenApi {
         request,
         call -> {
           T body = JsonBody.read(request, type);
-          return kitchen(call, RestaurantApi.restaurantId(request))
+          return kitchen(call, PathIds.restaurant(request))
               .thenCompose(kitchen -> make(call, key, body, plan.of(body, kitchen)))
               .thenCompose(kitchen -> reply.apply(call, kitchen));
         });
   }
 
-  private CompletableFuture<Kitchen> kitchen(ClusterCall call, String restaurantId) {
-    return kitchen(call, restaurantId, nowMillis);
-  }
-
   /** The restaurant as it is run now. Only those who run it get an answer. */
-  static CompletableFuture<Kitchen> kitchen(
-      ClusterCall call, String restaurantId, LongSupplier nowMillis) {
+  static CompletableFuture<Kitchen> kitchen(ClusterCall call, String restaurantId) {
     CallerRights.requireAccount(call);
     return call.ask(new RestaurantQuery.GetKitchen(restaurantId, call.customer().viewer()))
-        .thenApply(seen -> seen.answer().kitchen().at(nowMillis.getAsLong()));
+        .thenApply(seen -> seen.answer().kitchen().at(call.nowMillis()));
   }
 
   /** Makes the edit and returns the new settings, which may include somebody else's edit. */
@@ -224,7 +217,7 @@ public final class KitchenApi {
   }
 
   private long now() {
-    return nowMillis.getAsLong();
+    return calls.nowMillis();
   }
 
   private static KitchenDish dish(ApiRequest request, Kitchen kitchen) {

@@ -4,6 +4,7 @@ import grapevine.common.Json;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.WorkerPool;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
@@ -26,28 +27,25 @@ import grapevine.ordering.restaurants.Kitchen;
 import grapevine.ordering.restaurants.KitchenEdit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * Reads a restaurant's menu out of a file, and writes it into one. An import is a single update, so
  * everybody sees all of it or nothing, and a retry does it once.
  */
-public final class MenuFileApi {
+final class MenuFileApi {
   private static final String MENU = "/v1/restaurants/{id}/menu";
 
   /** Less than a second's work. */
   private static final int WAITING_MAX = 8;
 
   private final CallHandler calls;
-  private final LongSupplier nowMillis;
   private final WorkerPool reader = new WorkerPool("menu files", 1, WAITING_MAX);
 
-  public MenuFileApi(CallHandler calls, LongSupplier nowMillis) {
+  MenuFileApi(CallHandler calls) {
     this.calls = calls;
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .postFile(MENU + "/import", MenuFile.BYTES_MAX, this::read)
         .get(MENU + "/export", this::write);
@@ -114,7 +112,7 @@ public final class MenuFileApi {
   }
 
   private CompletableFuture<Kitchen> kitchen(ClusterCall call, ApiRequest request) {
-    return KitchenApi.kitchen(call, RestaurantApi.restaurantId(request), nowMillis);
+    return KitchenApi.kitchen(call, PathIds.restaurant(request));
   }
 
   private CompletableFuture<Reply> save(
@@ -141,7 +139,7 @@ public final class MenuFileApi {
       throw Problem.of(ProblemCode.MENU_FULL).refused();
     }
     KitchenEdit edit =
-        new KitchenEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), nowMillis.getAsLong());
+        new KitchenEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), calls.nowMillis());
     if (Json.bytes(edit).length > MenuFile.BYTES_MAX) {
       throw refusal(Refusal.TOO_LARGE.name(), whatToDo(Refusal.TOO_LARGE)).refused();
     }

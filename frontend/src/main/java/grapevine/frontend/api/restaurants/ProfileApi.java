@@ -5,13 +5,14 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.ForcedRefusals;
+import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.Posts;
 import grapevine.frontend.api.orders.AffectedOrders;
-import grapevine.frontend.api.places.LiveData;
+import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -29,29 +30,25 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * Opens restaurants, and shows and changes what they say of themselves. An account of the role
  * RESTAURANT opens its own. Operators open them for others, and assign the owner later.
  */
-public final class ProfileApi {
+final class ProfileApi {
   private static final String PROFILE = "/v1/restaurants/{id}/profile";
 
   private final CallHandler calls;
   private final OperatorRights operators;
-  private final LiveData live;
-  private final LongSupplier nowMillis;
+  private final OpenDataQueries openData;
 
-  public ProfileApi(
-      CallHandler calls, OperatorRights operators, LiveData live, LongSupplier nowMillis) {
+  ProfileApi(CallHandler calls, OperatorRights operators, OpenDataQueries openData) {
     this.calls = calls;
     this.operators = operators;
-    this.live = live;
-    this.nowMillis = nowMillis;
+    this.openData = openData;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .post("/v1/restaurants", this::open)
         .get(PROFILE, this::show)
@@ -91,7 +88,7 @@ public final class ProfileApi {
       String id,
       RestaurantProfile profile,
       boolean isOwner) {
-    Operation opened = new KitchenEdit.SetProfile(id, profile, nowMillis.getAsLong());
+    Operation opened = new KitchenEdit.SetProfile(id, profile, calls.nowMillis());
     return call.whenReadable(opened)
         .thenCompose(
             ready -> isOwner ? own(call, key, body, id) : CompletableFuture.completedFuture(null))
@@ -107,7 +104,7 @@ public final class ProfileApi {
       ClusterCall call, IdempotencyKey key, ProfileRequest body, String id) {
     Operation given = new GiveRestaurant(id, call.customer().viewer().accountId());
     return call.force(call.callId(key.step("owner")), Posts.requestHash(call, body), given)
-        .thenAccept(ruled -> ForcedRefusals.requireDone(ruled.result()));
+        .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }
 
   private CompletableFuture<Reply> show(ApiRequest request) {
@@ -115,13 +112,13 @@ public final class ProfileApi {
     return calls.answer(
         request,
         call -> {
-          String id = RestaurantApi.restaurantId(request);
+          String id = PathIds.restaurant(request);
           return found(call, id).thenApply(profile -> Reply.json(200, new Shown(id, profile)));
         });
   }
 
   private CompletableFuture<RestaurantProfile> found(ClusterCall call, String id) {
-    return call.ask(new RestaurantQuery.GetRestaurant(id, nowMillis.getAsLong()))
+    return call.ask(new RestaurantQuery.GetRestaurant(id, calls.nowMillis()))
         .thenApply(seen -> requireProfile(seen.answer()));
   }
 
@@ -139,7 +136,7 @@ public final class ProfileApi {
         key,
         call -> {
           ProfileRequest body = JsonBody.read(request, ProfileRequest.class);
-          String id = RestaurantApi.restaurantId(request);
+          String id = PathIds.restaurant(request);
           return operators
               .requireToRun(call, id)
               .thenCompose(allowed -> found(call, id))
@@ -149,7 +146,7 @@ public final class ProfileApi {
                       call.update(
                           call.callId(key),
                           Posts.requestHash(call, body),
-                          new KitchenEdit.SetProfile(id, profile, nowMillis.getAsLong())))
+                          new KitchenEdit.SetProfile(id, profile, calls.nowMillis())))
               .thenCompose(acknowledged -> call.readBack(new RestaurantQuery.GetRestaurant(id, 0)))
               .thenApply(seen -> seen.answer().profile())
               .thenCompose(
@@ -163,7 +160,8 @@ public final class ProfileApi {
         body.wanted(now)
             .map(
                 postcode ->
-                    live.ask(call, new PlaceQuery.GetPostcode(postcode, nowMillis.getAsLong()))
+                    openData
+                        .ask(call, new PlaceQuery.GetPostcode(postcode, calls.nowMillis()))
                         .thenApply(seen -> Optional.of(seen.answer().place())))
             .orElse(CompletableFuture.completedFuture(Optional.empty()));
     return place.thenApply(found -> body.onto(now, found));
@@ -176,7 +174,7 @@ public final class ProfileApi {
         key,
         call -> {
           Listed body = JsonBody.read(request, Listed.class);
-          String id = RestaurantApi.restaurantId(request);
+          String id = PathIds.restaurant(request);
           return operators
               .requireToRun(call, id)
               .thenCompose(allowed -> found(call, id))
@@ -185,7 +183,7 @@ public final class ProfileApi {
                       call.update(
                           call.callId(key),
                           Posts.requestHash(call, body),
-                          new KitchenEdit.SetListed(id, body.listed(), nowMillis.getAsLong())))
+                          new KitchenEdit.SetListed(id, body.listed(), calls.nowMillis())))
               .thenCompose(
                   acknowledged ->
                       affected(call, id)
@@ -194,6 +192,6 @@ public final class ProfileApi {
   }
 
   private AffectedOrders affected(ClusterCall call, String id) {
-    return new AffectedOrders(call, id, nowMillis.getAsLong());
+    return new AffectedOrders(call, id, calls.nowMillis());
   }
 }

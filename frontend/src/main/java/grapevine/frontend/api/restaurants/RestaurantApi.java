@@ -3,12 +3,11 @@ package grapevine.frontend.api.restaurants;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.WrappedBody;
-import grapevine.frontend.api.places.LiveData;
+import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PostcodeField;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
-import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -18,27 +17,24 @@ import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.text.TypedText;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * {@code /v1/restaurants}: the search around a postcode, one restaurant, and its menu. "Open now"
  * uses this front end's clock.
  */
-public final class RestaurantApi {
+final class RestaurantApi {
   private static final WrappedBody PAGE = new WrappedBody(RestaurantQuery.FoundRestaurants.class);
   private static final WrappedBody MENU = new WrappedBody(RestaurantQuery.FoundMenu.class);
 
   private final CallHandler calls;
-  private final LiveData live;
-  private final LongSupplier nowMillis;
+  private final OpenDataQueries openData;
 
-  public RestaurantApi(CallHandler calls, LiveData live, LongSupplier nowMillis) {
+  RestaurantApi(CallHandler calls, OpenDataQueries openData) {
     this.calls = calls;
-    this.live = live;
-    this.nowMillis = nowMillis;
+    this.openData = openData;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router
         .get("/v1/restaurants", this::find)
         .get("/v1/restaurants/{id}", this::restaurant)
@@ -53,14 +49,15 @@ public final class RestaurantApi {
             call.askUnread(
                     query,
                     PAGE,
-                    other -> live.best(call, query, other).thenApply(seen -> seen.answer().page()))
+                    other ->
+                        openData.best(call, query, other).thenApply(seen -> seen.answer().page()))
                 .thenApply(RestaurantApi::found));
   }
 
   private CompletableFuture<Reply> restaurant(ApiRequest request) {
     request.parameters().requireOnly(List.of());
     RestaurantQuery.GetRestaurant query =
-        new RestaurantQuery.GetRestaurant(restaurantId(request), nowMillis.getAsLong());
+        new RestaurantQuery.GetRestaurant(PathIds.restaurant(request), calls.nowMillis());
     return calls.answer(
         request,
         call -> call.ask(query).thenApply(seen -> Reply.json(200, seen.answer().restaurant())));
@@ -69,7 +66,7 @@ public final class RestaurantApi {
   private CompletableFuture<Reply> menu(ApiRequest request) {
     request.parameters().requireOnly(List.of());
     RestaurantQuery.GetMenu query =
-        new RestaurantQuery.GetMenu(restaurantId(request), nowMillis.getAsLong());
+        new RestaurantQuery.GetMenu(PathIds.restaurant(request), calls.nowMillis());
     return calls.answer(
         request,
         call ->
@@ -101,7 +98,7 @@ public final class RestaurantApi {
         sort(parameters),
         Paging.limit(parameters),
         Paging.cursor(parameters),
-        nowMillis.getAsLong());
+        calls.nowMillis());
   }
 
   private static RestaurantSort sort(QueryParameters parameters) {
@@ -117,16 +114,5 @@ public final class RestaurantApi {
           .refused();
     }
     return text;
-  }
-
-  public static String restaurantId(ApiRequest request) {
-    return restaurantId(request.capture(0));
-  }
-
-  public static String restaurantId(String id) {
-    if (id.isBlank() || id.length() > Bounds.ID_CHARS || !id.equals(TypedText.line(id))) {
-      throw Problem.of(ProblemCode.RESTAURANT_UNKNOWN).refused();
-    }
-    return id;
   }
 }

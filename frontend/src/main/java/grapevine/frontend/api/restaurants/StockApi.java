@@ -6,6 +6,7 @@ import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -18,25 +19,22 @@ import grapevine.ordering.restaurants.SetStock;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * {@code PUT /v1/restaurants/{id}/menu/items/{itemId}/stock}: the restaurant's owner or an operator
  * sets how many portions of a dish are left. With an {@code Idempotency-Key}, a retry does not
  * bring back portions that were sold in between.
  */
-public final class StockApi {
+final class StockApi {
   private final CallHandler calls;
   private final OperatorRights operators;
-  private final LongSupplier nowMillis;
 
-  public StockApi(CallHandler calls, OperatorRights operators, LongSupplier nowMillis) {
+  StockApi(CallHandler calls, OperatorRights operators) {
     this.calls = calls;
     this.operators = operators;
-    this.nowMillis = nowMillis;
   }
 
-  public void addTo(Router router) {
+  void addTo(Router router) {
     router.put("/v1/restaurants/{id}/menu/items/{itemId}/stock", this::set);
   }
 
@@ -56,13 +54,12 @@ public final class StockApi {
         key,
         call -> {
           StockRequest body = JsonBody.read(request, StockRequest.class);
-          String restaurantId = RestaurantApi.restaurantId(request);
+          String restaurantId = PathIds.restaurant(request);
           String itemId = request.capture(1);
           return operators
               .requireToRun(call, restaurantId)
               .thenCompose(
-                  allowed ->
-                      call.ask(new RestaurantQuery.GetMenu(restaurantId, nowMillis.getAsLong())))
+                  allowed -> call.ask(new RestaurantQuery.GetMenu(restaurantId, calls.nowMillis())))
               .thenCompose(
                   seen -> {
                     requireOn(seen.answer().menu(), itemId);

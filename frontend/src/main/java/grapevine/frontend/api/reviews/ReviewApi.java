@@ -5,9 +5,8 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.Posts;
-import grapevine.frontend.api.orders.OrderApi;
-import grapevine.frontend.api.restaurants.RestaurantApi;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -26,7 +25,6 @@ import grapevine.ordering.reviews.WriteReview;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * {@code PUT /v1/orders/{id}/review} and {@code GET /v1/restaurants/{id}/reviews}. An order has one
@@ -34,11 +32,9 @@ import java.util.function.LongSupplier;
  */
 public final class ReviewApi {
   private final CallHandler calls;
-  private final LongSupplier nowMillis;
 
-  public ReviewApi(CallHandler calls, LongSupplier nowMillis) {
+  public ReviewApi(CallHandler calls) {
     this.calls = calls;
-    this.nowMillis = nowMillis;
   }
 
   public void addTo(Router router) {
@@ -58,9 +54,9 @@ public final class ReviewApi {
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
     parameters.requireOnly(List.of("limit", "cursor"));
-    String restaurantId = RestaurantApi.restaurantId(request);
+    String restaurantId = PathIds.restaurant(request);
     RestaurantQuery.GetRestaurant known =
-        new RestaurantQuery.GetRestaurant(restaurantId, nowMillis.getAsLong());
+        new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis());
     ListReviews list =
         new ListReviews(restaurantId, Paging.limit(parameters), Paging.cursor(parameters));
     return calls.answer(
@@ -77,7 +73,7 @@ public final class ReviewApi {
         request,
         call -> {
           ReviewRequest body = JsonBody.read(request, ReviewRequest.class);
-          return part(call, OrderApi.requireId(request))
+          return part(call, PathIds.order(request))
               .thenCompose(
                   part -> {
                     requireMayReview(part);
@@ -124,7 +120,7 @@ public final class ReviewApi {
             Posts.author(call),
             body.stars(),
             body.text(),
-            nowMillis.getAsLong());
+            calls.nowMillis());
     return call.update(call.callId(key), Posts.requestHash(call, body), facts)
         .thenCompose(
             acknowledged ->

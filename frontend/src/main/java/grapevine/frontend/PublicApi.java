@@ -1,0 +1,89 @@
+package grapevine.frontend;
+
+import grapevine.common.Json;
+import grapevine.common.security.ClusterKey;
+import grapevine.common.security.GuestSigner;
+import grapevine.common.security.TokenSigner;
+import grapevine.frontend.api.Authenticator;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CausalTokens;
+import grapevine.frontend.api.ContractApi;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.SessionChecks;
+import grapevine.frontend.api.WebPages;
+import grapevine.frontend.api.accounts.AccountRoutes;
+import grapevine.frontend.api.cluster.ClusterFeed;
+import grapevine.frontend.api.cluster.ClusterRoutes;
+import grapevine.frontend.api.cluster.MetricsApi;
+import grapevine.frontend.api.deliveries.DeliveryApi;
+import grapevine.frontend.api.deliveries.DeliveryRoutes;
+import grapevine.frontend.api.events.WatchApi;
+import grapevine.frontend.api.messages.MessageRoutes;
+import grapevine.frontend.api.orders.OrderRoutes;
+import grapevine.frontend.api.orders.ShownOrder;
+import grapevine.frontend.api.places.OpenDataQueries;
+import grapevine.frontend.api.places.PlaceApi;
+import grapevine.frontend.api.restaurants.RestaurantRoutes;
+import grapevine.frontend.api.reviews.ReviewApi;
+import grapevine.frontend.api.takings.TakingsApi;
+import grapevine.frontend.api.vouchers.VoucherApi;
+import grapevine.frontend.cluster.FrontEndLoop;
+import grapevine.frontend.http.Admission;
+import grapevine.frontend.http.RequestMetrics;
+import grapevine.frontend.http.Router;
+import grapevine.frontend.metrics.FrontEndMetrics;
+import grapevine.frontend.watch.LiveStreams;
+import grapevine.ordering.accounts.SessionSigner;
+import java.util.function.LongSupplier;
+
+/** Builds the router with all paths of API v1. */
+final class PublicApi {
+  private PublicApi() {}
+
+  /** The event streams, which show orders and tokens as the rest of the API does. */
+  static LiveStreams streams(FrontEndLoop loop, ClusterKey key, LongSupplier nowMillis) {
+    return new LiveStreams(
+        loop,
+        (order, durability) -> Json.bytes(ShownOrder.of(order, durability)),
+        new CausalTokens(new TokenSigner(key), nowMillis)::sign,
+        nowMillis);
+  }
+
+  /**
+   * @param nowMillis the clock for the times in orders
+   */
+  static Router router(
+      FrontEndLoop loop,
+      FrontEndMetrics metrics,
+      RequestMetrics requests,
+      Admission admission,
+      LiveStreams streams,
+      ClusterFeed feed,
+      ClusterKey key,
+      LongSupplier nowMillis) {
+    SessionSigner signer = new SessionSigner(key);
+    CausalTokens tokens = new CausalTokens(new TokenSigner(key), nowMillis);
+    Authenticator authenticator = new Authenticator(new GuestSigner(key), signer, nowMillis);
+    CallHandler calls =
+        new CallHandler(
+            loop, authenticator, new SessionChecks(nowMillis), tokens, admission, nowMillis);
+    OperatorRights operators = new OperatorRights(key);
+    Router router = new Router(requests);
+    OpenDataQueries openData = new OpenDataQueries(nowMillis);
+    new WatchApi(calls, streams, new DeliveryApi(calls, openData)).addTo(router);
+    RestaurantRoutes.addTo(router, calls, operators, openData);
+    OrderRoutes.addTo(router, calls, operators);
+    DeliveryRoutes.addTo(router, calls, openData);
+    MessageRoutes.addTo(router, calls);
+    AccountRoutes.addTo(router, calls, operators, signer);
+    ClusterRoutes.addTo(router, calls, operators, loop, feed, tokens);
+    new PlaceApi(calls, openData).addTo(router);
+    new ReviewApi(calls).addTo(router);
+    new VoucherApi(calls, operators).addTo(router);
+    new TakingsApi(calls).addTo(router);
+    new MetricsApi(loop, metrics, key).addTo(router);
+    new ContractApi().addTo(router);
+    new WebPages().addTo(router);
+    return router;
+  }
+}

@@ -1,0 +1,56 @@
+package grapevine.frontend.api;
+
+import grapevine.common.Json;
+import grapevine.common.LastUsed;
+import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.ordering.Answer;
+import grapevine.protocol.Payload;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Remembers the bodies that were made from answers of the cluster. Making one takes long, and the
+ * same answer always gives the same body. Thread-safe.
+ */
+public final class BodyCache<A extends Answer> {
+  static final int BODIES_MAX = 4_096;
+
+  /** Longer answers and bodies are rare, and not kept. */
+  static final int BYTES_MAX = 4_096;
+
+  private final Function<Seen<A>, Object> shown;
+
+  private final Map<Key, byte[]> bodies = LastUsed.map(BODIES_MAX);
+
+  /**
+   * @param shown what clients see. It must depend on nothing but the answer and its durability
+   */
+  public BodyCache(Function<Seen<A>, Object> shown) {
+    this.shown = shown;
+  }
+
+  /** With a hash of its own, because that of a payload takes longer. */
+  private record Key(Payload answer, int durability, long fingerprint) {
+    @Override
+    public int hashCode() {
+      return Long.hashCode(fingerprint);
+    }
+  }
+
+  /**
+   * @param reading reads the answer; called only if its body is not known
+   */
+  byte[] of(Payload answer, int durability, Supplier<Seen<A>> reading) {
+    Key key = new Key(answer, durability, answer.fingerprint(durability));
+    byte[] known = bodies.get(key);
+    if (known != null) {
+      return known;
+    }
+    byte[] body = Json.bytes(shown.apply(reading.get()));
+    if (answer.length() <= BYTES_MAX && body.length <= BYTES_MAX) {
+      bodies.put(key, body);
+    }
+    return body;
+  }
+}

@@ -1,0 +1,35 @@
+package grapevine.frontend.api;
+
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.text.TypedText;
+
+/** Reads the id in a path. It refuses a malformed one as unknown, without asking the cluster. */
+public final class PathIds {
+  private PathIds() {}
+
+  public static String order(ApiRequest request) {
+    return order(request.capture(0));
+  }
+
+  public static String order(String id) {
+    if (CanonicalHash.parseOrderId(id).isEmpty()) {
+      throw Problem.of(ProblemCode.ORDER_UNKNOWN).refused();
+    }
+    return id;
+  }
+
+  public static String restaurant(ApiRequest request) {
+    return restaurant(request.capture(0));
+  }
+
+  public static String restaurant(String id) {
+    if (id.isBlank() || id.length() > Bounds.ID_CHARS || !id.equals(TypedText.line(id))) {
+      throw Problem.of(ProblemCode.RESTAURANT_UNKNOWN).refused();
+    }
+    return id;
+  }
+}

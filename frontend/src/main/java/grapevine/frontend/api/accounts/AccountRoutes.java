@@ -1,0 +1,20 @@
+package grapevine.frontend.api.accounts;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.accounts.SessionSigner;
+
+/** Adds the routes of names, accounts, sessions and owners. */
+public final class AccountRoutes {
+  private AccountRoutes() {}
+
+  public static void addTo(
+      Router router, CallHandler calls, OperatorRights operators, SessionSigner signer) {
+    Passwords passwords = new Passwords();
+    new NameApi(calls).addTo(router);
+    new AccountApi(calls, operators, passwords).addTo(router);
+    new SessionApi(calls, passwords, signer).addTo(router);
+    new OwnerApi(calls, operators).addTo(router);
+  }
+}

@@ -1,0 +1,26 @@
+package grapevine.frontend.api.cluster;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CausalTokens;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.cluster.FrontEndLoop;
+import grapevine.frontend.http.Router;
+
+/** Adds the routes of the cluster's state, its live view and its playground. */
+public final class ClusterRoutes {
+  private ClusterRoutes() {}
+
+  public static void addTo(
+      Router router,
+      CallHandler calls,
+      OperatorRights operators,
+      FrontEndLoop loop,
+      ClusterFeed feed,
+      CausalTokens tokens) {
+    new ClusterApi(loop, feed::urlOf).addTo(router);
+    new ClusterLive(loop, feed, tokens, calls::nowMillis).addTo(router);
+    new ClusterActions(calls, operators, feed).addTo(router);
+    new ClusterSteps(loop, feed, calls::nowMillis).addTo(router);
+    new TestOrders(calls).addTo(router);
+  }
+}

@@ -1,0 +1,47 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.frontend.api.ClusterCall;
+import grapevine.ordering.Answer;
+import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.Reservation;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Lets an order that has just ended give back what it took, before the answer leaves. So whoever
+ * cancels can order the same again at once. If this fails, replica managers do it later.
+ */
+final class ReservationRelease {
+  /** An order settles within milliseconds, but a replica manager may hear of it a second later. */
+  private static final long[] PAUSES_MILLIS = {20, 40, 80, 160, 300, 400, 500};
+
+  private ReservationRelease() {}
+
+  /** Never fails, because the order has ended either way. */
+  static CompletableFuture<Void> of(ClusterCall call, String orderId) {
+    if (call.level() < Reservation.LEVEL) {
+      return CompletableFuture.completedFuture(null);
+    }
+    OrderQuery.GetAdjustment query = new OrderQuery.GetAdjustment(orderId);
+    return call.isEverybodyHeard()
+        .thenCompose(
+            canSettle ->
+                canSettle
+                    ? call.askOpen(query).thenCompose(seen -> adjust(call, query, seen, 0))
+                    : CompletableFuture.completedFuture(null))
+        .exceptionally(failure -> null);
+  }
+
+  private static CompletableFuture<Void> adjust(
+      ClusterCall call, OrderQuery.GetAdjustment query, ClusterCall.Seen<Answer> seen, int pauses) {
+    OrderQuery.FoundAdjustment found = ClusterCall.understood(query, seen).answer();
+    AdjustReservation adjustment = found.adjustment();
+    if (found.isReady()) {
+      return call.force(adjustment.hash(), adjustment.hash(), adjustment).thenAccept(ruled -> {});
+    }
+    return adjustment == null || pauses == PAUSES_MILLIS.length
+        ? CompletableFuture.completedFuture(null)
+        : call.askLater(query, PAUSES_MILLIS[pauses])
+            .thenCompose(later -> adjust(call, query, later, pauses + 1));
+  }
+}

@@ -1,0 +1,125 @@
+package grapevine.frontend.api.places;
+
+import grapevine.frontend.api.BoundedTable;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Query;
+import grapevine.ordering.places.ProviderFact;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Asks queries whose answers could be better with open data. If data is missing, this requests it
+ * from the providers, waits a moment for it, and then answers with what there is. Thread-safe.
+ */
+public final class OpenDataQueries {
+  static final long WAIT_MILLIS_MAX = 1_500;
+
+  /** Limits one front end's requests for data, because each leaves a row in the database. */
+  static final int WANTS_A_MINUTE = 60;
+
+  /**
+   * After this time, customers no longer wait for requested data. The map may take 30 s to answer.
+   */
+  private static final long YOUNG_MILLIS = 35_000;
+
+  private static final long PAUSE_MILLIS = 100;
+  private static final int WAITING_MAX = 64;
+  private static final int REMEMBERED = 10_000;
+
+  private final LongSupplier nowMillis;
+  private final Semaphore places = new Semaphore(WAITING_MAX);
+  private final BoundedTable<Long> wantedAt = new BoundedTable<>(REMEMBERED);
+  private long minute;
+  private int wantedThisMinute;
+
+  public OpenDataQueries(LongSupplier nowMillis) {
+    this.nowMillis = nowMillis;
+  }
+
+  /** Returns the best answer so far, and never an {@link Answer.Awaiting}. */
+  public <A extends Answer> CompletableFuture<Seen<A>> ask(ClusterCall call, Query<A> query) {
+    return call.askOpen(query).thenCompose(first -> best(call, query, first));
+  }
+
+  /** The same, when the query has been answered once. */
+  public <A extends Answer> CompletableFuture<Seen<A>> best(
+      ClusterCall call, Query<A> query, Seen<Answer> first) {
+    return better(call, query, first).thenApply(seen -> ClusterCall.understood(query, plain(seen)));
+  }
+
+  private CompletableFuture<Seen<Answer>> better(
+      ClusterCall call, Query<?> query, Seen<Answer> first) {
+    if (!(first.answer() instanceof Answer.Awaiting awaiting)) {
+      return CompletableFuture.completedFuture(first);
+    }
+    if (!want(call, awaiting.wants()) || !places.tryAcquire()) {
+      return CompletableFuture.completedFuture(first);
+    }
+    long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX);
+    return again(call, query, first, until).whenComplete((seen, failure) -> places.release());
+  }
+
+  private CompletableFuture<Seen<Answer>> again(
+      ClusterCall call, Query<?> query, Seen<Answer> last, long untilNanos) {
+    if (untilNanos - System.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)) {
+      return CompletableFuture.completedFuture(last);
+    }
+    return call.askLater(query, PAUSE_MILLIS)
+        .thenCompose(
+            seen ->
+                seen.answer() instanceof Answer.Awaiting awaiting && want(call, awaiting.wants())
+                    ? again(call, query, seen, untilNanos)
+                    : CompletableFuture.completedFuture(seen))
+        // If asking again fails, the last answer is still good.
+        .exceptionally(failure -> last);
+  }
+
+  /** Requests each missing item once. Returns whether one may arrive soon enough to wait for. */
+  private boolean want(ClusterCall call, List<ProviderFact.Want> wants) {
+    boolean isAnySoon = false;
+    for (ProviderFact.Want want : wants) {
+      Turn turn = turn(want);
+      isAnySoon |= turn != Turn.OLD && want.customersWait();
+      if (turn == Turn.NEW) {
+        // The result is not needed here, and no client's token has to cover it.
+        var unused = call.aside().update(want.callId(), want.callId(), want);
+      }
+    }
+    return isAnySoon;
+  }
+
+  private enum Turn {
+    NEW,
+    YOUNG,
+    /** Also used when too many items were requested. */
+    OLD
+  }
+
+  private synchronized Turn turn(ProviderFact.Want want) {
+    long now = nowMillis.getAsLong();
+    String key = want.callId().hex();
+    Long since = wantedAt.get(key);
+    if (since != null) {
+      return now - since < YOUNG_MILLIS ? Turn.YOUNG : Turn.OLD;
+    }
+    long thisMinute = TimeUnit.MILLISECONDS.toMinutes(now);
+    wantedThisMinute = thisMinute == minute ? wantedThisMinute + 1 : 1;
+    minute = thisMinute;
+    if (wantedThisMinute > WANTS_A_MINUTE) {
+      return Turn.OLD;
+    }
+    wantedAt.put(key, now);
+    return Turn.NEW;
+  }
+
+  private static Seen<Answer> plain(Seen<Answer> seen) {
+    return seen.answer() instanceof Answer.Awaiting awaiting
+        ? new Seen<>(awaiting.answer(), seen.durability())
+        : seen;
+  }
+}

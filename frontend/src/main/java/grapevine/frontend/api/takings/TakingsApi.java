@@ -1,0 +1,225 @@
+package grapevine.frontend.api.takings;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.orders.ShownOrder;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.takings.GetTakings;
+import grapevine.ordering.takings.Takings;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** What a restaurant's owner looks up afterwards: past orders, takings, and both as files. */
+public final class TakingsApi {
+  static final int DAYS_MAX = 366;
+
+  /** So many days can be in one file of orders. */
+  static final int FILE_DAYS_MAX = 31;
+
+  static final int FILE_ORDERS_MAX = 20_000;
+
+  /** The most orders that one request searches. The next one continues after them. */
+  static final int SEARCHED_MAX = 2_000;
+
+  private static final int DISHES_SHOWN = 20;
+  private static final String RESTAURANT = "/v1/restaurants/{id}";
+
+  private final CallHandler calls;
+
+  public TakingsApi(CallHandler calls) {
+    this.calls = calls;
+  }
+
+  public void addTo(Router router) {
+    router
+        .get(RESTAURANT + "/orders/search", this::search)
+        .get(RESTAURANT + "/orders/export", this::export)
+        .get(RESTAURANT + "/takings", this::takings);
+  }
+
+  /** The days that are asked for, both included. */
+  private record Days(BusinessDay from, BusinessDay to) {
+    int count() {
+      return (int) (to.date().toEpochDay() - from.date().toEpochDay()) + 1;
+    }
+  }
+
+  /** Today, if no days are named. One name means one day. */
+  private Days days(QueryParameters parameters, int most) {
+    BusinessDay today = BusinessDay.at(calls.nowMillis());
+    BusinessDay to = day(parameters, "to", day(parameters, "from", today));
+    Days days = new Days(day(parameters, "from", to), to);
+    if (days.count() < 1 || days.count() > most) {
+      throw QueryParameters.refusal("to must be from 0 to " + (most - 1) + " days after from.")
+          .refused();
+    }
+    return days;
+  }
+
+  private static BusinessDay day(QueryParameters parameters, String name, BusinessDay absent) {
+    try {
+      return parameters
+          .text(name)
+          .map(text -> new BusinessDay(Rfc3339.toDate(text.strip())))
+          .orElse(absent);
+    } catch (DateTimeParseException e) {
+      throw QueryParameters.refusal(name + " must be a date like 2026-12-24.").refused();
+    }
+  }
+
+  private CompletableFuture<Reply> search(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    parameters.requireOnly(List.of("q", "to", "cursor"));
+    String typed = parameters.text("q").orElse("").strip();
+    if (typed.length() < 2) {
+      throw QueryParameters.refusal(
+              "q must have at least 2 characters: a number, name, phone or dish.")
+          .refused();
+    }
+    OrderSearch wanted = new OrderSearch(typed);
+    String cursor = Paging.cursor(parameters);
+    String start =
+        cursor == null && parameters.text("to").isPresent()
+            ? PastOrders.cursorAtEndOf(day(parameters, "to", null))
+            : cursor;
+    String restaurantId = PathIds.restaurant(request);
+    return calls.answer(
+        request,
+        call -> {
+          CallerRights.requireAccount(call);
+          Found found = new Found(wanted);
+          return new PastOrders(call, restaurantId)
+              .read(start, found)
+              .thenApply(done -> Reply.json(200, new ShownOrder.Page(found.items, found.next)));
+        });
+  }
+
+  /** Collects matches until a page is full, or enough orders were searched. */
+  private static final class Found implements PastOrders.Reader {
+    private final OrderSearch wanted;
+    private final List<ShownOrder> items = new ArrayList<>();
+    private String next;
+    private int searched;
+
+    Found(OrderSearch wanted) {
+      this.wanted = wanted;
+    }
+
+    @Override
+    public boolean take(OrderPage page, int durability) {
+      page.items().stream()
+          .filter(wanted)
+          .forEach(order -> items.add(ShownOrder.of(order, durability)));
+      searched += page.items().size();
+      next = page.nextCursor();
+      return items.isEmpty() && searched < SEARCHED_MAX;
+    }
+  }
+
+  private CompletableFuture<Reply> export(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    parameters.requireOnly(List.of("from", "to"));
+    Days days = days(parameters, FILE_DAYS_MAX);
+    String restaurantId = PathIds.restaurant(request);
+    return calls.answer(
+        request,
+        call -> {
+          CallerRights.requireAccount(call);
+          return new PastOrders(call, restaurantId)
+              .ofDays(days.from, days.to, FILE_ORDERS_MAX)
+              .thenApply(orders -> file(days, orders));
+        });
+  }
+
+  private static Reply file(Days days, List<Order> newestFirst) {
+    OrdersFile file = new OrdersFile();
+    for (int i = newestFirst.size() - 1; i >= 0; i--) {
+      file.add(newestFirst.get(i));
+    }
+    String name = "orders-" + days.from.date() + (days.count() > 1 ? "-to-" + days.to.date() : "");
+    return Reply.of(200, "text/csv; charset=utf-8", file.bytes())
+        .with("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
+  }
+
+  private record ShownTakings(
+      String restaurantId,
+      String from,
+      String to,
+      @JsonUnwrapped Takings takings,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long serviceFeePence) {
+    static ShownTakings of(String restaurantId, Days days, Takings all) {
+      return new ShownTakings(
+          restaurantId,
+          days.from.date().toString(),
+          days.to.date().toString(),
+          all.withTop(DISHES_SHOWN),
+          serviceFees(all));
+    }
+
+    /** What the other parts leave of the total. Null if dishes may be missing from the list. */
+    private static Long serviceFees(Takings all) {
+      if (all.dishes().size() >= Takings.DISHES_MAX) {
+        return null;
+      }
+      long dishes = all.dishes().stream().mapToLong(Takings.Dish::totalPence).sum();
+      return all.totalPence()
+          + all.discountPence()
+          - dishes
+          - all.deliveryFeePence()
+          - all.tipPence();
+    }
+  }
+
+  private CompletableFuture<Reply> takings(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    parameters.requireOnly(List.of("from", "to"));
+    Days days = days(parameters, DAYS_MAX);
+    String restaurantId = PathIds.restaurant(request);
+    return calls.answer(
+        request,
+        call -> {
+          CallerRights.requireAccount(call);
+          Takings.Sum sum = new Takings.Sum();
+          return call.whenOn(FeatureLevel.FIFTH)
+              .thenCompose(ready -> add(call, restaurantId, days, sum))
+              .thenApply(
+                  done -> Reply.json(200, ShownTakings.of(restaurantId, days, sum.takings())));
+        });
+  }
+
+  private CompletableFuture<Void> add(
+      ClusterCall call, String restaurantId, Days days, Takings.Sum sum) {
+    int now = Math.min(days.count(), GetTakings.DAYS_MAX);
+    if (now <= 0) {
+      return CompletableFuture.completedFuture(null);
+    }
+    GetTakings query =
+        new GetTakings(
+            restaurantId,
+            call.customer().viewer(),
+            days.to.plus(1 - now).date().toString(),
+            now,
+            calls.nowMillis());
+    return call.ask(query)
+        .thenCompose(
+            seen -> {
+              sum.add(seen.answer().takings());
+              return add(call, restaurantId, new Days(days.from, days.to.plus(-now)), sum);
+            });
+  }
+}

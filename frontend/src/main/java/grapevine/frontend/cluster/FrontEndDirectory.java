@@ -1,0 +1,48 @@
+package grapevine.frontend.cluster;
+
+import grapevine.common.link.LinkMessage.FrontEndReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * The front ends that each replica manager reports. When a link closes, the reports from it are
+ * dropped. Used only by the loop's thread.
+ */
+final class FrontEndDirectory {
+  private static final int SHOWN_MAX = 64;
+
+  private final TreeMap<String, List<FrontEndReport>> heardBy = new TreeMap<>();
+  private final KnownOrigins origins;
+
+  FrontEndDirectory(KnownOrigins origins) {
+    this.origins = origins;
+  }
+
+  void heard(String replica, List<FrontEndReport> frontEnds) {
+    List<FrontEndReport> kept = frontEnds.subList(0, Math.min(frontEnds.size(), SHOWN_MAX));
+    heardBy.put(replica, kept);
+    kept.forEach(frontEnd -> origins.seen(frontEnd.url()));
+  }
+
+  void forget(String replica) {
+    heardBy.remove(replica);
+  }
+
+  /** All front ends by name, including this one. */
+  List<FrontEndReport> all(FrontEndReport self) {
+    TreeMap<String, FrontEndReport> byName = new TreeMap<>();
+    for (List<FrontEndReport> reports : heardBy.values()) {
+      for (FrontEndReport report : reports) {
+        byName.merge(report.name(), report, FrontEndDirectory::newer);
+      }
+    }
+    byName.put(self.name(), self);
+    return new ArrayList<>(byName.values());
+  }
+
+  // A front end's timestamp only grows, so the newer report covers the older one.
+  private static FrontEndReport newer(FrontEndReport one, FrontEndReport other) {
+    return one.timestamp().covers(other.timestamp()) ? one : other;
+  }
+}

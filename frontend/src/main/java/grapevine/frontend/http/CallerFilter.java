@@ -1,0 +1,132 @@
+package grapevine.frontend.http;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out who sends a request, and refuses it before its body is read if it comes unencrypted
+ * where it should not, or if its address has sent too many.
+ */
+final class CallerFilter extends Handler.Wrapper {
+  private static final Logger LOG = LoggerFactory.getLogger(CallerFilter.class);
+  private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final Set<String> PAGES = Set.of("GET", "HEAD");
+  private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
+
+  /** Anybody can add to these, and could fill them. */
+  private static final Set<List<String>> ENTRIES =
+      Set.of(List.of("v1", "accounts"), List.of("v1", "names"), List.of("v1", "notices"));
+
+  private static final List<String> QUOTES = List.of("v1", "quotes");
+
+  private final Callers callers;
+  private final boolean hasCertificate;
+  private final AddressLimits limits;
+  private final CrossOrigin crossOrigin;
+  private final RequestMetrics requests;
+  private long loggedNanos = System.nanoTime() - LOG_NANOS;
+
+  /**
+   * @param hasCertificate whether clients can use https, and so have to
+   */
+  CallerFilter(
+      Handler inside,
+      Callers callers,
+      boolean hasCertificate,
+      AddressLimits limits,
+      CrossOrigin crossOrigin,
+      RequestMetrics requests) {
+    super(inside);
+    this.callers = callers;
+    this.hasCertificate = hasCertificate;
+    this.limits = limits;
+    this.crossOrigin = crossOrigin;
+    this.requests = requests;
+  }
+
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) throws Exception {
+    Caller caller = callers.callerOf(request);
+    caller.attachTo(request);
+    if (hasCertificate && !caller.isHttps() && !caller.mayUseHttp()) {
+      return answer(toHttps(request), request, response, callback);
+    }
+    if (caller.isLimited()) {
+      long earlyNanos = limits.take(caller.network(), kind(request));
+      if (earlyNanos > 0) {
+        log(caller, request);
+        return answer(tooMany(request, earlyNanos), request, response, callback);
+      }
+    }
+    return super.handle(request, response, callback);
+  }
+
+  private boolean answer(Reply reply, Request request, Response response, Callback callback) {
+    requests.unmatched().count(reply);
+    crossOrigin.asker(request).readable(reply).send(response, callback);
+    return true;
+  }
+
+  /** A page can be sent on. A write has already crossed the network where others can read it. */
+  private static Reply toHttps(Request request) {
+    String authority = request.getHeaders().get(HttpHeader.HOST);
+    if (PAGES.contains(request.getMethod()) && authority != null) {
+      // Not a permanent redirect: browsers would still follow it when the certificate is gone.
+      return Reply.empty(307)
+          .with("Location", "https://" + authority + request.getHttpURI().getPathQuery());
+    }
+    return Problem.of(ProblemCode.HTTPS_REQUIRED)
+        .withHeader(new HttpField(HttpHeader.UPGRADE, "TLS/1.2"))
+        .withHeader(new HttpField(HttpHeader.CONNECTION, "Upgrade"))
+        .toReply(request.getHttpURI().getPath());
+  }
+
+  private static Reply tooMany(Request request, long earlyNanos) {
+    // Rounded up, so that a client that obeys is not too early again.
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(earlyNanos - 1) + 1;
+    return Problem.of(
+            ProblemCode.TOO_MANY_REQUESTS,
+            "Your network address has sent too many requests. Nothing was changed."
+                + " Try again after the seconds in Retry-After.")
+        .withHeader(new HttpField(HttpHeader.RETRY_AFTER, Long.toString(seconds)))
+        .toReply(request.getHttpURI().getPath());
+  }
+
+  private static AddressLimits.Kind kind(Request request) {
+    if (READS.contains(request.getMethod())) {
+      return AddressLimits.Kind.READ;
+    }
+    List<String> path = ApiHandler.segments(request);
+    // A quote only reads, and the pages ask for one whenever the basket changes.
+    if (path.equals(QUOTES)) {
+      return AddressLimits.Kind.READ;
+    }
+    return ENTRIES.contains(path) && request.getMethod().equals("POST")
+        ? AddressLimits.Kind.ENTRY
+        : AddressLimits.Kind.WRITE;
+  }
+
+  private synchronized void log(Caller caller, Request request) {
+    long now = System.nanoTime();
+    if (now - loggedNanos < LOG_NANOS) {
+      return;
+    }
+    loggedNanos = now;
+    boolean isPerhapsProxy =
+        request.getHeaders().contains(HttpHeader.X_FORWARDED_FOR)
+            || request.getHeaders().contains(HttpHeader.FORWARDED);
+    LOG.warn(
+        "{} sends too many requests; some are refused{}",
+        caller.network(),
+        isPerhapsProxy ? ". If it is your proxy, name it with --trusted-proxy" : "");
+  }
+}

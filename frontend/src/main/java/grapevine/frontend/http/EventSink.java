@@ -1,0 +1,21 @@
+package grapevine.frontend.http;
+
+/** Where the events of a stream go. Only one write may run at a time. */
+public interface EventSink {
+  /**
+   * @param events whole events, as they are on the wire
+   */
+  void send(byte[] events);
+
+  /** Sends a comment, so that the client and any proxy see that the stream is alive. */
+  void sendKeepAlive();
+
+  /** Whether a write is running. Until it has finished, nothing else may be written. */
+  boolean isWriting();
+
+  /** Closes the stream if the client has hung up. Otherwise only a later write would show that. */
+  void closeIfLeft();
+
+  /** Ends the response properly, or cuts it off if the client is not reading. */
+  void close();
+}

@@ -1,0 +1,31 @@
+package grapevine.frontend.http;
+
+/** One request's place among those that {@link Admission} lets run at once. Thread-safe. */
+final class Permit {
+  private final Admission admission;
+  private long sinceNanos;
+  private boolean isTaken;
+
+  Permit(Admission admission) {
+    this.admission = admission;
+  }
+
+  /** Returns false when the limit is reached. */
+  synchronized boolean take() {
+    isTaken = admission.enter();
+    sinceNanos = System.nanoTime();
+    return isTaken;
+  }
+
+  /**
+   * Has no effect if the place was given back before.
+   *
+   * @param reply null if the request's time says nothing about the cluster
+   */
+  synchronized void giveBack(Reply reply) {
+    if (isTaken) {
+      isTaken = false;
+      admission.leave(sinceNanos, reply);
+    }
+  }
+}

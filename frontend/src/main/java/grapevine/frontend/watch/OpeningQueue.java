@@ -1,0 +1,91 @@
+package grapevine.frontend.watch;
+
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpHeader;
+
+/**
+ * The line in which streams wait to be opened. When a front end dies, thousands of its clients come
+ * here at once. Only a few are checked at a time, so they take no room from orders. Those for whom
+ * the line is too long are told to come back at different times. Thread-safe.
+ */
+public final class OpeningQueue {
+  static final int RUNNING_MAX = 32;
+  static final int WAITING_MAX = 1_000;
+  private static final long WAIT_NANOS_MAX = 3_000_000_000L;
+  private static final int RETRY_SECONDS_MAX = 10;
+
+  private final LongSupplier nanos;
+  private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private int running;
+  private boolean isStarting;
+
+  private record Waiting(CompletableFuture<Void> turn, long sinceNanos) {}
+
+  public OpeningQueue(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
+  /** Runs the work when its turn has come. */
+  public CompletableFuture<Reply> enter(Supplier<CompletableFuture<Reply>> work) {
+    Waiting next = new Waiting(new CompletableFuture<>(), nanos.getAsLong());
+    CompletableFuture<Reply> answer =
+        next.turn.thenCompose(turn -> work.get()).whenComplete((reply, failure) -> leave());
+    synchronized (this) {
+      if (waiting.size() >= WAITING_MAX) {
+        throw tooMany();
+      }
+      waiting.add(next);
+    }
+    start();
+    return answer;
+  }
+
+  static RequestRefused refusal(String detail) {
+    int seconds = 1 + ThreadLocalRandom.current().nextInt(RETRY_SECONDS_MAX);
+    return Problem.of(ProblemCode.OVERLOADED, detail)
+        .withHeader(new HttpField(HttpHeader.RETRY_AFTER, Integer.toString(seconds)))
+        .refused();
+  }
+
+  private static RequestRefused tooMany() {
+    return refusal("Many streams are being opened. Try again after Retry-After seconds.");
+  }
+
+  private void leave() {
+    synchronized (this) {
+      running--;
+    }
+    start();
+  }
+
+  // One thread starts them in a loop. Work that ends at once would otherwise nest without limit.
+  private void start() {
+    for (Waiting next = takeTurn(false); next != null; next = takeTurn(true)) {
+      if (nanos.getAsLong() - next.sinceNanos > WAIT_NANOS_MAX) {
+        next.turn.completeExceptionally(tooMany());
+      } else {
+        next.turn.complete(null);
+      }
+    }
+  }
+
+  /** Null if nobody can start now, or another caller starts them. */
+  private synchronized Waiting takeTurn(boolean isStarter) {
+    if (isStarting && !isStarter) {
+      return null;
+    }
+    isStarting = running < RUNNING_MAX && !waiting.isEmpty();
+    running += isStarting ? 1 : 0;
+    return isStarting ? waiting.remove() : null;
+  }
+}

@@ -1,0 +1,78 @@
+package grapevine.frontend;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaPackage;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Which part of the front end may use which. */
+class ArchitectureTest {
+  private static final String API = "grapevine.frontend.api";
+
+  /** Each feature of the API, and the other features that it may use. */
+  private static final Map<String, List<String>> MAY_USE =
+      Map.ofEntries(
+          Map.entry("accounts", List.of()),
+          Map.entry("cluster", List.of("orders")),
+          Map.entry("deliveries", List.of("orders", "places")),
+          Map.entry("events", List.of("deliveries", "orders")),
+          Map.entry("messages", List.of()),
+          Map.entry("orders", List.of("places")),
+          Map.entry("places", List.of()),
+          Map.entry("restaurants", List.of("orders", "places")),
+          Map.entry("reviews", List.of()),
+          Map.entry("takings", List.of("orders")),
+          Map.entry("vouchers", List.of()));
+
+  private static final JavaClasses FRONT_END =
+      new ClassFileImporter()
+          .withImportOption(new ImportOption.DoNotIncludeTests())
+          .importPackages("grapevine.frontend");
+
+  @Test
+  void a_feature_uses_only_the_features_that_it_may() {
+    assertThat(FRONT_END.getPackage(API).getSubpackages())
+        .extracting(JavaPackage::getRelativeName)
+        .containsExactlyInAnyOrderElementsOf(MAY_USE.keySet());
+    MAY_USE.forEach(
+        (feature, others) -> {
+          var forbidden =
+              resideInAPackage(API + ".*").and(not(resideInAPackage(API + "." + feature)));
+          for (String other : others) {
+            forbidden = forbidden.and(not(resideInAPackage(API + "." + other)));
+          }
+          noClasses()
+              .that()
+              .resideInAPackage(API + "." + feature)
+              .should()
+              .dependOnClassesThat(forbidden)
+              .check(FRONT_END);
+        });
+  }
+
+  @Test
+  void only_the_classes_that_put_the_features_together_use_them() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(API + ".*")
+        .and()
+        .haveNameNotMatching(named("FrontEndProcess", "PublicApi"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(API + ".*")
+        .check(FRONT_END);
+  }
+
+  /** Matches these classes and those nested in them. */
+  private static String named(String... classes) {
+    return ".*\\.(" + String.join("|", classes) + ")(\\$.*)?";
+  }
+}

@@ -1,11 +1,17 @@
 package grapevine.api;
 
+import grapevine.api.internal.CurrentSession;
 import grapevine.api.internal.FrontEndUrl;
+import grapevine.api.internal.FrontEnds;
+import grapevine.api.internal.SessionFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import okhttp3.HttpUrl;
 
 /**
@@ -24,11 +30,20 @@ public final class ConnectionSettings {
   private final List<HttpUrl> frontEnds;
   private final Duration timeout;
   private final Path sessionFile;
+  private final Consumer<String> notices;
+  private final Consumer<String> trace;
 
-  private ConnectionSettings(List<HttpUrl> frontEnds, Duration timeout, Path sessionFile) {
+  private ConnectionSettings(
+      List<HttpUrl> frontEnds,
+      Duration timeout,
+      Path sessionFile,
+      Consumer<String> notices,
+      Consumer<String> trace) {
     this.frontEnds = frontEnds;
     this.timeout = timeout;
     this.sessionFile = sessionFile;
+    this.notices = notices;
+    this.trace = trace;
   }
 
   /**
@@ -43,7 +58,11 @@ public final class ConnectionSettings {
       throw new IllegalArgumentException("give 1 to " + FRONT_ENDS_MAX + " front ends");
     }
     return new ConnectionSettings(
-        Arrays.stream(frontEnds).map(FrontEndUrl::parse).toList(), Duration.ofSeconds(5), null);
+        Arrays.stream(frontEnds).map(FrontEndUrl::parse).toList(),
+        Duration.ofSeconds(5),
+        null,
+        line -> Grapevine.LOGGER.log(System.Logger.Level.INFO, line),
+        null);
   }
 
   /**
@@ -55,7 +74,7 @@ public final class ConnectionSettings {
     if (newTimeout.toMillis() < 1 || newTimeout.compareTo(TIMEOUT_MAX) > 0) {
       throw new IllegalArgumentException("the timeout must be from 1 ms to 5 minutes");
     }
-    return new ConnectionSettings(frontEnds, newTimeout, sessionFile);
+    return new ConnectionSettings(frontEnds, newTimeout, sessionFile, notices, trace);
   }
 
   /**
@@ -64,19 +83,45 @@ public final class ConnectionSettings {
    * its owner can read it. The terminal client's {@code --session} takes such a file too.
    */
   public ConnectionSettings withSessionFile(Path file) {
-    return new ConnectionSettings(frontEnds, timeout, Objects.requireNonNull(file));
+    return new ConnectionSettings(frontEnds, timeout, Objects.requireNonNull(file), notices, trace);
   }
 
-  List<HttpUrl> frontEnds() {
-    return frontEnds;
+  /**
+   * Tells the listener, and not the logger, what a user should know: that another front end is
+   * asked, or that a login has ended. Any thread may call it.
+   */
+  public ConnectionSettings withNotices(Consumer<String> listener) {
+    return new ConnectionSettings(
+        frontEnds, timeout, sessionFile, Objects.requireNonNull(listener), trace);
   }
 
-  Duration timeout() {
-    return timeout;
+  /**
+   * Tells the listener, and not the logger, of each request, answer and retry, and which replica
+   * managers answered. Any thread may call it.
+   */
+  public ConnectionSettings withTrace(Consumer<String> listener) {
+    return new ConnectionSettings(
+        frontEnds, timeout, sessionFile, notices, Objects.requireNonNull(listener));
   }
 
-  /** Null if the session is kept in memory. */
-  Path sessionFile() {
-    return sessionFile;
+  /** Reads the session file, if there is one. */
+  FrontEnds open() {
+    Set<String> urls = frontEnds.stream().map(HttpUrl::toString).collect(Collectors.toSet());
+    CurrentSession session =
+        sessionFile == null ? new CurrentSession() : new SessionFile(sessionFile, urls, notices);
+    return new FrontEnds(
+        frontEnds,
+        session,
+        timeout,
+        notices,
+        trace == null ? loggedTrace() : trace,
+        FrontEnds.Pause.SLEEPING);
+  }
+
+  /** A trace costs the front end time, so it is asked for only if somebody reads it. */
+  private static Consumer<String> loggedTrace() {
+    return Grapevine.LOGGER.isLoggable(System.Logger.Level.DEBUG)
+        ? line -> Grapevine.LOGGER.log(System.Logger.Level.DEBUG, line)
+        : FrontEnds.SILENT;
   }
 }

@@ -5,11 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.Answer;
 import grapevine.api.internal.Call;
-import grapevine.api.internal.CurrentSession;
 import grapevine.api.internal.FrontEnds;
 import grapevine.api.internal.LiveStream;
 import grapevine.api.internal.RequestFailed;
-import grapevine.api.internal.SessionFile;
 import grapevine.api.internal.Watch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,11 +21,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 
@@ -64,31 +62,7 @@ public final class Grapevine implements AutoCloseable {
   private boolean isClosed;
 
   private Grapevine(ConnectionSettings settings) {
-    this.frontEnds =
-        new FrontEnds(
-            settings.frontEnds(),
-            session(settings),
-            settings.timeout(),
-            Grapevine::inform,
-            LOGGER.isLoggable(System.Logger.Level.DEBUG) ? Grapevine::trace : FrontEnds.SILENT,
-            FrontEnds.Pause.SLEEPING);
-  }
-
-  private static void inform(String line) {
-    LOGGER.log(System.Logger.Level.INFO, line);
-  }
-
-  private static void trace(String line) {
-    LOGGER.log(System.Logger.Level.DEBUG, line);
-  }
-
-  private static CurrentSession session(ConnectionSettings settings) {
-    if (settings.sessionFile() == null) {
-      return new CurrentSession();
-    }
-    Set<String> urls =
-        settings.frontEnds().stream().map(HttpUrl::toString).collect(Collectors.toSet());
-    return new SessionFile(settings.sessionFile(), urls, Grapevine::inform);
+    this.frontEnds = settings.open();
   }
 
   /**
@@ -190,7 +164,7 @@ public final class Grapevine implements AutoCloseable {
 
   /** Calls the watcher with an order now and after every change. */
   public Subscription follow(String orderId, Watcher<Order> watcher) {
-    return watch(Watch.order(orderId, now -> watcher.changed(new Order(now))), watcher);
+    return watch(watcher, Watch.order(orderId, now -> watcher.changed(new Order(now))));
   }
 
   /**
@@ -230,6 +204,30 @@ public final class Grapevine implements AutoCloseable {
     }
   }
 
+  /**
+   * Follows a courier's work in one stream. At a front end of an earlier release, the two watchers
+   * have a thread each.
+   *
+   * @param offers gets the deliveries that nobody has claimed, the newest first. It alone is told
+   *     if the subscription ends.
+   * @param claimed gets the courier's own deliveries
+   */
+  public Subscription followDeliveries(Watcher<List<Order>> offers, Watcher<List<Order>> claimed) {
+    return watch(offers, Watch.offers(pagesTo(offers)), Watch.claimed(pagesTo(claimed)));
+  }
+
+  /** The same with only the offers near a postcode, the nearest first. Needs feature level 6. */
+  public Subscription followDeliveries(
+      String postcode,
+      int withinMetres,
+      Watcher<List<Order>> offers,
+      Watcher<List<Order>> claimed) {
+    return watch(
+        offers,
+        Watch.offers(postcode, withinMetres, pagesTo(offers)),
+        Watch.claimed(pagesTo(claimed)));
+  }
+
   /** The kitchen of a restaurant, for its owner. */
   public Kitchen kitchen(String restaurantId) {
     return new Kitchen(this, restaurantId);
@@ -240,17 +238,49 @@ public final class Grapevine implements AutoCloseable {
    * throws {@code SESSION_EXPIRED}, and this object acts for a guest until it logs in again.
    */
   public void logIn(String name, String password) {
-    ask(() -> frontEnds.logIn(name, password));
+    openSession(name, password);
+  }
+
+  /**
+   * The same as {@link #logIn}, for programs that want the answer: the account, and when the login
+   * ends.
+   */
+  public Response openSession(String name, String password) {
+    return new Response(ask(() -> frontEnds.logIn(name, password)));
   }
 
   /** Ends the session of the account. From now on this object acts for a guest again. */
   public void logOut() {
-    ask(frontEnds::logOut);
+    closeSession();
+  }
+
+  /** The same as {@link #logOut}, for programs that want the answer. */
+  public Response closeSession() {
+    return new Response(ask(frontEnds::logOut));
   }
 
   /** Sends any request of the HTTP API, and returns the JSON of the answer. */
   public String send(Request request) {
-    return send(request.toCall(false)).text();
+    return exchange(request).json();
+  }
+
+  /** The same, and returns the whole answer. */
+  public Response exchange(Request request) {
+    return new Response(send(request.toCall(false)));
+  }
+
+  /**
+   * Asks one front end once, for an answer that the program can do without, such as suggestions
+   * while somebody types.
+   *
+   * @return empty if there is no answer, or a refusal
+   * @throws IllegalArgumentException if the request changes something
+   */
+  public Optional<Response> tryOnce(Request request) {
+    if (request.key().isPresent()) {
+      throw new IllegalArgumentException(request + " is a write, whose outcome must be known");
+    }
+    return ask(() -> frontEnds.askQuietly(request.toCall(false))).map(Response::new);
   }
 
   /** Sends a request whose answer is a file, such as an exported menu. */
@@ -290,14 +320,14 @@ public final class Grapevine implements AutoCloseable {
         });
   }
 
-  private Answer ask(Supplier<Answer> question) {
+  private <T> T ask(Supplier<T> question) {
     synchronized (streams) {
       requireOpen();
     }
     try {
       return question.get();
     } catch (RequestFailed e) {
-      throw new GrapevineException(e.problem());
+      throw new GrapevineException(e);
     }
   }
 
@@ -331,9 +361,23 @@ public final class Grapevine implements AutoCloseable {
     return Call.relative(HttpUrl.get("http://x" + path).newBuilder(), parameter, value);
   }
 
-  /** Opens the stream of a watch, and tells the watcher if it ends. */
-  Subscription watch(Watch watch, Watcher<?> watcher) {
-    return subscribe(() -> frontEnds.watchWithReason(List.of(watch), endOf(watcher)));
+  /** Opens one stream for these watches, and tells the watcher if it ends. */
+  Subscription watch(Watcher<?> watcher, Watch... watches) {
+    return subscribe(() -> frontEnds.watch(List.of(watches), endOf(watcher)));
+  }
+
+  /**
+   * Hands the pages of a watch to a watcher, and tells it first if the list is cut or whole again.
+   */
+  static Consumer<JsonNode> pagesTo(Watcher<List<Order>> watcher) {
+    AtomicBoolean wasCut = new AtomicBoolean();
+    return page -> {
+      boolean isCut = Watch.isCut(page);
+      if (wasCut.getAndSet(isCut) != isCut) {
+        watcher.cut(isCut);
+      }
+      watcher.changed(Document.list(page.path("items"), Order::new));
+    };
   }
 
   private Subscription subscribe(Supplier<LiveStream> opening) {
@@ -349,8 +393,6 @@ public final class Grapevine implements AutoCloseable {
   private static Consumer<RuntimeException> endOf(Watcher<?> watcher) {
     return reason ->
         watcher.ended(
-            reason instanceof RequestFailed refused
-                ? new GrapevineException(refused.problem())
-                : reason);
+            reason instanceof RequestFailed refused ? new GrapevineException(refused) : reason);
   }
 }

@@ -1,6 +1,8 @@
 package grapevine.api;
 
 import grapevine.api.internal.Problem;
+import grapevine.api.internal.RequestFailed;
+import java.util.Optional;
 
 /**
  * A call failed at every front end that could have answered it. Decide by {@link #code()}, which <a
@@ -12,18 +14,53 @@ public final class GrapevineException extends RuntimeException {
 
   private final String code;
   private final int status;
+  private final String title;
+  private final String detail;
   private final boolean isRetryable;
   private final String document;
+  private final String key;
 
-  GrapevineException(Problem problem) {
+  /**
+   * A problem that the program has found itself, or that a test of it needs.
+   *
+   * @param status the HTTP status that a front end would answer with, or 0
+   */
+  public GrapevineException(int status, String code, String title, String detail) {
+    this(Problem.madeHere(status, code, title, detail), null);
+  }
+
+  GrapevineException(RequestFailed failure) {
+    this(failure.problem(), failure.idempotencyKey());
+  }
+
+  private GrapevineException(Problem problem, String key) {
     super(problem.title() + " (" + problem.code() + "). " + problem.detail());
     this.code = problem.code();
     this.status = problem.status();
+    this.title = problem.title();
+    this.detail = problem.detail();
     this.isRetryable =
         code.equals(Problem.OUTCOME_UNKNOWN)
             || code.equals(Problem.UNREACHABLE)
             || problem.json().path("retryable").asBoolean();
     this.document = problem.document();
+    this.key = key;
+  }
+
+  /**
+   * The problem that a server has answered with.
+   *
+   * @throws IllegalArgumentException if the document is not JSON
+   */
+  public static GrapevineException fromJson(int status, String document) {
+    return new GrapevineException(
+        Problem.ofDocument(status, Request.parse(document), document), null);
+  }
+
+  /** The same problem, explained in the program's own words. {@link #json} stays as it is. */
+  public GrapevineException withDetail(String explained) {
+    return new GrapevineException(
+        new Problem(status, code, title, explained, Request.parse(document), document), key);
   }
 
   /**
@@ -52,5 +89,20 @@ public final class GrapevineException extends RuntimeException {
   /** The whole problem document, with all its fields, as JSON. */
   public String json() {
     return document;
+  }
+
+  /** The kind of problem, for people. */
+  public String title() {
+    return title;
+  }
+
+  /** What is wrong in this case, for people. It can be empty. */
+  public String detail() {
+    return detail;
+  }
+
+  /** The idempotency key with which the failed write can be repeated; empty for a read. */
+  public Optional<String> key() {
+    return Optional.ofNullable(key);
   }
 }

@@ -1,6 +1,5 @@
 package grapevine.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.Call;
@@ -8,8 +7,6 @@ import grapevine.api.internal.Watch;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -38,16 +35,21 @@ public final class Kitchen {
    * that leaves some out.
    */
   public Subscription follow(Watcher<List<Order>> watcher) {
-    AtomicBoolean wasCut = new AtomicBoolean();
-    Consumer<JsonNode> pages =
-        page -> {
-          boolean isCut = Watch.isCut(page);
-          if (wasCut.getAndSet(isCut) != isCut) {
-            watcher.cut(isCut);
-          }
-          watcher.changed(Document.list(page.path("items"), Order::new));
-        };
-    return grapevine.watch(Watch.orders(restaurantId, pages), watcher);
+    return grapevine.watch(watcher, Watch.orders(restaurantId, Grapevine.pagesTo(watcher)));
+  }
+
+  /**
+   * The same, and the orders for later in the same stream. At a front end of an earlier release,
+   * the two watchers have a thread each, and both get the open orders.
+   *
+   * @param open alone is told if the subscription ends
+   * @param later gets the orders for later, the next one first
+   */
+  public Subscription follow(Watcher<List<Order>> open, Watcher<List<Order>> later) {
+    return grapevine.watch(
+        open,
+        Watch.orders(restaurantId, Grapevine.pagesTo(open)),
+        Watch.later(restaurantId, Grapevine.pagesTo(later)));
   }
 
   /** Tells the customer that the kitchen will cook the order. */

@@ -7,10 +7,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import grapevine.api.internal.Call;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
+import okhttp3.MediaType;
+import okhttp3.RequestBody;
 
 /**
  * Any request of the HTTP API, for all that {@link Grapevine} has no method for. Every front end
@@ -30,21 +33,27 @@ import okhttp3.HttpUrl;
 public final class Request {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{[^{}/]*\\}");
+  private static final MediaType BYTES = MediaType.get("application/octet-stream");
   private static final HttpUrl ANY_FRONT_END = HttpUrl.get("http://front-end.invalid/");
 
   private final String method;
   private final HttpUrl url;
   private final JsonNode body;
-  private final Path file;
+  private final RequestBody upload;
   private final String key;
   private final String credential;
 
   private Request(
-      String method, HttpUrl url, JsonNode body, Path file, String key, String credential) {
+      String method,
+      HttpUrl url,
+      JsonNode body,
+      RequestBody upload,
+      String key,
+      String credential) {
     this.method = method;
     this.url = url;
     this.body = body;
-    this.file = file;
+    this.upload = upload;
     this.key = key;
     this.credential = credential;
   }
@@ -98,7 +107,7 @@ public final class Request {
           path + " has " + count + " values in braces, but " + values.length + " were given");
     }
     HttpUrl url = ANY_FRONT_END.resolve(filled.toString());
-    // Otherwise a path such as //example.com/ would send the session to a stranger.
+    // Whoever writes //example.com/ means another host, and that never gets the session.
     if (!path.startsWith("/") || url == null || !url.host().equals(ANY_FRONT_END.host())) {
       throw new IllegalArgumentException(path + " is not a path such as /v1/notices");
     }
@@ -108,7 +117,12 @@ public final class Request {
   /** Adds a query parameter. The value may contain any character. */
   public Request withParameter(String name, String value) {
     HttpUrl next = url.newBuilder().addQueryParameter(name, Objects.requireNonNull(value)).build();
-    return new Request(method, next, body, file, key, credential);
+    return new Request(method, next, body, upload, key, credential);
+  }
+
+  /** The same, but adds nothing if the value is null. A number or a boolean becomes its text. */
+  public Request withOptionalParameter(String name, Object value) {
+    return value == null ? this : withParameter(name, value.toString());
   }
 
   /**
@@ -118,8 +132,12 @@ public final class Request {
    */
   public Request withJson(String json) {
     requireBody();
+    return new Request(method, url, parse(json), null, key, credential);
+  }
+
+  static JsonNode parse(String json) {
     try {
-      return new Request(method, url, MAPPER.readTree(json), null, key, credential);
+      return MAPPER.readTree(json);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("the body is not JSON: " + e.getOriginalMessage(), e);
     }
@@ -132,11 +150,29 @@ public final class Request {
    */
   public Request withFile(Path newFile) {
     requireBody();
-    return new Request(method, url, null, Objects.requireNonNull(newFile), key, credential);
+    return new Request(
+        method, url, null, RequestBody.create(newFile.toFile(), BYTES), key, credential);
+  }
+
+  /**
+   * Sends these bytes as the body, exactly as they are.
+   *
+   * @param contentType such as {@code application/json}
+   * @throws IllegalArgumentException if the request is a GET or a DELETE
+   */
+  public Request withBytes(byte[] bytes, String contentType) {
+    requireBody();
+    return new Request(
+        method,
+        url,
+        null,
+        RequestBody.create(bytes.clone(), MediaType.get(contentType)),
+        key,
+        credential);
   }
 
   private void requireBody() {
-    if (body == null && file == null) {
+    if (body == null && upload == null) {
       throw new IllegalArgumentException("a " + method + " has no body");
     }
   }
@@ -149,19 +185,37 @@ public final class Request {
    * @throws IllegalArgumentException if the request is a GET
    */
   public Request withKey(String newKey) {
-    if (key == null) {
+    if (method.equals("GET")) {
       throw new IllegalArgumentException("a GET changes nothing, so it has no key");
     }
-    return new Request(method, url, body, file, Objects.requireNonNull(newKey), credential);
+    return new Request(method, url, body, upload, Objects.requireNonNull(newKey), credential);
+  }
+
+  /**
+   * Marks a POST that changes nothing, such as a quote. If its answer is lost, it is simply sent
+   * again.
+   */
+  public Request withoutKey() {
+    return new Request(method, url, body, upload, null, credential);
   }
 
   /** Adds the cluster's credential, for requests that only operators may send. */
   public Request withCredential(String newCredential) {
-    return new Request(method, url, body, file, key, Objects.requireNonNull(newCredential));
+    return new Request(method, url, body, upload, key, Objects.requireNonNull(newCredential));
+  }
+
+  /** The idempotency key; empty if the request changes nothing. */
+  public Optional<String> key() {
+    return Optional.ofNullable(key);
+  }
+
+  /** The body; empty if there is none, or if it is a file or bytes. */
+  public Optional<String> json() {
+    return Optional.ofNullable(body).map(JsonNode::toString);
   }
 
   Call toCall(boolean isDownload) {
-    return new Call(method, Call.relative(url), body, key, credential, file, isDownload);
+    return new Call(method, Call.relative(url), body, key, credential, upload, isDownload);
   }
 
   /** The method and the path. */

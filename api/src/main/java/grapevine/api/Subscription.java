@@ -10,6 +10,11 @@ public final class Subscription implements AutoCloseable {
     this.stream = stream;
   }
 
+  /** Whether the watcher has been called for the last time. */
+  public boolean isOver() {
+    return stream.isOver();
+  }
+
   /** Ends the subscription. A call of the watcher that has begun can still be running. */
   @Override
   public void close() {

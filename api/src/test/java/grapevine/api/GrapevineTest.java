@@ -19,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,6 +128,36 @@ class GrapevineTest {
     next(cluster.first);
     assertThat(next(cluster.first).getTarget())
         .isEqualTo("/v1/restaurants/vine/orders/events?limit=100");
+  }
+
+  @Test
+  void two_lists_share_one_stream() throws Exception {
+    assertBothHear("orders:vine", "later:vine", cluster.user.kitchen("vine")::follow);
+    assertBothHear("offers", "claimed", cluster.user::followDeliveries);
+    assertBothHear(
+        "offers:DH1:800",
+        "claimed",
+        (offers, claimed) -> cluster.user.followDeliveries("DH1", 800, offers, claimed));
+  }
+
+  private void assertBothHear(
+      String one,
+      String other,
+      BiFunction<Watcher<List<Order>>, Watcher<List<Order>>, Subscription> follow)
+      throws InterruptedException {
+    String list = "event: list\ndata: {\"watch\":\"%s\",\"items\":[{\"id\":\"%<s\"}]}\n\n";
+    cluster.first.enqueue(events(list.formatted(one) + list.formatted(other)));
+    BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+
+    Subscription subscription =
+        follow.apply(
+            now -> heard.add("1 " + now.get(0).id()), now -> heard.add("2 " + now.get(0).id()));
+
+    assertThat(heard.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("1 " + one);
+    assertThat(heard.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("2 " + other);
+    subscription.close();
+    assertThat(next(cluster.first).getUrl().queryParameterValues("watch"))
+        .containsExactly(one, other);
   }
 
   private void assertKitchenHears(String... expected) throws InterruptedException {

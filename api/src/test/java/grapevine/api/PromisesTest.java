@@ -28,12 +28,15 @@ class PromisesTest {
     cluster.first.close();
     cluster.second.enqueue(json(200, ORDER).build());
     assertThat(cluster.user.order("o-77").number()).isEqualTo("KD 471");
+    assertThat(cluster.notices).containsExactly("No answer; trying another server");
   }
 
   @Test
   void a_retry_never_orders_twice() throws Exception {
     Quote quote = cluster.quoted();
     cluster.first.enqueue(lost());
+    cluster.first.enqueue(lost()); // OkHttp itself tries again, on a new connection
+
     cluster.second.enqueue(json(201, ORDER).build());
     assertThat(cluster.user.place(quote).id()).isEqualTo("o-77");
 
@@ -65,6 +68,7 @@ class PromisesTest {
         catchThrowableOfType(GrapevineException.class, () -> cluster.user.place(quote));
     assertThat(unknown.code()).isEqualTo("OUTCOME_UNKNOWN");
     assertThat(unknown.isRetryable()).isTrue();
+    assertThat(unknown.key()).contains(quote.key());
 
     isBack.set(true);
     assertThat(cluster.user.place(quote).id()).isEqualTo("o-77");

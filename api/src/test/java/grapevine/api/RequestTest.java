@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,6 +39,43 @@ class RequestTest {
           .isThrownBy(() -> Request.get(path))
           .withMessageContaining("is not a path");
     }
+  }
+
+  /** Without its dots, such a path begins with //, as the address of a host does. */
+  @Test
+  void a_path_that_looks_like_a_host_stays_at_the_front_end() throws Exception {
+    String host = cluster.second.getHostName() + ":" + cluster.second.getPort();
+    cluster.first.enqueue(json(200, "{}").build());
+    cluster.second.enqueue(json(200, "{}").build());
+
+    cluster.user.send(Request.get("/v1/..//" + host + "/x"));
+
+    assertThat(cluster.second.getRequestCount()).isZero();
+    assertThat(next(cluster.first).getTarget()).isEqualTo("//" + host + "/x");
+  }
+
+  @Test
+  void a_response_tells_that_a_write_was_replayed() throws Exception {
+    cluster.quoted();
+    cluster.first.enqueue(json(200, "{ }").addHeader("Idempotent-Replayed", "true").build());
+
+    Response response = cluster.user.exchange(Request.post("/v1/notices"));
+
+    assertThat(List.of(response.status(), response.json(), response.isReplayed()))
+        .isEqualTo(List.of(200, "{ }", true));
+  }
+
+  @Test
+  void what_a_program_can_do_without_is_asked_for_once() {
+    cluster.first.enqueue(json(503, "{}").build());
+
+    assertThat(cluster.user.tryOnce(Request.post("/v1/quotes").withoutKey())).isEmpty();
+
+    assertThat(cluster.first.getRequestCount()).isEqualTo(1);
+    assertThat(cluster.second.getRequestCount()).isZero();
+    assertThat(cluster.notices).isEmpty();
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> cluster.user.tryOnce(Request.post("/v1/notices")));
   }
 
   @Test

@@ -2,6 +2,8 @@ package grapevine.api;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
@@ -22,13 +24,18 @@ final class TwoFrontEnds implements BeforeEachCallback, AfterEachCallback {
 
   final MockWebServer first = new MockWebServer();
   final MockWebServer second = new MockWebServer();
+  final List<String> notices = new CopyOnWriteArrayList<>();
   Grapevine user;
 
   @Override
   public void beforeEach(ExtensionContext context) throws IOException {
     first.start();
     second.start();
-    user = Grapevine.connect(url(first), url(second));
+    user =
+        Grapevine.connect(
+            ConnectionSettings.of(url(first), url(second))
+                .withTimeout(Duration.ofMinutes(1))
+                .withNotices(notices::add));
   }
 
   @Override

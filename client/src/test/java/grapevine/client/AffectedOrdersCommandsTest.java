@@ -4,6 +4,7 @@ import static grapevine.client.ClientFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,11 @@ class AffectedOrdersCommandsTest {
 
   @TempDir Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
+
+  @BeforeEach
+  void start() {
+    client.becomeGuest();
+  }
 
   @ParameterizedTest
   @ValueSource(

@@ -1,34 +1,47 @@
 package grapevine.client;
 
-import grapevine.api.internal.FrontEnds;
-import grapevine.api.internal.SessionFile;
-import grapevine.api.internal.WaitListener;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.ConnectionSettings;
+import grapevine.client.command.RootCommand;
 import grapevine.client.command.UserTerminal;
 import grapevine.client.dialogue.LineSource;
+import grapevine.client.request.Connection;
+import grapevine.client.request.WaitDisplay;
 import grapevine.client.text.Screen;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.PrintStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
-import okhttp3.HttpUrl;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Two fake front ends, a session file, and a client whose output is captured, for each test. */
 public final class ClientFixture implements BeforeEachCallback, AfterEachCallback {
-  static final String REFUSED = "http://127.0.0.1:1";
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  /** Holds a port at which nobody listens. */
+  private final Socket unused = new Socket();
+
+  private final CountDownLatch testEnds = new CountDownLatch(1);
 
   final MockWebServer first = new MockWebServer();
   final MockWebServer second = new MockWebServer();
@@ -53,25 +66,38 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
   public void beforeEach(ExtensionContext context) throws IOException {
     first.start();
     second.start();
+    unused.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     session = folder.get().resolve("grapevine").resolve("session.json");
   }
 
   @Override
-  public void afterEach(ExtensionContext context) {
+  public void afterEach(ExtensionContext context) throws IOException {
+    testEnds.countDown();
+    unused.close();
     first.close();
     second.close();
   }
 
-  /** The API as the commands call it, through these front ends. */
-  GrapevineApi api(Duration timeout, MockWebServer... frontEnds) {
-    return new GrapevineApi(
-        new FrontEnds(
-            Arrays.stream(frontEnds).map(server -> HttpUrl.get(url(server))).toList(),
-            new SessionFile(session, notice -> {}),
-            timeout,
-            notice -> {},
-            FrontEnds.SILENT,
-            pause -> {}));
+  /** The URL of a front end that refuses connections. */
+  String refused() {
+    return "http://127.0.0.1:" + unused.getLocalPort();
+  }
+
+  /** Gives the session a guest, so that a write needs no read before it. */
+  void becomeGuest() {
+    try {
+      Files.createDirectories(session.getParent());
+      Files.writeString(session, "{\"version\":1,\"guest\":\"guest-1\"}");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A connection to the first front end, as the commands have it. */
+  Connection connect() {
+    return new Connection(
+        ConnectionSettings.of(url(first)).withTimeout(PATIENCE),
+        new WaitDisplay(System.err, false));
   }
 
   int runFirst(String... args) {
@@ -79,29 +105,63 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
   }
 
   public int run(String frontEnds, String input, String... args) {
+    return run(frontEnds, bytes(input), args);
+  }
+
+  /** Runs a command whose user types this, and then only watches. */
+  int runAndWatch(String input, String... args) {
+    InputStream silence =
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            try {
+              testEnds.await();
+              return -1;
+            } catch (InterruptedException e) {
+              throw new InterruptedIOException();
+            }
+          }
+
+          @Override
+          public int read(byte[] into, int offset, int length) throws IOException {
+            return read();
+          }
+        };
+    return run(url(first), new SequenceInputStream(bytes(input), silence), args);
+  }
+
+  private static InputStream bytes(String text) {
+    return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private int run(String frontEnds, InputStream input, String... args) {
     List<String> all = new ArrayList<>(Arrays.asList(args));
     all.addAll(List.of("--session", session.toString()));
+    if (!all.contains(
+        "--timeout")) { // Only tests of the timeout may depend on the speed of the machine.
+      all.addAll(List.of("--timeout", Long.toString(PATIENCE.toSeconds())));
+    }
     return run(frontEnds, input, all);
   }
 
   /** Runs a command that calls no front end. */
   public int runBare(String... args) {
-    return run(REFUSED, "", List.of(args));
+    return run(refused(), bytes(""), List.of(args));
   }
 
-  private int run(String frontEnds, String input, List<String> all) {
+  private int run(String frontEnds, InputStream input, List<String> all) {
     ByteArrayOutputStream outBytes = new ByteArrayOutputStream();
     ByteArrayOutputStream errBytes = new ByteArrayOutputStream();
     Screen screen = new Screen(utf8(outBytes), utf8(errBytes), width, colour, "\u00a3");
     UserTerminal terminal =
         new UserTerminal(
-            () -> LineSource.of(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8))),
+            input,
+            () -> LineSource.of(input),
             false,
             screen,
             Map.of("GRAPEVINE_FRONT_ENDS", frontEnds),
-            duration -> {},
-            WaitListener.NONE);
-    int exitCode = ClientMain.run(terminal, all.toArray(String[]::new));
+            new WaitDisplay(screen.err(), false));
+    int exitCode = RootCommand.run(terminal, all.toArray(String[]::new));
     out = outBytes.toString(StandardCharsets.UTF_8);
     err = errBytes.toString(StandardCharsets.UTF_8);
     errText = err.replaceAll("\\s+", " ");

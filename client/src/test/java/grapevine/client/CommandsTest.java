@@ -101,7 +101,7 @@ class CommandsTest {
         "orders --front-end http://x/v1",
         "orders --limit many",
         "cluster retire rm1",
-        "cluster retire --url http://127.0.0.1:1 --cluster-key K",
+        "cluster retire --url here --cluster-key K",
         "cluster members --url here --cluster-key K",
         "show o-1 --wrong",
         "name account",
@@ -141,6 +141,7 @@ class CommandsTest {
 
   @Test
   void cancel_sends_reason_and_key() throws Exception {
+    client.becomeGuest();
     client.first.enqueue(json(200, ApiBodies.ORDER.replace("PLACED", "CANCELLED")).build());
     assertThat(client.runFirst("cancel", "o-77", "--reason", "late", "--key", "k-1")).isZero();
     var request = client.first.takeRequest();

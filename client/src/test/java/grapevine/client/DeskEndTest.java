@@ -3,13 +3,13 @@ package grapevine.client;
 import static grapevine.client.ClientFixture.json;
 import static grapevine.client.ClientFixture.problem;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import grapevine.client.api.ExitCode;
 import grapevine.client.desk.CourierDesk;
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.dialogue.Prompt;
 import grapevine.client.dialogue.Question;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -20,6 +20,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
@@ -35,6 +37,7 @@ class DeskEndTest {
   @TempDir Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
   private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
+  private final CountDownLatch updatesEnded = new CountDownLatch(1);
   private final List<String> asked = new CopyOnWriteArrayList<>();
   private final List<String> keys = new CopyOnWriteArrayList<>();
 
@@ -79,15 +82,16 @@ class DeskEndTest {
     PrintStream out = new PrintStream(shown, true, StandardCharsets.UTF_8);
     Screen screen = new Screen(out, out, 200, false, "\u00a3");
     Prompt prompt = new Prompt(new Typed(new ArrayDeque<>(List.of(words))), screen);
-    return new CourierDesk(client.api(PATIENCE, client.first), prompt, screen, Optional.empty())
-        .run();
+    try (Connection api = client.connect()) {
+      return new CourierDesk(api, prompt, screen, Optional.empty()).run();
+    }
   }
 
   private String text() {
     return shown.toString(StandardCharsets.UTF_8);
   }
 
-  /** Types these commands, and then Enter as soon as the end of live updates was reported. */
+  /** Waits until the end of live updates is reported, then types these commands or Enter. */
   private final class Typed implements LineSource {
     private final ArrayDeque<String> words;
 
@@ -102,11 +106,12 @@ class DeskEndTest {
 
     @Override
     public Optional<String> next(Question question) {
-      if (words.isEmpty()) {
-        await().atMost(PATIENCE).until(() -> text().contains("Live updates have stopped"));
-        return Optional.of("");
+      try {
+        assertThat(updatesEnded.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      } catch (InterruptedException e) {
+        throw new AssertionError(e);
       }
-      return Optional.of(words.poll());
+      return Optional.of(words.isEmpty() ? "" : words.poll());
     }
 
     @Override
@@ -126,6 +131,9 @@ class DeskEndTest {
 
     @Override
     public boolean showsAbove(String line) {
+      if (line.startsWith("Live updates have stopped")) {
+        updatesEnded.countDown();
+      }
       return false;
     }
   }

@@ -37,6 +37,7 @@ class DeskTest {
 
   @BeforeEach
   void start() {
+    client.becomeGuest();
     client.first.setDispatcher(
         new Dispatcher() {
           @Override
@@ -59,11 +60,8 @@ class DeskTest {
       }
     }
     if (target.contains("/events")) {
-      // The same list once; then the stream ends and the client opens it again.
-      return new MockResponse.Builder()
-          .addHeader("Content-Type", "text/event-stream")
-          .body(ApiBodies.listEvent(request.getUrl().queryParameter("watch"), order))
-          .build();
+      // An event would be printed at some moment between the answers.
+      return problem(503, "OVERLOADED");
     }
     String body = order.replaceFirst("PLACED", "ACCEPTED");
     if (target.startsWith("/v1/restaurants/r-2/orders")) {

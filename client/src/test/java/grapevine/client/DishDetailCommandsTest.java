@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import mockwebserver3.RecordedRequest;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DishDetailCommandsTest {
   @TempDir Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
+
+  @BeforeEach
+  void start() {
+    client.becomeGuest();
+  }
 
   /** Words are separated by two blanks, so that they can have one inside. */
   @ParameterizedTest

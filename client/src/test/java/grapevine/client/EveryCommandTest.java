@@ -3,7 +3,7 @@ package grapevine.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import grapevine.client.command.UserTerminal;
+import grapevine.client.command.RootCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,8 +17,8 @@ import picocli.CommandLine;
 /** Checks that every command has --json, help, examples and colour options. */
 class EveryCommandTest {
   /**
-   * Commands without JSON: dialogues and the demo are for people, completion prints a script, and
-   * groups only contain other commands.
+   * Commands without JSON: dialogues and the demo are for people, completion prints a script, api
+   * prints nothing else, and groups only contain other commands.
    */
   private static final Set<String> WITHOUT_JSON =
       Set.of(
@@ -27,6 +27,7 @@ class EveryCommandTest {
           "grapevine kitchen",
           "grapevine courier",
           "grapevine demo",
+          "grapevine api",
           "grapevine completion",
           "grapevine account",
           "grapevine dish",
@@ -35,10 +36,12 @@ class EveryCommandTest {
           "grapevine message",
           "grapevine notice");
 
+  private static final CommandLine ROOT = RootCommand.commandLine(new RootCommand(null));
+
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
 
   static Stream<String> commands() {
-    return walk(root()).stream().map(line -> line.getCommandSpec().qualifiedName());
+    return walk(ROOT).stream().map(line -> line.getCommandSpec().qualifiedName());
   }
 
   @ParameterizedTest
@@ -64,8 +67,8 @@ class EveryCommandTest {
     List<String> examples = examples(command(name));
     assertThat(examples).as("examples of " + name).isNotEmpty();
     for (String example : examples) {
-      List<String> words = words(example);
-      assertThatCode(() -> root().parseArgs(words.toArray(String[]::new)))
+      String[] words = words(example).toArray(String[]::new);
+      assertThatCode(() -> RootCommand.commandLine(new RootCommand(null), words).parseArgs(words))
           .as(example)
           .doesNotThrowAnyException();
     }
@@ -101,7 +104,7 @@ class EveryCommandTest {
   }
 
   private static CommandLine command(String name) {
-    return walk(root()).stream()
+    return walk(ROOT).stream()
         .filter(line -> line.getCommandSpec().qualifiedName().equals(name))
         .findFirst()
         .orElseThrow();
@@ -111,9 +114,5 @@ class EveryCommandTest {
     List<CommandLine> all = new ArrayList<>(List.of(line));
     line.getSubcommands().values().stream().distinct().forEach(sub -> all.addAll(walk(sub)));
     return all;
-  }
-
-  private static CommandLine root() {
-    return ClientMain.commandLine(new ClientMain((UserTerminal) null));
   }
 }

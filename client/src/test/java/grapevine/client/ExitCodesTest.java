@@ -5,7 +5,8 @@ import static grapevine.client.ClientFixture.problem;
 import static grapevine.client.ClientFixture.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.client.api.ExitCode;
+import grapevine.client.command.RootCommand;
+import grapevine.client.request.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class ExitCodesTest {
 
   @Test
   void no_front_end_exits_with_6_and_json_has_the_code() throws IOException {
-    assertThat(client.run(ClientFixture.REFUSED, "", "orders", "--json")).isEqualTo(6);
+    assertThat(client.run(client.refused(), "", "orders", "--json")).isEqualTo(6);
     assertThat(client.out).contains("\"code\":\"UNREACHABLE\"", "\"status\":0");
   }
 
@@ -61,7 +62,10 @@ class ExitCodesTest {
     List<String> numbers =
         Arrays.stream(ExitCode.values()).map(code -> Integer.toString(code.number())).toList();
     Map<String, String> help =
-        ClientMain.commandLine(new ClientMain(null)).getCommandSpec().usageMessage().exitCodeList();
+        RootCommand.commandLine(new RootCommand(null))
+            .getCommandSpec()
+            .usageMessage()
+            .exitCodeList();
     assertThat(help.keySet()).containsExactlyElementsOf(numbers);
     List<String> rows = new ArrayList<>();
     Matcher row = ROW.matcher(Files.readString(PAGE));

@@ -45,16 +45,16 @@ class FailOverTest {
   @Test
   void a_front_end_that_refuses_the_connection_is_passed_over() {
     client.second.enqueue(json(200, ApiBodies.ORDERS).build());
-    String both = ClientFixture.REFUSED + "," + url(client.second);
+    String both = client.refused() + "," + url(client.second);
     assertThat(client.run(both, "", "orders", "--verbose")).isZero();
-    assertThat(client.errText).contains(ClientFixture.REFUSED, "trying " + url(client.second));
+    assertThat(client.errText).contains(client.refused(), "trying " + url(client.second));
     assertThat(client.out).contains("o-77");
   }
 
   @Test
   void without_verbose_a_customer_sees_no_addresses() {
     client.second.enqueue(json(200, ApiBodies.ORDERS).build());
-    String both = ClientFixture.REFUSED + "," + url(client.second);
+    String both = client.refused() + "," + url(client.second);
     assertThat(client.run(both, "", "orders")).isZero();
     assertThat(client.errText).contains("trying another server").doesNotContain("http");
   }
@@ -88,9 +88,11 @@ class FailOverTest {
   void a_front_end_that_never_answers_is_left_after_the_timeout() {
     client.first.enqueue(
         new MockResponse.Builder().onResponseStart(SocketEffect.Stall.INSTANCE).build());
-    client.second.enqueue(json(200, ApiBodies.ORDERS).build());
-    assertThat(client.run(both(), "", "orders", "--timeout", "1", "--verbose")).isZero();
-    assertThat(client.errText).contains("trying " + url(client.second));
+    // The next one refuses: if it had to answer within the same second, a slow machine would fail.
+    String both = url(client.first) + "," + client.refused();
+
+    assertThat(client.run(both, "", "orders", "--timeout", "1", "--verbose")).isEqualTo(6);
+    assertThat(client.errText).containsPattern("(timeout|timed out); trying " + client.refused());
   }
 
   @Test
@@ -114,14 +116,16 @@ class FailOverTest {
   @Test
   void retry_after_brings_a_second_round() {
     client.first.enqueue(
-        json(503, "{\"code\":\"NOT_COVERED\"}").addHeader("Retry-After", "1").build());
+        json(429, "{\"code\":\"TOO_MANY_REQUESTS\"}").addHeader("Retry-After", "0").build());
     client.first.enqueue(json(200, ApiBodies.ORDER).build());
     assertThat(client.runFirst("show", "o-77")).isZero();
+    assertThat(client.errText).contains("Trying again.");
+    assertThat(client.out).contains("Order o-77");
   }
 
   @Test
   void nothing_sent_is_unreachable_but_a_lost_order_is_an_unknown_outcome() {
-    assertThat(client.run(ClientFixture.REFUSED, "", PLACE)).isEqualTo(6);
+    assertThat(client.run(client.refused(), "", PLACE)).isEqualTo(6);
     client.first.enqueue(closedAfterRequest());
     client.first.enqueue(closedAfterRequest());
     assertThat(client.runFirst(PLACE)).isEqualTo(7);

@@ -9,6 +9,7 @@ import grapevine.common.Json;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KitchenCommandsTest {
   @TempDir Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
+
+  @BeforeEach
+  void start() {
+    client.becomeGuest();
+  }
 
   @ParameterizedTest
   @ValueSource(

@@ -38,6 +38,7 @@ class MenuFileCommandsTest {
 
   @BeforeEach
   void write() throws IOException {
+    client.becomeGuest();
     menu = Files.write(folder.resolve("menu file.csv"), FILE.toByteArray());
   }
 

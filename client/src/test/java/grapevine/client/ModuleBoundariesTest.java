@@ -1,7 +1,5 @@
 package grapevine.client;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -64,15 +62,9 @@ class ModuleBoundariesTest {
         "client");
   }
 
-  /** Except for the root command, which picocli passes to its subcommands as their parent. */
   @Test
   void no_two_packages_know_each_other() {
-    slices()
-        .matching("grapevine.(**)")
-        .should()
-        .beFreeOfCycles()
-        .ignoreDependency(alwaysTrue(), equivalentTo(ClientMain.class))
-        .check(GRAPEVINE);
+    slices().matching("grapevine.(**)").should().beFreeOfCycles().check(GRAPEVINE);
   }
 
   private static void isIgnorantOf(String module, String... others) {

@@ -4,17 +4,17 @@ import static grapevine.client.ClientFixture.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.ReplicaAdmin;
+import grapevine.client.admin.ReplicaAdmin;
+import grapevine.client.json.Answer;
 import grapevine.client.text.ProvidersText;
 import grapevine.client.text.Screen;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ClusterTls;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import okhttp3.HttpUrl;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,14 +60,14 @@ class OpenDataCommandsTest {
   void the_state_of_the_providers_is_shown() throws Exception {
     ClusterKey key = ClusterKey.of("00112233445566778899aabbccddeeff");
     client.first.enqueue(json(200, PROVIDERS).build());
-    HttpUrl url = HttpUrl.get(ClientFixture.url(client.first));
+    URI url = URI.create(ClientFixture.url(client.first));
     Answer answer = new ReplicaAdmin(ClusterTls.plain(key), Duration.ofSeconds(10)).providers(url);
     var request = client.first.takeRequest();
     assertThat(request.getTarget()).isEqualTo("/providers");
     assertThat(request.getHeaders().get("Authorization")).isEqualTo(key.linkAuthorization());
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
     Screen screen = new Screen(nowhere, nowhere, 100, false, "\u00a3");
-    assertThat(String.join("\n", ProvidersText.lines(screen, answer.json())))
+    assertThat(String.join("\n", ProvidersText.lines(screen, answer)))
         .contains("TIMEOUT at 2026-11-22T12:00:00.000Z", "OPEN", "1200", "Food Standards Agency");
   }
 }

@@ -181,7 +181,8 @@ class OrderDialogueTest {
     String over = ApiBodies.ORDER.replaceFirst("PLACED", "COMPLETED");
     client.first.enqueue(events(ApiBodies.ORDER, accepted, accepted, over));
     String input = TO_REVIEW + "\n" + DETAILS + "yes\n";
-    assertThat(client.run(url(client.first), input, "order")).isZero();
+    assertThat(client.runAndWatch(input, "order")).isZero();
+
     assertThat(client.out.replaceAll("\\s+", " "))
         .containsOnlyOnce("ACCEPTED, ready at 18:25")
         .contains("PLACED ACCEPTED, ready at 18:25 COMPLETED To see it again:");
@@ -231,7 +232,7 @@ class OrderDialogueTest {
 
   @Test
   void a_front_end_that_is_down_never_ends_the_dialogue() {
-    int exitCode = client.run(ClientFixture.REFUSED, "DH1 3LE\n\nDH1 3LE\nq\n", "order");
+    int exitCode = client.run(client.refused(), "DH1 3LE\n\nDH1 3LE\nq\n", "order");
     assertThat(exitCode).isEqualTo(6);
     assertThat(client.out).contains("UNREACHABLE", "Enter to try again");
   }

@@ -3,9 +3,9 @@ package grapevine.client;
 import static grapevine.client.ClientFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Order;
 import grapevine.client.text.OrderText;
-import grapevine.common.Json;
 import java.nio.file.Path;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.Test;
@@ -49,6 +49,7 @@ class OrdersForLaterCommandsTest {
 
   @Test
   void the_free_times_are_listed_and_the_owner_limits_them() throws Exception {
+    client.becomeGuest();
     client.first.enqueue(json(200, "{\"perQuarter\":4," + SLOTS + "}").build());
     assertThat(client.runFirst("slots", "r-1", "--date", "2020-01-01")).isZero();
     assertThat(client.first.takeRequest().getTarget())
@@ -72,6 +73,7 @@ class OrdersForLaterCommandsTest {
 
   @Test
   void lines_that_ran_out_are_counted_as_people_count_them() throws Exception {
+    client.becomeGuest();
     client.first.enqueue(json(200, ApiBodies.ORDER).build());
     assertThat(client.runFirst("shorten", "o-77", "2=0", "--reason", "sold out")).isZero();
     RecordedRequest request = client.first.takeRequest();
@@ -87,7 +89,7 @@ class OrdersForLaterCommandsTest {
         """
         {"lines":[{"quantity":2,"name":"Pie","note":"no\\nonions"},{"quantity":0,"name":"Rice"},
          {"quantity":1,"name":"Tea"}]}""";
-    assertThat(OrderText.dishes(Json.read(lines, JsonNode.class)))
+    assertThat(OrderText.dishes(Codec.read(lines, Order.class)))
         .isEqualTo("2 x Pie (no onions), 1 x Tea");
   }
 

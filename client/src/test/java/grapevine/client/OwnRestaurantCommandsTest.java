@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import mockwebserver3.RecordedRequest;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,11 @@ class OwnRestaurantCommandsTest {
 
   @TempDir Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
+
+  @BeforeEach
+  void start() {
+    client.becomeGuest();
+  }
 
   @Test
   void a_new_restaurant_is_described_and_its_owner_told_what_comes_next() throws Exception {

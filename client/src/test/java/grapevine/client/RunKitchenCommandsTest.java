@@ -88,6 +88,7 @@ class RunKitchenCommandsTest {
             + "{'minimumAmountPence':3000,'feePence':0}]}"
       })
   void each_edit_is_one_call_with_a_key(String command, String call, String body) throws Exception {
+    client.becomeGuest();
     client.first.enqueue(json(200, DISH).build());
     assertThat(client.runFirst((command + " --key k-1").split(" ", -1))).isZero();
     var request = client.first.takeRequest();
@@ -121,6 +122,7 @@ class RunKitchenCommandsTest {
 
   @Test
   void a_pause_can_be_given_as_a_duration() throws Exception {
+    client.becomeGuest();
     Instant before = Instant.now();
     client.first.enqueue(json(200, "{\"until\":null}").build());
     assertThat(client.runFirst("pause", "r-1", "--for", "1h5m")).isZero();
@@ -152,6 +154,7 @@ class RunKitchenCommandsTest {
 
   @Test
   void a_refusal_ends_with_its_exit_code_and_its_json() {
+    client.becomeGuest();
     client.first.enqueue(problem(422, "EDIT_INVALID"));
     assertThat(client.runFirst("terms", "r-1", "--minimum-pence", "1", "--fee", "0:1", "--json"))
         .isEqualTo(4);

@@ -85,6 +85,7 @@ class ScreenFitTest {
     assertThat(completed(script, "grapevine kit")).containsExactly("kitchen");
     assertThat(completed(script, "grapevine menu --ver")).contains("--verbose", "--version");
     assertThat(completed(script, "grapevine account cr")).containsExactly("create");
+    assertThat(completed(script, "grapevine api P")).containsExactly("POST", "PUT");
     assertThat(completion("zsh")).startsWith("autoload").contains("bashcompinit");
   }
 
@@ -96,7 +97,7 @@ class ScreenFitTest {
   private static List<String> completed(Path script, String line) throws Exception {
     String[] words = line.split(" ", -1);
     String program =
-        "source \"$1\"; shift; COMP_WORDS=(\"$@\"); COMP_CWORD=$(($# - 1)); _complete_grapevine;"
+        "compopt() { :; }; source \"$1\"; shift; COMP_WORDS=(\"$@\"); COMP_CWORD=$(($# - 1)); _complete_grapevine;"
             + " printf '%s\\n' \"${COMPREPLY[@]}\"";
     List<String> command =
         new ArrayList<>(List.of("bash", "-c", program, "bash", script.toString()));

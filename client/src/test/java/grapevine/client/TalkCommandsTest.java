@@ -51,6 +51,7 @@ class TalkCommandsTest {
 
   @Test
   void a_review_is_put_with_or_without_words() throws Exception {
+    client.becomeGuest();
     String review =
         "{\"stars\":4,\"text\":null,\"by\":\"Ann\",\"at\":\"2026-11-21T18:00:00.000Z\"}";
     client.first.enqueue(json(200, review).build());
@@ -113,7 +114,7 @@ class TalkCommandsTest {
   @Test
   void a_missing_login_is_explained() {
     client.first.enqueue(problem(401, "LOGIN_REQUIRED"));
-    assertThat(client.runFirst("message", "list")).isNotZero();
+    assertThat(client.runFirst("message", "list")).isEqualTo(4);
     assertThat(client.err).contains("LOGIN_REQUIRED", "log in first");
   }
 

@@ -1,15 +1,15 @@
 package grapevine.api.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Path;
 import okhttp3.HttpUrl;
+import okhttp3.RequestBody;
 
 /**
  * One call of the public API, which can be sent to any front end. {@code relative} is the encoded
  * path and query, as in {@code /v1/orders?limit=5}. A call with a key is a write; to repeat it
  * safely, send the same key and the same body.
  *
- * @param upload a file to send instead of {@code body}, or null
+ * @param upload bytes to send instead of {@code body}, or null
  * @param isDownload whether the answer is a file and not JSON
  */
 public record Call(
@@ -18,7 +18,7 @@ public record Call(
     JsonNode body,
     String idempotencyKey,
     String credential,
-    Path upload,
+    RequestBody upload,
     boolean isDownload) {
 
   private Call(String method, String relative, JsonNode body, String idempotencyKey) {
@@ -27,17 +27,6 @@ public record Call(
 
   public static Call get(String relative) {
     return new Call("GET", relative, null, null);
-  }
-
-  public static Call download(String relative) {
-    return new Call("GET", relative, null, null, null, null, true);
-  }
-
-  /**
-   * @param idempotencyKey null if the upload changes nothing
-   */
-  public static Call upload(String relative, Path file, String idempotencyKey) {
-    return new Call("POST", relative, null, idempotencyKey, null, file, false);
   }
 
   /** A POST that changes nothing, such as a quote. */
@@ -49,18 +38,17 @@ public record Call(
     return new Call("POST", relative, body, idempotencyKey);
   }
 
-  public static Call put(String relative, JsonNode body, String idempotencyKey) {
-    return new Call("PUT", relative, body, idempotencyKey);
-  }
-
-  public static Call delete(String relative, String idempotencyKey) {
-    return new Call("DELETE", relative, null, idempotencyKey);
-  }
-
-  /** The same call with the cluster's credential, which may be null. */
-  public Call as(String operatorsCredential) {
-    return new Call(
-        method, relative, body, idempotencyKey, operatorsCredential, upload, isDownload);
+  /**
+   * The call's URL at a front end. It is built from parts: a path such as //example.com/ would
+   * resolve to another host.
+   */
+  HttpUrl at(HttpUrl frontEnd) {
+    String[] pathAndQuery = relative.split("\\?", 2);
+    return frontEnd
+        .newBuilder()
+        .encodedPath(pathAndQuery[0])
+        .encodedQuery(pathAndQuery.length == 2 ? pathAndQuery[1] : null)
+        .build();
   }
 
   public boolean writes() {

@@ -29,7 +29,7 @@ import okio.ByteString;
 final class FrontEndConnection {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final MediaType JSON = MediaType.get("application/json");
-  private static final MediaType BYTES = MediaType.get("application/octet-stream");
+
   static final long BODY_LIMIT_BYTES = 4L * 1024 * 1024;
   private static final long CONNECT_LIMIT_MILLIS = 2_000;
 
@@ -66,7 +66,7 @@ final class FrontEndConnection {
         .connectTimeout(Math.min(timeout.toMillis(), CONNECT_LIMIT_MILLIS), TimeUnit.MILLISECONDS)
         .readTimeout(timeout)
         .followRedirects(false) // never send the session to another host
-        .eventListenerFactory(call -> new SentWatch());
+        .eventListenerFactory(call -> new SendCounter());
     this.http = new AtomicReference<>(client.build());
   }
 
@@ -187,10 +187,10 @@ final class FrontEndConnection {
 
   private Request request(HttpUrl frontEnd, Call call, Session shown, AtomicInteger sends)
       throws IOException {
-    HttpUrl url = frontEnd.resolve(call.relative());
+
     Request.Builder request =
         new Request.Builder()
-            .url(url)
+            .url(call.at(frontEnd))
             .tag(AtomicInteger.class, sends)
             .header("Accept", call.isDownload() ? "*/*" : "application/json");
     if (shown.guest() != null) {
@@ -216,7 +216,7 @@ final class FrontEndConnection {
 
   private static RequestBody body(Call call) throws IOException {
     if (call.upload() != null) {
-      return RequestBody.create(call.upload().toFile(), BYTES);
+      return call.upload();
     }
     return call.body() == null
         ? null

@@ -30,7 +30,7 @@ public final class FrontEnds implements AutoCloseable {
   private final Consumer<String> notice;
   private final Consumer<String> verbose;
   private final Pause pause;
-  private final WaitListener waitListener;
+
   private volatile int preferred;
 
   /** Waits between two rounds. Tests replace it, so that they need not wait. */
@@ -48,24 +48,12 @@ public final class FrontEnds implements AutoCloseable {
       Consumer<String> notice,
       Consumer<String> verbose,
       Pause pause) {
-    this(urls, session, timeout, notice, verbose, pause, WaitListener.NONE);
-  }
-
-  public FrontEnds(
-      List<HttpUrl> urls,
-      CurrentSession session,
-      Duration timeout,
-      Consumer<String> notice,
-      Consumer<String> verbose,
-      Pause pause,
-      WaitListener waitListener) {
     this.urls = List.copyOf(urls);
     this.session = session;
     this.connection = new FrontEndConnection(session, timeout, verbose);
     this.notice = notice;
     this.verbose = verbose;
     this.pause = pause;
-    this.waitListener = waitListener;
   }
 
   /**
@@ -88,7 +76,7 @@ public final class FrontEnds implements AutoCloseable {
   }
 
   public Answer logOut() {
-    Answer answer = send(Call.delete(SESSIONS, null));
+    Answer answer = send(new Call("DELETE", SESSIONS, null, null, null, null, false));
     keepLogin(null);
     return answer;
   }
@@ -101,26 +89,10 @@ public final class FrontEnds implements AutoCloseable {
    * Opens one stream for all these watches. It moves to another front end if one fails, until it is
    * closed.
    *
-   * @param onEnd run if the stream ends for good although it was not closed
-   */
-  public LiveStream watch(List<Watch> watches, Runnable onEnd) {
-    return watchWithReason(
-        watches,
-        reason -> {
-          onEnd.run();
-          if (!(reason instanceof RequestFailed)) {
-            throw reason;
-          }
-        });
-  }
-
-  /**
-   * The same, for callers that want to know why the stream has ended.
-   *
    * @param onEnd gets a {@link RequestFailed} if a front end refuses to continue, or else what a
    *     watcher has thrown
    */
-  public LiveStream watchWithReason(List<Watch> watches, Consumer<RuntimeException> onEnd) {
+  public LiveStream watch(List<Watch> watches, Consumer<RuntimeException> onEnd) {
     List<Watch> traced =
         watches.stream()
             .map(watch -> new Watch(watch.name(), watch.earlier(), traced(watch.watcher())))
@@ -162,15 +134,6 @@ public final class FrontEnds implements AutoCloseable {
 
   /** Returns the answer, or throws {@link RequestFailed} if no front end gave one. */
   public Answer send(Call call) {
-    waitListener.waitStarted(call);
-    try {
-      return ask(call);
-    } finally {
-      waitListener.waitEnded();
-    }
-  }
-
-  private Answer ask(Call call) {
     if (call.writes()) {
       verbose.accept("idempotency key " + call.idempotencyKey());
     }

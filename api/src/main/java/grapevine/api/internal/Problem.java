@@ -25,24 +25,12 @@ public record Problem(
         text);
   }
 
-  public static Problem madeHere(String code, String title, String detail) {
-    return new Problem(0, code, title, detail, JsonNodeFactory.instance.objectNode(), "");
+  static Problem madeHere(String code, String title, String detail) {
+    return madeHere(0, code, title, detail);
   }
 
-  /** For a value that the client refuses before it sends anything, as the front end would. */
-  public static Problem fieldInvalid(String detail) {
-    return new Problem(
-        400,
-        "FIELD_INVALID",
-        "A field has an invalid value",
-        detail,
-        JsonNodeFactory.instance.objectNode(),
-        "");
-  }
-
-  /** The same problem, explained in the client's words. The document stays as sent. */
-  public Problem withDetail(String explained) {
-    return new Problem(status, code, title, explained, json, text);
+  public static Problem madeHere(int status, String code, String title, String detail) {
+    return new Problem(status, code, title, detail, JsonNodeFactory.instance.objectNode(), "");
   }
 
   /** The document as sent, or one in the same format if the client made the problem. */

@@ -3,7 +3,7 @@ package grapevine.api.internal;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.KeptSessions.Kept;
+import grapevine.api.internal.StoredSessions.Stored;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -49,10 +49,10 @@ public final class SessionFile extends CurrentSession {
     this.path = path.toAbsolutePath();
     this.frontEnds = Set.copyOf(frontEnds);
     this.notice = notice;
-    KeptSessions kept = readAll(true);
+    StoredSessions kept = readAll(true);
     this.isForeign =
         !frontEnds.isEmpty() && !kept.all().isEmpty() && kept.at(this.frontEnds).isEmpty();
-    Session session = mine(kept).map(Kept::session).orElse(Session.EMPTY);
+    Session session = mine(kept).map(Stored::session).orElse(Session.EMPTY);
     super.replace(session);
     this.tokenLastSeenInFile = session.causalToken();
     this.loginLastSeenInFile = session.login();
@@ -100,8 +100,8 @@ public final class SessionFile extends CurrentSession {
 
   private void save(Session next) {
     try {
-      KeptSessions kept = readAll(false);
-      write(kept, merged(next, mine(kept).map(Kept::session).orElse(Session.EMPTY)));
+      StoredSessions kept = readAll(false);
+      write(kept, merged(next, mine(kept).map(Stored::session).orElse(Session.EMPTY)));
     } catch (IOException | UnsupportedOperationException e) {
       if (!hasWarnedUnwritable) {
         hasWarnedUnwritable = true;
@@ -141,20 +141,20 @@ public final class SessionFile extends CurrentSession {
   }
 
   /** The session of this cluster, or the last one of any, unless that belongs to another. */
-  private Optional<Kept> mine(KeptSessions kept) {
-    Optional<Kept> here = kept.at(frontEnds);
+  private Optional<Stored> mine(StoredSessions kept) {
+    Optional<Stored> here = kept.at(frontEnds);
     return here.isPresent() || isNew ? here : kept.all().stream().findFirst();
   }
 
-  private KeptSessions readAll(boolean warnIfUnreadable) {
+  private StoredSessions readAll(boolean warnIfUnreadable) {
     try {
       if (!Files.exists(path)) {
-        return KeptSessions.NONE;
+        return StoredSessions.NONE;
       }
       if (Files.size(path) > SIZE_LIMIT_BYTES) {
         throw new IOException("larger than " + SIZE_LIMIT_BYTES + " bytes");
       }
-      return KeptSessions.of(MAPPER.readTree(Files.readString(path)));
+      return StoredSessions.of(MAPPER.readTree(Files.readString(path)));
     } catch (JsonProcessingException e) {
       return unreadable("it is not JSON", warnIfUnreadable);
     } catch (IOException e) {
@@ -162,24 +162,24 @@ public final class SessionFile extends CurrentSession {
     }
   }
 
-  private KeptSessions unreadable(String reason, boolean warn) {
+  private StoredSessions unreadable(String reason, boolean warn) {
     if (warn) {
       notice.accept("The session in " + path + " cannot be read (" + reason + "); starting anew.");
     }
-    return KeptSessions.NONE;
+    return StoredSessions.NONE;
   }
 
-  private void write(KeptSessions kept, Session next) throws IOException {
+  private void write(StoredSessions kept, Session next) throws IOException {
     Path folder = path.getParent();
     if (!Files.isDirectory(folder)) {
       Files.createDirectories(
           folder,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
-    Optional<Kept> before = mine(kept);
+    Optional<Stored> before = mine(kept);
     Set<String> accepting = new LinkedHashSet<>(frontEnds);
     before.ifPresent(mine -> accepting.addAll(mine.frontEnds()));
-    ObjectNode json = kept.with(new Kept(next, accepting), before).json();
+    ObjectNode json = kept.with(new Stored(next, accepting), before).json();
     Path fresh =
         Files.createTempFile(
             folder,

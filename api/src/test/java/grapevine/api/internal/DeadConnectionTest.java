@@ -2,13 +2,18 @@ package grapevine.api.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
+import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import okhttp3.Response;
@@ -23,40 +28,50 @@ class DeadConnectionTest {
   @ValueSource(booleans = {false, true})
   void the_call_after_a_timeout_takes_a_new_connection(boolean isSharedWithStream)
       throws Exception {
+    Connections answers = new Connections();
     FrontEndConnection connection =
         new FrontEndConnection(
-            new OkHttpClient.Builder().protocols(HTTP_2),
+            new OkHttpClient.Builder()
+                .protocols(HTTP_2)
+                .addInterceptor(DeadConnectionTest::timeOutAtOnce),
             new CurrentSession(),
-            Duration.ofSeconds(2),
+            Duration.ofMinutes(1),
             FrontEnds.SILENT);
     try (MockWebServer server = new MockWebServer()) {
       server.setProtocols(HTTP_2);
-      server.setDispatcher(new FirstConnectionFallsSilent());
+      server.setDispatcher(answers);
       server.start();
       Response stream = connection.stream(server.url("/"), Call.get("/stream"), null).execute();
       if (!isSharedWithStream) {
         stream.close();
       }
-      assertThat(connection.attempt(server.url("/"), Call.get("/read")))
+      assertThat(connection.attempt(server.url("/"), Call.get("/silent")))
           .isInstanceOf(Attempt.NotTaken.class);
       assertThat(connection.attempt(server.url("/"), Call.get("/read")))
           .isInstanceOf(Attempt.Answered.class);
+      assertThat(answers.byPath.get("/read")).isNotEqualTo(answers.byPath.get("/stream"));
       stream.close();
     } finally {
       connection.close();
     }
   }
 
-  /** Answers the first request, and later only those on other connections. */
-  private static final class FirstConnectionFallsSilent extends Dispatcher {
+  /** Only the call that gets no answer has a short timeout, so a slow machine changes nothing. */
+  private static Response timeOutAtOnce(Interceptor.Chain chain) throws IOException {
+    boolean isSilent = chain.request().url().encodedPath().equals("/silent");
+    return (isSilent ? chain.withReadTimeout(1, TimeUnit.MILLISECONDS) : chain)
+        .proceed(chain.request());
+  }
+
+  /** Notes the connection of each path, and never answers /silent. */
+  private static final class Connections extends Dispatcher {
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile Integer first;
+    private final Map<String, Integer> byPath = new ConcurrentHashMap<>();
 
     @Override
     public MockResponse dispatch(RecordedRequest request) throws InterruptedException {
-      if (first == null) {
-        first = request.getConnectionIndex();
-      } else if (first == request.getConnectionIndex()) {
+      byPath.put(request.getTarget(), request.getConnectionIndex());
+      if (request.getTarget().equals("/silent")) {
         closed.await();
       }
       return new MockResponse.Builder().body("{}").build();

@@ -1,29 +1,21 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.Problem;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.ReplicaAdmin;
+import grapevine.api.GrapevineException;
+import grapevine.client.admin.ReplicaAdmin;
+import grapevine.client.json.Codec;
 import grapevine.common.HostPort;
 import grapevine.common.security.ProcessKey;
 import grapevine.common.tls.CertificateClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine cluster accept}: gets the key of an invited process, and writes its file. */
 @Command(
     name = "accept",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
       "Get the key of a new process with the code from 'grapevine cluster invite'.",
@@ -31,9 +23,7 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExample:%n",
     footer = "  grapevine cluster accept CODE --url http://10.0.0.1:7100 --to fe3.key")
-final class AcceptCommand implements Callable<Integer> {
-  @ParentCommand private ClusterCommand cluster;
-  @Spec private CommandSpec spec;
+final class AcceptCommand extends BaseCommand {
 
   @Parameters(paramLabel = "CODE", arity = "1..*", description = "The code.")
   private String[] code;
@@ -54,36 +44,26 @@ final class AcceptCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (Files.exists(file)) {
-      throw wrong(file + " exists already: name another file, or delete it");
+      throw new UsageException(file + " exists already: name another file, or delete it");
     }
     try {
       ProcessKey key = CertificateClient.first(address(), String.join("", code));
       key.write(file);
-      String document =
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("process", key.process())
-              .put("file", file.toString())
-              .toString();
-      cluster.terminal().screen().line(json ? document : file + " is the " + key);
+      record Accepted(String process, String file) {}
+      String document = Codec.write(new Accepted(key.process(), file.toString()));
+      screen().line(json ? document : file + " is the " + key);
       return 0;
     } catch (CertificateClient.Refused e) {
-      ObjectNode refusal =
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("code", "NOT_INVITED")
-              .put("title", "The replica manager gives no key")
-              .put("detail", e.getMessage());
-      throw new RequestFailed(Problem.ofDocument(403, refusal, ""), null);
+      throw new GrapevineException(
+          403, "NOT_INVITED", "The replica manager gives no key", e.getMessage());
     } catch (IOException e) {
-      throw new RequestFailed(
-          Problem.madeHere(
-              ReplicaAdmin.UNREACHABLE,
-              "There is no key yet",
-              url + ", or " + file + ": " + e.getMessage()),
-          null);
+      throw new GrapevineException(
+          0,
+          ReplicaAdmin.UNREACHABLE,
+          "There is no key yet",
+          url + ", or " + file + ": " + e.getMessage());
     } catch (IllegalArgumentException e) {
-      throw wrong(e.getMessage());
+      throw new UsageException(e.getMessage());
     }
   }
 
@@ -91,11 +71,7 @@ final class AcceptCommand implements Callable<Integer> {
     try {
       return HostPort.parse(url.strip().replaceFirst("^https?://", "").replaceFirst("/$", ""));
     } catch (IllegalArgumentException e) {
-      throw wrong("--url must be such as http://10.0.0.1:7100, not '" + url + "'");
+      throw new UsageException("--url must be such as http://10.0.0.1:7100, not '" + url + "'");
     }
-  }
-
-  private ParameterException wrong(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -1,24 +1,24 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Caller;
+import grapevine.client.json.Codec;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.AccountText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.Screen;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine account}: creates accounts, and lets operators manage them. */
 @Command(
     name = "account",
-    mixinStandardHelpOptions = true,
     description = "Create, list or delete accounts, or set the owner of a restaurant.",
     subcommands = {
       AccountCommand.Create.class,
@@ -26,19 +26,16 @@ import picocli.CommandLine.Spec;
       AccountCommand.Delete.class,
       AccountCommand.Own.class
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine account create ann",
       "  grapevine account create boss --role operator --cluster-key data/cluster.key",
       "  grapevine login ann"
     })
-public final class AccountCommand implements Runnable {
-  @Spec private CommandSpec spec;
+final class AccountCommand extends BaseCommand {
 
   @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(),
+  public Integer call() {
+    throw new UsageException(
         "choose create, list, delete or own, as in: grapevine account create ann");
   }
 
@@ -46,7 +43,6 @@ public final class AccountCommand implements Runnable {
   @Command(
       name = "create",
       description = "Create an account; it keeps the orders you placed as a guest.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  grapevine account create \"Ada King\"",
         "  grapevine account create bob --role courier --password-file bob.txt",
@@ -71,25 +67,21 @@ public final class AccountCommand implements Runnable {
     @Override
     void check() {
       if (role != null && !role.matches("customer|courier|restaurant|operator")) {
-        throw usage("--role must be customer, courier, restaurant or operator");
+        throw new UsageException("--role must be customer, courier, restaurant or operator");
       }
     }
 
     @Override
-    Answer write(GrapevineApi api, String key) {
-      String credential = operator.credential(this);
-      return api.accounts()
-          .create(
-              name,
-              password.read(this, true),
-              role == null ? null : role.toUpperCase(Locale.ROOT),
-              key,
-              credential);
+    Request request() { // The key is read first, so that nobody types a password in vain.
+      UnaryOperator<Request> asOperator = operator.read();
+      String upperRole = role == null ? null : role.toUpperCase(Locale.ROOT);
+      return asOperator.apply(
+          Requests.createAccount(name, password.read(terminal(), true), upperRole));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      String created = Printable.of(answer.json(), "name");
+      String created = answer.as(Caller.Account.class).name();
       return List.of(
           screen.good("Created: " + created), "Log in with: grapevine login \"" + created + "\"");
     }
@@ -99,12 +91,11 @@ public final class AccountCommand implements Runnable {
   @Command(
       name = "list",
       description = "List accounts (operators only).",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  grapevine account list",
         "  grapevine account list 'a*' --cluster-key data/cluster.key --json"
       })
-  static final class ListAll extends ApiCommand {
+  static final class ListAll extends RequestCommand {
     @Parameters(
         index = "0",
         arity = "0..1",
@@ -117,14 +108,15 @@ public final class AccountCommand implements Runnable {
     @Mixin private OperatorOptions operator;
 
     @Override
-    Answer ask(GrapevineApi api) {
-      return api.accounts()
-          .list(pattern, page.page().limit(), page.page().cursor(), operator.credential(this));
+    Answer ask(Connection api) {
+      return api.send(
+          operator.authorise(
+              page.of(Request.get("/v1/accounts").withOptionalParameter("name", pattern))));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return AccountText.list(screen, answer.json());
+      return AccountText.list(screen, answer.asPageOf(Caller.Account.class));
     }
   }
 
@@ -141,13 +133,13 @@ public final class AccountCommand implements Runnable {
     @Mixin private OperatorOptions operator;
 
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return api.accounts().delete(name, key, operator.credential(this));
+    Request request() {
+      return operator.authorise(Request.delete("/v1/accounts/{name}", name));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return List.of(screen.good("Deleted: " + Printable.of(answer.json(), "name")));
+      return List.of(screen.good("Deleted: " + answer.as(Caller.Account.class).name()));
     }
   }
 
@@ -155,12 +147,13 @@ public final class AccountCommand implements Runnable {
   @Command(
       name = "own",
       description = "Set the owner of a restaurant (operators only).",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  grapevine account own RESTAURANT vine",
         "  grapevine account own RESTAURANT --nobody"
       })
   static final class Own extends WriteCommand {
+    private record Owned(Caller.Account owner) {}
+
     @Mixin private RestaurantArgument restaurant;
 
     @Parameters(
@@ -178,13 +171,14 @@ public final class AccountCommand implements Runnable {
     @Override
     void check() {
       if ((name == null) != nobody) {
-        throw usage("give either NAME or --nobody");
+        throw new UsageException("give either NAME or --nobody");
       }
     }
 
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return api.accounts().own(restaurant.id(), name, key, operator.credential(this));
+    Request request() {
+      return operator.authorise(
+          Requests.changeSetting(restaurant.id(), "owner", Codec.write("account", name)));
     }
 
     @Override
@@ -193,7 +187,7 @@ public final class AccountCommand implements Runnable {
           screen.good(
               name == null
                   ? "This restaurant has no owner any more."
-                  : "Owner: " + Printable.of(answer.json().path("owner"), "name")));
+                  : "Owner: " + answer.as(Owned.class).owner().name()));
     }
   }
 }

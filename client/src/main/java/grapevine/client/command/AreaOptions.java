@@ -1,22 +1,16 @@
 package grapevine.client.command;
 
-import grapevine.client.api.Area;
+import grapevine.client.request.Area;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options with which a courier chooses an area. */
 final class AreaOptions {
   private static final int METRES_MIN = 100;
   private static final int METRES_MAX = 30_000;
   private static final int METRES_DEFAULT = 5_000;
-
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
 
   /** Two words, so that DH1 3LE needs no quotes. */
   @Option(
@@ -48,7 +42,7 @@ final class AreaOptions {
   /** Empty if none was chosen. */
   Optional<Area> area() {
     if (postcode == null && within != null) {
-      throw usage("--within needs --postcode, the place to measure from");
+      throw new UsageException("--within needs --postcode, the place to measure from");
     }
     return Optional.ofNullable(postcode)
         .map(words -> new Area(String.join(" ", words).strip(), metres()));
@@ -60,12 +54,9 @@ final class AreaOptions {
     }
     int metres = TypedAmount.metres(String.join(" ", within)).orElse(0);
     if (metres < METRES_MIN || metres > METRES_MAX) {
-      throw usage("--within must be a distance from 100m to 30km, such as 3km, 2 miles or 800m");
+      throw new UsageException(
+          "--within must be a distance from 100m to 30km, such as 3km, 2 miles or 800m");
     }
     return metres;
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

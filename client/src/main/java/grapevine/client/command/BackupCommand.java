@@ -1,12 +1,12 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import grapevine.client.ClientMain;
-import grapevine.client.api.BackupFile;
-import grapevine.client.api.ExitCode;
+import grapevine.api.Request;
+import grapevine.client.admin.BackupFile;
+import grapevine.client.json.Cluster;
+import grapevine.client.json.Codec;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
-import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ClusterTls;
 import java.io.IOException;
 import java.net.URI;
@@ -14,46 +14,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine backup}: saves all that one replica manager has committed in one file. */
 @Command(
     name = "backup",
-    mixinStandardHelpOptions = true,
     description = "Copy all orders of a running cluster into one file.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine backup /backups/monday.db --cluster-key data/cluster.key",
       "  grapevine backup monday.db --cluster-key data/cluster.key \\",
       "    --replica http://10.0.0.1:7100",
       "Keep the cluster key with it. To restore the backup: ./grapevine restore"
     })
-public final class BackupCommand implements Callable<Integer> {
+final class BackupCommand extends BaseCommand {
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final double MEGABYTE = 1e6;
-
-  @ParentCommand private ClientMain client;
-  @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "FILE", description = "File to write the backup to.")
   private Path file;
 
-  @Option(
-      names = "--cluster-key",
-      required = true,
-      paramLabel = "FILE",
-      description = "The key that all members share.")
-  private Path clusterKey;
+  @Mixin private ClusterKeyOption clusterKey;
 
   @Option(
       names = "--replica",
@@ -73,11 +58,12 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Screen screen = client.terminal().screen();
+    Screen screen = screen();
     if (!isForced && Files.exists(file)) {
-      throw usage(file + " already exists: choose another FILE, or replace it with --force");
+      throw new UsageException(
+          file + " already exists: choose another FILE, or replace it with --force");
     }
-    ClusterTls tls = ClusterTls.ofOperator(key());
+    ClusterTls tls = ClusterTls.ofOperator(clusterKey.read());
     List<String> problems = new ArrayList<>();
     for (URI replica : candidates()) {
       try {
@@ -103,25 +89,19 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private String document(URI replica, long bytes) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("file", file.toString())
-        .put("replicaManager", replica.toString())
-        .put("bytes", bytes)
-        .toString();
+    record Backup(String file, String replicaManager, long bytes) {}
+    return Codec.write(new Backup(file.toString(), replica.toString(), bytes));
   }
 
   private List<URI> candidates() {
-    List<URI> urls = new ArrayList<>();
     if (replicas != null) {
-      replicas.forEach(text -> urls.add(url(text)));
-      return urls;
+      return replicas.stream().map(this::url).toList();
     }
-    JsonNode members = connection.connect(client.terminal()).cluster().json();
-    for (JsonNode replica : members.path("replicaManagers")) {
-      urls.add(url(replica.path("url").asText()));
+    try (Connection api = connection.connect(terminal())) {
+      return api.send(Request.get("/v1/cluster")).as(Cluster.class).replicaManagers().stream()
+          .map(replica -> url(replica.url()))
+          .toList();
     }
-    return urls;
   }
 
   private URI url(String text) {
@@ -133,15 +113,8 @@ public final class BackupCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       // Handled below, like any other text that is not a URL.
     }
-    throw usage("'" + text + "' is not a valid URL: give one such as http://127.0.0.1:8180");
-  }
-
-  private ClusterKey key() {
-    try {
-      return ClusterKey.read(clusterKey);
-    } catch (IOException | IllegalArgumentException e) {
-      throw usage("cannot read " + clusterKey + ": " + e.getMessage());
-    }
+    throw new UsageException(
+        "'" + text + "' is not a valid URL: give one such as http://127.0.0.1:8180");
   }
 
   private void showProgress(Screen screen, long done, long total) {
@@ -150,9 +123,5 @@ public final class BackupCommand implements Callable<Integer> {
       lastProgressNanos = nowNanos;
       screen.notice("%.1f of %.1f MB".formatted(done / MEGABYTE, total / MEGABYTE));
     }
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -9,18 +9,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * The options that describe a basket, for quote and place. The request and the front end check the
  * values.
  */
 final class BasketOptions {
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
 
   @Mixin private RestaurantArgument restaurant;
 
@@ -61,11 +56,9 @@ final class BasketOptions {
 
   OrderRequest request(DeliverTo deliverTo, String note, Long expectedTotalPence) {
     if (!collection && postcode == null) {
-      throw new ParameterException(
-          spec.commandLine(), "give --postcode, or --collection to collect the order yourself");
+      throw new UsageException("give --postcode, or --collection to collect the order yourself");
     }
-    List<BasketLine> lines =
-        items.stream().map(item -> noted(ItemArgument.parse(item, spec.commandLine()))).toList();
+    List<BasketLine> lines = items.stream().map(item -> noted(ItemArgument.parse(item))).toList();
     return new OrderRequest(
         restaurant.id(),
         collection ? Service.COLLECTION : Service.DELIVERY,
@@ -86,9 +79,6 @@ final class BasketOptions {
 
   private String wantedAt() {
     return WantedTime.parse(wantedAt, Instant.now())
-        .orElseThrow(
-            () ->
-                new ParameterException(
-                    spec.commandLine(), "--at must be a time like " + WantedTime.EXAMPLES));
+        .orElseThrow(() -> new UsageException("--at must be a time like " + WantedTime.EXAMPLES));
   }
 }

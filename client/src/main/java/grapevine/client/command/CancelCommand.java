@@ -1,7 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -13,21 +15,20 @@ import picocli.CommandLine.Option;
 @Command(
     name = "cancel",
     description = "Cancel an order that the kitchen has not started.",
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine cancel ORDER", "  grapevine cancel ORDER --reason \"wrong address\""})
-public final class CancelCommand extends WriteCommand {
+final class CancelCommand extends WriteCommand {
   @Mixin private OrderArgument order;
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Why you cancel it.")
   private String reason;
 
   @Override
-  Answer write(GrapevineApi api, String key) {
-    return api.cancel(order.id(), reason, key);
+  Request request() {
+    return Requests.move(order.id(), "cancel", new Requests.Move(null, reason));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return OrderText.lines(screen, answer.json());
+    return OrderText.lines(screen, answer.as(Order.class));
   }
 }

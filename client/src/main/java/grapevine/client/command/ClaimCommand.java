@@ -1,8 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.text.Printable;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Requests;
 import grapevine.client.text.Screen;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -12,18 +13,17 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "claim",
     description = "Claim a delivery that no other courier has claimed.",
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine claim ORDER", "  grapevine claim ORDER --key KEY"})
-public final class ClaimCommand extends WriteCommand {
+final class ClaimCommand extends WriteCommand {
   @Mixin private OrderArgument order;
 
   @Override
-  Answer write(GrapevineApi api, String key) {
-    return api.claim(order.id(), key);
+  Request request() {
+    return Requests.move(order.id(), "claim", Requests.Move.PLAIN);
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return List.of(screen.good("Claimed: " + Printable.of(answer.json(), "id")));
+    return List.of(screen.good("Claimed: " + answer.as(Order.class).id()));
   }
 }

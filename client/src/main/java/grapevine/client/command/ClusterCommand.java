@@ -1,7 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Cluster;
+import grapevine.client.request.Connection;
 import grapevine.client.text.ClusterText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -12,7 +14,7 @@ import picocli.CommandLine.Command;
     name = "cluster",
     description = "Show front ends and replica managers, or invite, drain or remove one.",
     subcommands = {
-      MemberCommand.Members.class,
+      MemberCommand.ListAll.class,
       InviteCommand.class,
       AcceptCommand.class,
       MemberCommand.Providers.class,
@@ -21,21 +23,20 @@ import picocli.CommandLine.Command;
       MemberCommand.Drain.class,
       MemberCommand.Resume.class
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine cluster",
       "  grapevine cluster --json",
       "  grapevine cluster members --url http://127.0.0.1:8180 --cluster-key data/cluster.key",
       "To add a replica manager, start it with: grapevine replica --join URL"
     })
-public final class ClusterCommand extends ApiCommand {
+final class ClusterCommand extends RequestCommand {
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.cluster();
+  Answer ask(Connection api) {
+    return api.send(Request.get("/v1/cluster"));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return ClusterText.lines(screen, answer.json());
+    return ClusterText.lines(screen, answer.as(Cluster.class));
   }
 }

@@ -1,9 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.GrapevineApi;
 import grapevine.client.desk.CourierDesk;
 import grapevine.client.dialogue.Prompt;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,7 +12,6 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "courier",
     description = "See deliveries as they are offered, claim and deliver them.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine courier",
       "  grapevine courier --postcode \"DH1 3LE\" --within 3km",
@@ -20,11 +19,11 @@ import picocli.CommandLine.Mixin;
       "",
       "Type ? for the list of commands, q to quit."
     })
-public final class CourierCommand extends DialogueCommand {
+final class CourierCommand extends DialogueCommand {
   @Mixin private AreaOptions near;
 
   @Override
-  ExitCode talk(GrapevineApi api, Prompt prompt, Screen screen) {
+  ExitCode talk(Connection api, Prompt prompt, Screen screen) {
     return new CourierDesk(api, prompt, screen, near.area()).run();
   }
 

@@ -1,17 +1,10 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import grapevine.client.ClientMain;
+import grapevine.client.json.Codec;
 import grapevine.common.security.ClusterKey;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code grapevine credential}: prints the bearer token for a replica manager's own endpoints. The
@@ -19,7 +12,6 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "credential",
-    mixinStandardHelpOptions = true,
     description = "Print the bearer token for the replica managers' own endpoints.",
     footerHeading = "%nExample:%n",
     footer = {
@@ -27,16 +19,9 @@ import picocli.CommandLine.Spec;
       "    -H \"Authorization: Bearer $(grapevine credential --cluster-key data/cluster.key)\" \\",
       "    http://127.0.0.1:8180/admin/status"
     })
-public final class CredentialCommand implements Callable<Integer> {
-  @ParentCommand private ClientMain client;
-  @Spec private CommandSpec spec;
+final class CredentialCommand extends BaseCommand {
 
-  @Option(
-      names = "--cluster-key",
-      required = true,
-      paramLabel = "FILE",
-      description = "The key that all members share.")
-  private Path clusterKey;
+  @Mixin private ClusterKeyOption clusterKey;
 
   @Option(
       names = "--metrics",
@@ -48,16 +33,9 @@ public final class CredentialCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try {
-      ClusterKey key = ClusterKey.read(clusterKey);
-      String credential = isForMetrics ? key.metricsCredential() : key.linkCredential();
-      String document =
-          JsonNodeFactory.instance.objectNode().put("credential", credential).toString();
-      client.terminal().screen().line(json ? document : credential);
-      return 0;
-    } catch (IOException | IllegalArgumentException e) {
-      throw new ParameterException(
-          spec.commandLine(), "cannot read " + clusterKey + ": " + e.getMessage());
-    }
+    ClusterKey key = clusterKey.read();
+    String credential = isForMetrics ? key.metricsCredential() : key.linkCredential();
+    screen().line(json ? Codec.write("credential", credential) : credential);
+    return 0;
   }
 }

@@ -1,6 +1,7 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.FreeText;
+import grapevine.client.json.Order;
 import grapevine.ordering.orders.DeliverTo;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -46,21 +47,21 @@ final class DeliverToOptions {
    * Takes what was not given from an earlier order, as the API shows it. {@code --note ""} means no
    * note.
    */
-  void fillFrom(JsonNode order) {
-    JsonNode to = order.path("deliverTo");
-    name = orElse(name, to.path("name"));
-    phone = orElse(phone, to.path("phone"));
-    note = orElse(note, order.path("note"));
+  void fillFrom(Order order) {
+    Order.Recipient to = order.recipient();
+    name = orElse(name, to.name());
+    phone = orElse(phone, to.phone());
+    note = orElse(note, order.note());
     // The flat of the old address does not belong to a new one.
-    if (line1 == null && order.path("service").asText().equals("DELIVERY")) {
-      line1 = to.path("line1").textValue();
-      line2 = orElse(line2, to.path("line2"));
+    if (line1 == null && order.isDelivery()) {
+      line1 = orElse(null, to.line1());
+      line2 = orElse(line2, to.line2());
     }
   }
 
-  private static String orElse(String given, JsonNode earlier) {
-    String text = given == null ? earlier.textValue() : given;
-    return text == null || text.isBlank() ? null : text;
+  private static String orElse(String given, FreeText earlier) {
+    String text = given == null ? earlier.raw() : given;
+    return text.isBlank() ? null : text;
   }
 
   /** Name, address and phone in one line; empty if there are none. */

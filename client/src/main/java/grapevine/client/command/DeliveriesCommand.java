@@ -1,8 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.Area;
-import grapevine.client.api.GrapevineApi;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Area;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.AreaText;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -13,14 +14,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "deliveries",
     description = "List deliveries that you can claim, or have claimed.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine deliveries",
       "  grapevine deliveries --postcode \"DH1 3LE\" --within 2 miles",
       "  grapevine deliveries --mine",
       "  grapevine deliveries --restaurant RESTAURANT"
     })
-public final class DeliveriesCommand extends ListCommand {
+final class DeliveriesCommand extends ListCommand {
   @Option(names = "--mine", description = "Only those that you have claimed and not finished.")
   private boolean mine;
 
@@ -30,18 +30,19 @@ public final class DeliveriesCommand extends ListCommand {
   @Mixin private AreaOptions near;
 
   @Override
-  Answer list(GrapevineApi api, String limitText, String after) {
+  Answer list(Connection api, PageOptions page) {
     if (mine && restaurant != null) {
-      throw usage("--mine covers all restaurants: leave out --restaurant");
+      throw new UsageException("--mine covers all restaurants: leave out --restaurant");
     }
     Optional<Area> area = near.area();
     if (area.isEmpty()) {
-      return api.deliveries(mine, restaurant, limitText, after);
+      return api.send(
+          page.of(Requests.deliveries(mine).withOptionalParameter("restaurantId", restaurant)));
     }
     if (mine || restaurant != null) {
-      throw usage("--postcode does not go with --mine or --restaurant: leave one out");
+      throw new UsageException("--postcode does not go with --mine or --restaurant: leave one out");
     }
-    return api.deliveries(area.get(), limitText, after);
+    return area.get().offers(api, page.limit(), page.cursor());
   }
 
   @Override

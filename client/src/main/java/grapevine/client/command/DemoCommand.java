@@ -1,10 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.client.ClientMain;
-import grapevine.client.api.ExitCode;
 import grapevine.client.demo.Evening;
 import grapevine.client.demo.LaunchedStage;
 import grapevine.client.demo.StoryBroken;
+import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,32 +12,22 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine demo}: starts a cluster and plays a whole evening of orders on it. */
 @Command(
     name = "demo",
-    mixinStandardHelpOptions = true,
     description = {
       "Watch a customer, a kitchen and two couriers for an evening, while one of three replica"
           + " managers is killed and restarted.",
       "The demo starts a new cluster on this machine and removes it afterwards."
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine demo", "  grapevine demo --pace 0", "  grapevine demo --port 28080"})
-public final class DemoCommand implements Callable<Integer> {
+final class DemoCommand extends BaseCommand {
   private static final int PACE_MAX = 60_000;
   private static final int PORT_MAX = 65_000;
-
-  @ParentCommand private ClientMain client;
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--pace",
@@ -57,14 +46,15 @@ public final class DemoCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (paceMillis < 0 || paceMillis > PACE_MAX) {
-      throw usage("--pace must be from 0 to " + PACE_MAX);
+      throw new UsageException("--pace must be from 0 to " + PACE_MAX);
     }
     if (port < 1024 || port > PORT_MAX) {
-      throw usage("--port must be from 1024 to " + PORT_MAX);
+      throw new UsageException("--port must be from 1024 to " + PORT_MAX);
     }
-    String project = client.terminal().environment().get("GRAPEVINE_PROJECT");
+    String project = terminal().environment().get("GRAPEVINE_PROJECT");
     if (project == null) {
-      throw usage("start the demo with ./grapevine demo, which sets GRAPEVINE_PROJECT");
+      throw new UsageException(
+          "start the demo with ./grapevine demo, which sets GRAPEVINE_PROJECT");
     }
     Path folder = Files.createTempDirectory("grapevine-demo");
     LaunchedStage stage = new LaunchedStage(Path.of(project, "launch.sh"), folder, port);
@@ -74,7 +64,7 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private int play(LaunchedStage stage) {
-    Screen screen = client.terminal().screen();
+    Screen screen = screen();
     screen.line("Starting two front ends and three replica managers ...");
     try {
       stage.start();
@@ -97,9 +87,5 @@ public final class DemoCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

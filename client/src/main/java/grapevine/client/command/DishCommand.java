@@ -1,26 +1,23 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Dish;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.Screen;
 import grapevine.client.text.TimeAhead;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine dish}: lets owners edit the menu of their restaurant. */
 @Command(
     name = "dish",
-    mixinStandardHelpOptions = true,
     description = "Add and edit the dishes of your restaurant.",
     subcommands = {
       DishCommand.Add.class,
@@ -31,26 +28,21 @@ import picocli.CommandLine.Spec;
       DishImportCommand.class,
       DishExportCommand.class
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine dish add RESTAURANT Halwa --category Puddings --price-pence 390",
       "  grapevine dish edit RESTAURANT ITEM --price-pence 410",
       "  grapevine dish off RESTAURANT ITEM",
       "  grapevine dish import RESTAURANT menu.csv --dry-run"
     })
-public final class DishCommand implements Runnable {
-  @Spec private CommandSpec spec;
+final class DishCommand extends BaseCommand {
 
   @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "choose add, edit, on, off, list, import or export");
+  public Integer call() {
+    throw new UsageException("choose add, edit, on, off, list, import or export");
   }
 
   /** The options that describe a dish, for add and edit. */
   static final class Details {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
 
     @Option(names = "--description", paramLabel = "TEXT", description = "What is in it.")
     private String description;
@@ -94,40 +86,37 @@ public final class DishCommand implements Runnable {
         description = "The customer can add it; repeatable. Replaces all options, too.")
     private List<String> extras;
 
-    ObjectNode body(String name) {
+    /** A component that is null is not changed. */
+    private record Body(
+        String name,
+        String category,
+        Long pricePence,
+        List<String> diet,
+        List<String> allergens,
+        Boolean allergensStated,
+        String description,
+        List<DishOptionArgument.Option> options,
+        Boolean onMenu) {}
+
+    String json(String name, Boolean onMenu) {
       if (isWithoutAllergens && allergens != null) {
-        throw new ParameterException(
-            spec.commandLine(), "give --allergens or --no-allergens, not both");
+        throw new UsageException("give --allergens or --no-allergens, not both");
       }
-      ObjectNode body = JsonNodeFactory.instance.objectNode();
-      if (name != null) {
-        body.put("name", name);
-      }
-      if (category != null) {
-        body.put("category", category);
-      }
-      if (pricePence != null) {
-        body.put("pricePence", pricePence);
-      }
-      put(body, "diet", diet);
-      put(body, "allergens", isWithoutAllergens ? List.of() : allergens);
-      if (isWithoutAllergens) {
-        body.put("allergensStated", true);
-      }
-      if (description != null) {
-        body.put("description", description);
-      }
-      if (options != null || extras != null) {
-        body.set("options", new DishOptionArgument(spec).parse(options, extras));
-      }
-      return body;
+      return Codec.write(
+          new Body(
+              name,
+              category,
+              pricePence,
+              words(diet),
+              isWithoutAllergens ? List.of() : words(allergens),
+              isWithoutAllergens ? true : null,
+              description,
+              options == null && extras == null ? null : DishOptionArgument.parse(options, extras),
+              onMenu));
     }
 
-    private static void put(ObjectNode body, String field, List<String> words) {
-      if (words != null) {
-        ArrayNode array = body.putArray(field);
-        words.stream().filter(word -> !word.equals("none")).forEach(array::add);
-      }
+    private static List<String> words(List<String> given) {
+      return given == null ? null : given.stream().filter(word -> !word.equals("none")).toList();
     }
   }
 
@@ -147,7 +136,7 @@ public final class DishCommand implements Runnable {
 
     @Override
     final List<String> show(Screen screen, Answer answer) {
-      return KitchenText.dish(screen, answer.json());
+      return KitchenText.dish(screen, answer.as(Dish.class));
     }
   }
 
@@ -155,7 +144,6 @@ public final class DishCommand implements Runnable {
   @Command(
       name = "add",
       description = "Add a dish to the menu.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  grapevine dish add RESTAURANT Halwa --category Puddings --price-pence 390 \\",
         "    --diet vegetarian --allergens milk,nuts",
@@ -176,13 +164,14 @@ public final class DishCommand implements Runnable {
     @Mixin private Details details;
 
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return api.kitchen().addDish(restaurant.id(), details.body(name), key);
+    Request request() {
+      return Request.post("/v1/restaurants/{id}/menu/items", restaurant.id())
+          .withJson(details.json(name, null));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return KitchenText.dish(screen, answer.json());
+      return KitchenText.dish(screen, answer.as(Dish.class));
     }
   }
 
@@ -190,7 +179,6 @@ public final class DishCommand implements Runnable {
   @Command(
       name = "edit",
       description = "Change a dish; options that you leave out keep their value.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  grapevine dish edit RESTAURANT ITEM --price-pence 410",
         "  grapevine dish edit RESTAURANT ITEM --off-menu",
@@ -211,21 +199,21 @@ public final class DishCommand implements Runnable {
     @Override
     void check() {
       if (onMenu && offMenu) {
-        throw usage("give --on-menu or --off-menu, not both");
+        throw new UsageException("give --on-menu or --off-menu, not both");
       }
-      if (body().isEmpty()) {
-        throw usage("nothing to change: give an option such as --price-pence 410");
+      if (json().equals("{}")) {
+        throw new UsageException("nothing to change: give an option such as --price-pence 410");
       }
     }
 
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return api.kitchen().editDish(restaurant(), item(), body(), key);
+    Request request() {
+      return Request.put("/v1/restaurants/{id}/menu/items/{dish}", restaurant(), item())
+          .withJson(json());
     }
 
-    private ObjectNode body() {
-      ObjectNode body = details.body(name);
-      return onMenu || offMenu ? body.put("onMenu", onMenu) : body;
+    private String json() {
+      return details.json(name, (onMenu || offMenu) ? onMenu : null);
     }
   }
 
@@ -233,12 +221,11 @@ public final class DishCommand implements Runnable {
   @Command(
       name = "on",
       description = "Mark a dish as in stock.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine dish on RESTAURANT ITEM")
   static final class On extends OfDish {
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return api.kitchen().switchDish(restaurant(), item(), true, key);
+    Request request() {
+      return Requests.availability(restaurant(), item(), true, null);
     }
   }
 
@@ -246,7 +233,6 @@ public final class DishCommand implements Runnable {
   @Command(
       name = "off",
       description = "Mark a dish as out of stock.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  grapevine dish off RESTAURANT ITEM",
         "  grapevine dish off RESTAURANT ITEM --until tomorrow"
@@ -259,10 +245,9 @@ public final class DishCommand implements Runnable {
     private String until;
 
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return until == null
-          ? api.kitchen().switchDish(restaurant(), item(), false, key)
-          : api.kitchen().switchDishOff(restaurant(), item(), TimeAhead.untilWord(until), key);
+    Request request() {
+      return Requests.availability(
+          restaurant(), item(), false, until == null ? null : TimeAhead.untilWord(until));
     }
   }
 
@@ -270,19 +255,18 @@ public final class DishCommand implements Runnable {
   @Command(
       name = "list",
       description = "List all dishes, including those that are off the menu.",
-      footerHeading = "%nExamples:%n",
       footer = {"  grapevine dish list RESTAURANT", "  grapevine dish list RESTAURANT --json"})
-  static final class ListAll extends ApiCommand {
+  static final class ListAll extends RequestCommand {
     @Mixin private RestaurantArgument restaurant;
 
     @Override
-    Answer ask(GrapevineApi api) {
-      return api.kitchen().dishes(restaurant.id());
+    Answer ask(Connection api) {
+      return api.send(Requests.dishes(restaurant.id()));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return KitchenText.dishes(screen, answer.json());
+      return KitchenText.dishes(screen, answer);
     }
   }
 }

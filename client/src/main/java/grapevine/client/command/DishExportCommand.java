@@ -1,10 +1,11 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
 import grapevine.client.text.Screen;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,14 +20,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     description = "Write the menu to a file, or to standard output.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine dish export RESTAURANT menu.xlsx",
       "  grapevine dish export RESTAURANT --format json",
       "",
       "You can edit the file and bring it back with: grapevine dish import"
     })
-final class DishExportCommand extends ApiCommand {
+final class DishExportCommand extends RequestCommand {
   private static final List<String> FORMATS = List.of("csv", "json", "xlsx");
 
   @Mixin private RestaurantArgument restaurant;
@@ -43,24 +43,30 @@ final class DishExportCommand extends ApiCommand {
   @Option(names = "--force", description = "Replace FILE if it exists.")
   private boolean isForced;
 
+  private byte[] menu;
+
   @Override
-  Answer ask(GrapevineApi api) {
+  Answer ask(Connection api) {
     if (isJson() && format != null && !format.equals("json")) {
-      throw usage("--json prints JSON: leave it out, or give --format json");
+      throw new UsageException("--json prints JSON: leave it out, or give --format json");
     }
     if (file != null && !isForced && Files.exists(file)) {
-      throw usage(file + " already exists: choose another FILE, or replace it with --force");
+      throw new UsageException(
+          file + " already exists: choose another FILE, or replace it with --force");
     }
-    Answer answer = api.kitchen().exportMenu(restaurant.id(), usedFormat());
+    menu =
+        api.download(
+            Request.get("/v1/restaurants/{id}/menu/export", restaurant.id())
+                .withParameter("format", usedFormat()));
     if (file != null) {
-      save(answer);
+      save();
     }
-    return answer;
+    return new Answer(new String(menu, StandardCharsets.UTF_8), false);
   }
 
   private String usedFormat() {
     if (format != null && !FORMATS.contains(format)) {
-      throw usage("--format must be csv, json or xlsx");
+      throw new UsageException("--format must be csv, json or xlsx");
     }
     if (format != null || isJson()) {
       return format == null ? "json" : format;
@@ -69,16 +75,16 @@ final class DishExportCommand extends ApiCommand {
     return FORMATS.stream().filter(each -> name.endsWith("." + each)).findFirst().orElse("csv");
   }
 
-  private void save(Answer answer) {
+  private void save() {
     try {
       Files.write(
           file,
-          answer.body().toByteArray(),
+          menu,
           StandardOpenOption.WRITE,
           isForced ? StandardOpenOption.CREATE : StandardOpenOption.CREATE_NEW,
           StandardOpenOption.TRUNCATE_EXISTING);
     } catch (IOException e) {
-      throw usage("cannot write " + file + ": " + e.getMessage());
+      throw new UsageException("cannot write " + file + ": " + e.getMessage());
     }
   }
 
@@ -87,11 +93,7 @@ final class DishExportCommand extends ApiCommand {
     if (file != null) {
       return List.of(screen.good("Wrote the menu to " + file + "."));
     }
-    try {
-      answer.body().write(screen.out());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    screen.out().writeBytes(menu);
     screen.out().flush();
     return List.of();
   }

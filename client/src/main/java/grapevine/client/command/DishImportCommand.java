@@ -1,9 +1,10 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
 import grapevine.client.text.MenuFileText;
 import grapevine.client.text.Screen;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = "Add and change dishes as a file says: a table, or an export of your till.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine dish import RESTAURANT menu.csv --dry-run",
       "  grapevine dish import RESTAURANT menu.xlsx --prices pounds",
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
       "--dry-run changes nothing and shows how the file is understood. If a file",
       "cannot be understood, nothing is changed and the exit code is 4."
     })
-final class DishImportCommand extends ApiCommand {
+final class DishImportCommand extends RequestCommand {
   @Mixin private RestaurantArgument restaurant;
 
   @Parameters(index = "1", paramLabel = "FILE", description = "CSV, Excel, JSON or a web page.")
@@ -62,40 +62,49 @@ final class DishImportCommand extends ApiCommand {
   @Mixin private KeyOption key;
 
   @Override
-  Answer ask(GrapevineApi api) {
+  Answer ask(Connection api) {
     if (prices != null && !prices.matches("pounds|pence")) {
-      throw usage("--prices must be pounds or pence");
+      throw new UsageException("--prices must be pounds or pence");
     }
     if (!columns.stream()
         .allMatch(
             column ->
                 column.matches(
                     "(?i)(name|price|heading|description|size|diet|allergens|available) *=.+"))) {
-      throw usage("--column must be like name=B, price=Takeaway or diet=none");
+      throw new UsageException("--column must be like name=B, price=Takeaway or diet=none");
     }
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-      throw usage("cannot read the file " + file);
+      throw new UsageException("cannot read the file " + file);
     }
-    String usedKey = isDryRun ? null : key.announce(this);
+    Request request =
+        Request.post("/v1/restaurants/{id}/menu/import", restaurant.id()).withFile(file);
+    for (String column : columns) {
+      request = request.withParameter("column", column);
+    }
+    request =
+        isDryRun
+            ? request.withParameter("dryRun", "true").withoutKey()
+            : request.withKey(key.announce(this));
     try {
-      return api.kitchen()
-          .importMenu(restaurant.id(), file, prices, isWhole, usedKey, sheet, columns);
-    } catch (RequestFailed e) {
-      throw MenuFileText.whatToDo(e.problem())
-          .map(detail -> new RequestFailed(e.problem().withDetail(detail), e.idempotencyKey()))
-          .orElse(e);
+      return api.send(
+          request
+              .withOptionalParameter("prices", prices)
+              .withOptionalParameter("replace", isWhole ? true : null)
+              .withOptionalParameter("sheet", sheet));
+    } catch (GrapevineException e) {
+      throw MenuFileText.whatToDo(e).map(e::withDetail).orElse(e);
     }
   }
 
   @Override
   ExitCode exitCode(Answer answer) {
-    return answer.json().has("refused") ? ExitCode.REFUSED : ExitCode.DONE;
+    return MenuFileText.isRefused(answer) ? ExitCode.REFUSED : ExitCode.DONE;
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
     return isDryRun
-        ? MenuFileText.understood(screen, answer.json())
-        : MenuFileText.imported(screen, answer.json());
+        ? MenuFileText.understood(screen, answer)
+        : MenuFileText.imported(screen, answer);
   }
 }

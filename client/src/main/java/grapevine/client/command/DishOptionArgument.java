@@ -1,21 +1,18 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.ordering.restaurants.DishDetails;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
+import java.util.stream.Stream;
 
 /**
  * Parses the choices of a dish as cooks write them: {@code Size: Small, Large +1.50} and {@code
  * Cheese +0.80 (milk)}. Without brackets, nothing is stated about a choice.
  */
-record DishOptionArgument(CommandSpec command) {
+final class DishOptionArgument {
   private static final String NONE = "none";
 
   /** A price without its pence could be meant in pence, so it is not accepted. */
@@ -29,63 +26,70 @@ record DishOptionArgument(CommandSpec command) {
   /** Commas between brackets separate allergens, not choices. */
   private static final Pattern BETWEEN_CHOICES = Pattern.compile(",(?![^(]*\\))");
 
+  /** A component that is null is not sent. */
+  record Option(String name, int min, Integer max, List<Choice> choices) {}
+
+  record Choice(String name, Long pricePence, List<String> diet, List<String> allergens) {}
+
+  private DishOptionArgument() {}
+
   /**
    * Returns all options of a dish.
    *
    * @param options each with a name and its choices, of which one has to be made; may be null
    * @param extras single choices, of which any number can be made; may be null
    */
-  ArrayNode parse(List<String> options, List<String> extras) {
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
+  static List<Option> parse(List<String> options, List<String> extras) {
+    List<Option> all = new ArrayList<>();
     if (options != null && !options.equals(List.of(NONE))) {
-      options.forEach(text -> addOption(all, text));
+      options.forEach(text -> all.add(option(text)));
     }
     if (extras != null && !extras.equals(List.of(NONE))) {
-      ArrayNode choices = all.addObject().put("name", "Extras").put("min", 0).putArray("choices");
-      extras.forEach(text -> addChoice(choices, "--extra", text, text));
+      all.add(
+          new Option(
+              "Extras",
+              0,
+              null,
+              extras.stream().map(text -> choice("--extra", text, text)).toList()));
     }
     return all;
   }
 
-  private void addOption(ArrayNode all, String text) {
+  private static Option option(String text) {
     int colon = text.indexOf(':');
     String name = text.substring(0, Math.max(0, colon)).strip();
     if (name.isEmpty()) {
       throw unclear("--option", text);
     }
-    ArrayNode choices =
-        all.addObject().put("name", name).put("min", 1).put("max", 1).putArray("choices");
-    for (String choice : BETWEEN_CHOICES.split(text.substring(colon + 1), -1)) {
-      addChoice(choices, "--option", choice, text);
-    }
+    Stream<String> choices = Stream.of(BETWEEN_CHOICES.split(text.substring(colon + 1), -1));
+    return new Option(name, 1, 1, choices.map(each -> choice("--option", each, text)).toList());
   }
 
-  private void addChoice(ArrayNode choices, String option, String text, String whole) {
+  private static Choice choice(String option, String text, String whole) {
     Matcher choice = CHOICE.matcher(text.strip());
     if (!choice.matches() || ENDS_WITH_PRICE.matcher(choice.group("name")).matches()) {
       throw unclear(option, whole);
     }
-    ObjectNode added = choices.addObject().put("name", choice.group("name").strip());
-    if (choice.group("pounds") != null) {
-      added.put("pricePence", Long.parseLong(choice.group("pounds").replace(".", "")));
-    }
-    if (choice.group("words") != null) {
-      addWords(added, choice.group("words"));
-    }
+    String pounds = choice.group("pounds");
+    List<String> words = choice.group("words") == null ? List.of() : words(choice.group("words"));
+    List<String> diet = words.stream().filter(DishDetails.DIETS::contains).toList();
+    List<String> allergens = words.stream().filter(DishDetails.ALLERGENS::contains).toList();
+    return new Choice(
+        choice.group("name").strip(),
+        pounds == null ? null : Long.valueOf(pounds.replace(".", "")),
+        diet.isEmpty() ? null : diet,
+        allergens.isEmpty() && !words.contains(NONE) ? null : allergens);
   }
 
-  private void addWords(ObjectNode choice, String words) {
-    for (String typed : words.split(",", -1)) {
+  private static List<String> words(String inBrackets) {
+    List<String> words = new ArrayList<>();
+    for (String typed : inBrackets.split(",", -1)) {
       String word = typed.strip().toLowerCase(Locale.ROOT);
-      if (DishDetails.DIETS.contains(word)) {
-        choice.withArray("diet").add(word);
-      } else if (DishDetails.ALLERGENS.contains(word)) {
-        choice.withArray("allergens").add(word);
-      } else if (word.equals(NONE)) {
-        choice.withArray("allergens");
-      } else {
-        throw new ParameterException(
-            command.commandLine(),
+      words.add(word);
+      if (!DishDetails.DIETS.contains(word)
+          && !DishDetails.ALLERGENS.contains(word)
+          && !word.equals(NONE)) {
+        throw new UsageException(
             "'%s' is neither a diet (%s) nor an allergen (%s, or none)"
                 .formatted(
                     typed.strip(),
@@ -93,13 +97,13 @@ record DishOptionArgument(CommandSpec command) {
                     String.join(", ", DishDetails.ALLERGENS)));
       }
     }
+    return words;
   }
 
-  private ParameterException unclear(String option, String text) {
+  private static UsageException unclear(String option, String text) {
     String example =
         option.equals("--extra") ? "\"Cheese +0.80 (milk)\"" : "\"Size: Small, Large +1.50\"";
-    return new ParameterException(
-        command.commandLine(),
+    return new UsageException(
         "%s '%s' is not clear: write it like %s".formatted(option, text, example));
   }
 }

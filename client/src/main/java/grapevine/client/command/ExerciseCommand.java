@@ -1,9 +1,12 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Cluster;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
+import grapevine.client.request.Requests;
 import grapevine.client.text.ExerciseText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -18,14 +21,13 @@ import picocli.CommandLine.Parameters;
       "Check an exercise of course/README.md on a running cluster.",
       "Exercise 4 registers a name if it can."
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine exercise 1 o-7k3q",
       "  grapevine exercise 2",
       "",
       "Exit codes: 0 solved; 1 not yet."
     })
-public final class ExerciseCommand extends ApiCommand {
+final class ExerciseCommand extends RequestCommand {
   private static final String NO_MAJORITY = "NO_MAJORITY";
 
   @Parameters(index = "0", paramLabel = "NUMBER", description = "1, 2, 4 or 5.")
@@ -39,36 +41,38 @@ public final class ExerciseCommand extends ApiCommand {
   private String order;
 
   @Override
-  Answer ask(GrapevineApi api) {
+  Answer ask(Connection api) {
     if ((number == 1) != (order != null)) {
-      throw usage("exercise 1 needs an order's id, and only that one");
+      throw new UsageException("exercise 1 needs an order's id, and only that one");
     }
     return switch (number) {
-      case 1 -> api.placesOf(order);
-      case 2, 5 -> api.cluster();
+      case 1 -> api.send(Request.get("/v1/cluster/orders/{id}", order));
+      case 2, 5 -> api.send(Request.get("/v1/cluster"));
       case 4 -> decide(api);
-      default -> throw usage("NUMBER must be 1, 2, 4 or 5; the others have commands of their own");
+      default ->
+          throw new UsageException(
+              "NUMBER must be 1, 2, 4 or 5; the others have commands of their own");
     };
   }
 
-  private static Answer decide(GrapevineApi api) {
-    String key = UUID.randomUUID().toString();
+  private static Answer decide(Connection api) {
+    String name = "Exercise " + UUID.randomUUID().toString().substring(0, 8);
     try {
-      return api.registerName("ACCOUNT", "Exercise " + key.substring(0, 8), key);
-    } catch (RequestFailed refused) {
-      if (!refused.problem().code().equals(NO_MAJORITY)) {
+      return api.send(Requests.registerName("ACCOUNT", name));
+    } catch (GrapevineException refused) {
+      if (!refused.code().equals(NO_MAJORITY)) {
         throw refused;
       }
-      return api.testOrder(UUID.randomUUID().toString());
+      return api.send(Request.post("/v1/cluster/test-orders")); // no kitchen sees it
     }
   }
 
   private ExerciseText judge(Answer answer) {
     return switch (number) {
-      case 1 -> ExerciseText.survives(answer.json());
-      case 2 -> ExerciseText.differs(answer.json());
-      case 4 -> ExerciseText.decidesAlone(answer.json());
-      default -> ExerciseText.keeps(answer.json());
+      case 1 -> ExerciseText.survives(answer);
+      case 2 -> ExerciseText.differs(answer.as(Cluster.class));
+      case 4 -> ExerciseText.decidesAlone(answer);
+      default -> ExerciseText.keeps(answer.as(Cluster.class));
     };
   }
 

@@ -1,35 +1,30 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Restaurant;
+import grapevine.client.request.Connection;
 import grapevine.client.text.RestaurantsText;
 import grapevine.client.text.Screen;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine favourite}: keeps a customer's list of favourite restaurants. */
 @Command(
     name = "favourite",
-    mixinStandardHelpOptions = true,
     description = "Keep a list of your favourite restaurants.",
     subcommands = {
       FavouriteCommand.Add.class,
       FavouriteCommand.Remove.class,
       FavouriteCommand.ListAll.class
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine favourite add RESTAURANT", "  grapevine favourite list"})
-public final class FavouriteCommand implements Runnable {
-  @Spec private CommandSpec spec;
+final class FavouriteCommand extends BaseCommand {
 
   @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "choose add, remove or list");
+  public Integer call() {
+    throw new UsageException("choose add, remove or list");
   }
 
   abstract static class OfRestaurant extends WriteCommand {
@@ -41,7 +36,8 @@ public final class FavouriteCommand implements Runnable {
 
     @Override
     final List<String> show(Screen screen, Answer answer) {
-      boolean isOn = answer.json().path("favourite").asBoolean();
+      record Favourite(boolean favourite) {}
+      boolean isOn = answer.as(Favourite.class).favourite();
       return List.of(screen.good(isOn ? "Added to favourites." : "Removed from favourites."));
     }
   }
@@ -50,12 +46,11 @@ public final class FavouriteCommand implements Runnable {
   @Command(
       name = "add",
       description = "Add a restaurant to your favourites.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine favourite add RESTAURANT")
   static final class Add extends OfRestaurant {
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return api.favourites().add(restaurant(), key);
+    Request request() {
+      return Request.put("/v1/favourites/{id}", restaurant());
     }
   }
 
@@ -63,12 +58,11 @@ public final class FavouriteCommand implements Runnable {
   @Command(
       name = "remove",
       description = "Remove a restaurant from your favourites.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine favourite remove RESTAURANT")
   static final class Remove extends OfRestaurant {
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return api.favourites().remove(restaurant(), key);
+    Request request() {
+      return Request.delete("/v1/favourites/{id}", restaurant());
     }
   }
 
@@ -76,17 +70,16 @@ public final class FavouriteCommand implements Runnable {
   @Command(
       name = "list",
       description = "List your favourites, newest first.",
-      footerHeading = "%nExamples:%n",
       footer = {"  grapevine favourite list", "  grapevine favourite list --json"})
-  static final class ListAll extends ApiCommand {
+  static final class ListAll extends RequestCommand {
     @Override
-    Answer ask(GrapevineApi api) {
-      return api.favourites().list();
+    Answer ask(Connection api) {
+      return api.send(Request.get("/v1/favourites"));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      JsonNode items = answer.json().path("items");
+      List<Restaurant> items = answer.asPageOf(Restaurant.class).items();
       return items.isEmpty()
           ? List.of("No favourites yet. Add one with: grapevine favourite add RESTAURANT")
           : RestaurantsText.lines(screen, items, true);

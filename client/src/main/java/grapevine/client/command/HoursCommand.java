@@ -1,19 +1,18 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.Answer;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Codec;
 import grapevine.client.text.AffectedText;
 import grapevine.client.text.KitchenText;
+import grapevine.client.text.KitchenText.Hours;
 import grapevine.client.text.Screen;
 import grapevine.ordering.text.TypedHours;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -29,7 +28,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "hours",
     description = "Show or set your restaurant's opening hours, for the whole week at once.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine hours RESTAURANT",
       "  grapevine hours RESTAURANT tue-thu=12:00-14:30,17:00-22:00 fri-sat=17:00-01:30",
@@ -39,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "The restaurant is closed on days you leave out. Hours may go past midnight.",
       "--date \"2026-12-26 usual\" removes the hours of that date."
     })
-public final class HoursCommand extends SettingCommand {
+final class HoursCommand extends SettingCommand {
   private static final Pattern DATE = Pattern.compile("([0-9]{4}-[0-9]{2}-[0-9]{2}) +(.+)");
 
   @Parameters(
@@ -66,30 +64,25 @@ public final class HoursCommand extends SettingCommand {
   }
 
   @Override
-  Optional<JsonNode> body(Supplier<JsonNode> now) {
+  Optional<String> body(Supplier<Answer> now) {
     if (days == null && dates == null && lastOrders == null) {
       return Optional.empty();
     }
-    Map<String, ArrayNode> given = dates();
-    ObjectNode week = week();
+    var given = dates();
+    var week = week();
     // The week and the dates are each replaced as a whole, so what is kept has to be sent, too.
-    JsonNode kept = days != null && dates == null ? MissingNode.getInstance() : now.get();
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.set("hours", days == null ? kept.path("hours") : week);
+    Hours kept = days != null && dates == null ? null : now.get().as(Hours.class);
+    Map<String, List<List<String>>> all = null;
     if (dates != null) {
-      Map<String, JsonNode> all = new TreeMap<>(); // in order, so that a repetition is the same
-      kept.path("dates").properties().forEach(date -> all.put(date.getKey(), date.getValue()));
-      given.forEach((date, spans) -> all.compute(date, (same, before) -> spans));
-      body.putObject("dates").setAll(all);
+      all = new TreeMap<>(kept.dates()); // in order, so that a repetition is the same
+      all.putAll(given);
+      all.values().removeIf(Objects::isNull);
     }
-    if (lastOrders != null) {
-      body.put("lastOrdersMinutes", lastOrders);
-    }
-    return Optional.of(body);
+    return Optional.of(Codec.write(new Hours(days == null ? kept.hours() : week, all, lastOrders)));
   }
 
-  private ObjectNode week() {
-    ObjectNode hours = JsonNodeFactory.instance.objectNode();
+  private Map<String, List<List<String>>> week() {
+    Map<String, List<List<String>>> hours = new LinkedHashMap<>();
     Set<Integer> given = new HashSet<>();
     for (String text : days == null ? List.<String>of() : days) {
       int equals = text.indexOf('=');
@@ -102,43 +95,45 @@ public final class HoursCommand extends SettingCommand {
   }
 
   /** The dates that were given. Null stands for a date with the usual hours of its weekday. */
-  private Map<String, ArrayNode> dates() {
-    Map<String, ArrayNode> all = new HashMap<>();
+  private Map<String, List<List<String>>> dates() {
+    Map<String, List<List<String>>> all = new HashMap<>();
     for (String text : dates == null ? List.<String>of() : dates) {
       Matcher date = DATE.matcher(text.strip());
       if (!date.matches() || all.containsKey(date.group(1))) {
-        throw usage(
+        throw new UsageException(
             "give dates like \"2026-12-25 closed\" or \"2026-12-26 12:00-16:00\", each once");
       }
-      ArrayNode spans = JsonNodeFactory.instance.arrayNode();
-      if (!date.group(2).matches("closed|usual")) {
-        putSpans(spans, date.group(2));
-      }
+      List<List<String>> spans =
+          date.group(2).matches("closed|usual") ? List.of() : spans(date.group(2));
       all.put(date.group(1), date.group(2).equals("usual") ? null : spans);
     }
     return all;
   }
 
-  private void put(ObjectNode hours, Set<Integer> given, String typedDays, String typedSpans) {
+  private void put(
+      Map<String, List<List<String>>> hours,
+      Set<Integer> given,
+      String typedDays,
+      String typedSpans) {
     SortedSet<Integer> which;
     try {
       which = TypedHours.days(typedDays);
     } catch (IllegalArgumentException e) {
-      throw usage(e.getMessage());
+      throw new UsageException(e.getMessage());
     }
     if (which.stream().anyMatch(day -> !given.add(day))) {
       throw wrong();
     }
     for (String name : names(which)) {
-      putSpans(hours.putArray(name), typedSpans);
+      hours.put(name, spans(typedSpans));
     }
   }
 
-  private void putSpans(ArrayNode written, String typed) {
+  private static List<List<String>> spans(String typed) {
     try {
-      TypedHours.spans(typed).forEach(span -> written.addArray().add(span.get(0)).add(span.get(1)));
+      return TypedHours.spans(typed);
     } catch (IllegalArgumentException e) {
-      throw usage(e.getMessage());
+      throw new UsageException(e.getMessage());
     }
   }
 
@@ -153,11 +148,12 @@ public final class HoursCommand extends SettingCommand {
   }
 
   private RuntimeException wrong() {
-    return usage("give hours like mon-thu=12:00-14:30,17:00-22:00, and each day only once");
+    return new UsageException(
+        "give hours like mon-thu=12:00-14:30,17:00-22:00, and each day only once");
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return AffectedText.below(KitchenText.hours(answer.json()), screen, answer.json());
+    return AffectedText.below(KitchenText.hours(answer.as(Hours.class)), screen, answer);
   }
 }

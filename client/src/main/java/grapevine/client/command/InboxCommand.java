@@ -1,7 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -10,14 +12,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "inbox",
     description = "List your restaurant's orders, newest first.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine inbox RESTAURANT",
       "  grapevine inbox RESTAURANT --all --limit 50",
       "  grapevine inbox RESTAURANT --later",
       "  grapevine inbox RESTAURANT --find \"KD 471\""
     })
-public final class InboxCommand extends ListCommand {
+final class InboxCommand extends ListCommand {
   @Mixin private RestaurantArgument restaurant;
 
   @Option(names = "--all", description = "Include finished orders.")
@@ -33,15 +34,16 @@ public final class InboxCommand extends ListCommand {
   private String find;
 
   @Override
-  Answer list(GrapevineApi api, String limitText, String after) {
+  Answer list(Connection api, PageOptions page) {
     if (find != null) {
-      return api.kitchen().findOrders(restaurant.id(), find, after);
+      Request search = Request.get("/v1/restaurants/{id}/orders/search", restaurant.id());
+      return api.send(Requests.page(search.withParameter("q", find), null, page.cursor()));
     }
     if (all && later) {
-      throw usage("give --all or --later, not both");
+      throw new UsageException("give --all or --later, not both");
     }
     String status = later ? "later" : "open";
-    return api.inbox(restaurant.id(), all ? "all" : status, limitText, after);
+    return api.send(page.of(Requests.inbox(restaurant.id(), all ? "all" : status)));
   }
 
   @Override

@@ -1,25 +1,19 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import grapevine.client.json.Codec;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.Invitation;
 import grapevine.common.tls.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine cluster invite}: makes the code by which one process gets a key of its own. */
 @Command(
     name = "invite",
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
       "Print a code that lets one new process into the cluster.",
@@ -28,9 +22,7 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExample:%n",
     footer = "  grapevine cluster invite fe3 --cluster-key data/cluster.key")
-final class InviteCommand implements Callable<Integer> {
-  @ParentCommand private ClusterCommand cluster;
-  @Spec private CommandSpec spec;
+final class InviteCommand extends BaseCommand {
 
   @Parameters(paramLabel = "NAME", description = "The name of the new process.")
   private String name;
@@ -58,10 +50,11 @@ final class InviteCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,31}")) {
-      throw wrong("a name has 1 to 32 letters, digits, '-' and '_'");
+      throw new UsageException("a name has 1 to 32 letters, digits, '-' and '_'");
     }
     if (minutes < 1 || minutes > Invitation.LIFETIME_MAX.toMinutes()) {
-      throw wrong("--minutes must be from 1 to " + Invitation.LIFETIME_MAX.toMinutes());
+      throw new UsageException(
+          "--minutes must be from 1 to " + Invitation.LIFETIME_MAX.toMinutes());
     }
     ProcessIdentity process =
         isReplicaManager ? ProcessIdentity.replicaManager(name) : ProcessIdentity.frontEnd(name);
@@ -72,15 +65,11 @@ final class InviteCommand implements Callable<Integer> {
               process,
               Duration.ofMinutes(minutes),
               System.currentTimeMillis());
-      String document = JsonNodeFactory.instance.objectNode().put("code", code).toString();
-      cluster.terminal().screen().line(json ? document : code);
+      String document = Codec.write("code", code);
+      screen().line(json ? document : code);
       return 0;
     } catch (IOException | IllegalArgumentException e) {
-      throw wrong("cannot use " + clusterKey + ": " + e.getMessage());
+      throw new UsageException("cannot use " + clusterKey + ": " + e.getMessage());
     }
-  }
-
-  private ParameterException wrong(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -4,8 +4,6 @@ import grapevine.ordering.orders.BasketLine;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
 
 /**
  * Parses {@code ID[:QTY[:CHOICE,...]]}. The quantity is the first part that is all digits, so an id
@@ -17,11 +15,10 @@ final class ItemArgument {
 
   private ItemArgument() {}
 
-  static BasketLine parse(String text, CommandLine command) {
+  static BasketLine parse(String text) {
     Matcher form = FORM.matcher(text);
     if (text.isBlank() || text.startsWith(":") || text.endsWith(":") || !form.matches()) {
-      throw new ParameterException(
-          command, "--item '" + text + "' must look like ID[:QTY[:CHOICE,CHOICE...]]");
+      throw new UsageException("--item '" + text + "' must look like ID[:QTY[:CHOICE,CHOICE...]]");
     }
     String quantity = form.group("quantity");
     String choices = form.group("choices");

@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.api.internal.RequestFailed;
+import grapevine.api.GrapevineException;
+import grapevine.client.json.Answer;
 import grapevine.client.text.Screen;
 import java.util.List;
 import java.util.function.Function;
@@ -22,14 +22,14 @@ final class JsonOption {
     try {
       Answer answer = ask.get();
       if (json) {
-        screen.line(answer.text());
+        screen.line(answer.json());
       } else {
         show.apply(answer).forEach(screen::line);
       }
       return answer;
-    } catch (RequestFailed e) {
+    } catch (GrapevineException e) {
       if (json) {
-        screen.line(e.problem().document());
+        screen.line(e.json());
       }
       throw e;
     }

@@ -13,17 +13,21 @@ final class KeyOption {
       description = "Key for repeating a command without doing it twice. Default: random.")
   private String key;
 
+  boolean isGiven() {
+    return key != null;
+  }
+
   /** Returns the key to use, and prints it before the request is sent: the answer may be lost. */
-  String announce(ApiCommand command) {
-    String used = key == null ? UUID.randomUUID().toString() : checked(command);
+  String announce(BaseCommand command) {
+    String used = key == null ? UUID.randomUUID().toString() : checked();
     command.screen().notice("To repeat this safely, add --key=" + used);
     return used;
   }
 
-  private String checked(ApiCommand command) {
+  private String checked() {
     boolean printable = key.chars().allMatch(c -> c > ' ' && c < 0x7f);
     if (key.isEmpty() || key.length() > CHARS_MAX || !printable) {
-      throw command.usage("--key must be 1 to " + CHARS_MAX + " printable ASCII characters");
+      throw new UsageException("--key must be 1 to " + CHARS_MAX + " printable ASCII characters");
     }
     return key;
   }

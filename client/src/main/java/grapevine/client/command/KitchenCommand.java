@@ -1,10 +1,10 @@
 package grapevine.client.command;
 
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.GrapevineApi;
 import grapevine.client.desk.KitchenDesk;
 import grapevine.client.desk.Printing;
 import grapevine.client.dialogue.Prompt;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import grapevine.client.ticket.Paper;
 import grapevine.client.ticket.PrinterPort;
@@ -20,7 +20,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "kitchen",
     description = "See your restaurant's orders as they arrive, and accept or reject them.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine kitchen RESTAURANT",
       "  grapevine kitchen dh1-3le-burger --session kitchen.json",
@@ -29,7 +28,7 @@ import picocli.CommandLine.Option;
       "",
       "Type ? for the list of commands, q to quit."
     })
-public final class KitchenCommand extends DialogueCommand {
+final class KitchenCommand extends DialogueCommand {
   @Mixin private RestaurantArgument restaurant;
 
   @Option(
@@ -46,10 +45,10 @@ public final class KitchenCommand extends DialogueCommand {
   private String paper;
 
   @Override
-  ExitCode talk(GrapevineApi api, Prompt prompt, Screen screen) {
+  ExitCode talk(Connection api, Prompt prompt, Screen screen) {
     if (printer == null) {
       if (paper != null) {
-        throw usage("--paper needs --print");
+        throw new UsageException("--paper needs --print");
       }
       return new KitchenDesk(api, prompt, screen, restaurant.id(), Optional.empty()).run();
     }
@@ -67,7 +66,7 @@ public final class KitchenCommand extends DialogueCommand {
     return switch (paper == null ? "80" : paper) {
       case "58", "58mm" -> Paper.MM_58;
       case "80", "80mm" -> Paper.MM_80;
-      default -> throw usage("--paper must be 58 or 80");
+      default -> throw new UsageException("--paper must be 58 or 80");
     };
   }
 
@@ -75,7 +74,7 @@ public final class KitchenCommand extends DialogueCommand {
     try {
       return PrinterPort.of(printer);
     } catch (IllegalArgumentException e) {
-      throw usage(e.getMessage());
+      throw new UsageException(e.getMessage());
     }
   }
 

@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
 import grapevine.client.text.AccountText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -13,21 +13,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "login",
     description = "Log in, until you log out or the session expires.",
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine login ann", "  grapevine login ann --password-file ann.txt"})
-public final class LoginCommand extends ApiCommand {
+final class LoginCommand extends RequestCommand {
   @Parameters(index = "0", paramLabel = "NAME", description = "The account's name.")
   private String name;
 
   @Mixin private PasswordOptions password;
 
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.accounts().logIn(name, password.read(this, false));
+  Answer ask(Connection api) {
+    return api.logIn(name, password.read(terminal(), false));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return AccountText.identity(screen, answer.json());
+    return AccountText.identity(screen, answer);
   }
 }

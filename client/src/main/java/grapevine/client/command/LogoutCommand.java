@@ -1,7 +1,7 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
 import grapevine.client.text.Screen;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -12,10 +12,10 @@ import picocli.CommandLine.Command;
     description = "Log out; you continue as the guest you were before.",
     footerHeading = "%nExample:%n",
     footer = {"  grapevine logout"})
-public final class LogoutCommand extends ApiCommand {
+final class LogoutCommand extends RequestCommand {
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.accounts().logOut();
+  Answer ask(Connection api) {
+    return api.logOut();
   }
 
   @Override

@@ -1,22 +1,20 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.ReplicaAdmin;
+import grapevine.client.admin.ReplicaAdmin;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Members;
+import grapevine.client.request.ExitCode;
 import grapevine.client.text.MembersText;
 import grapevine.client.text.ProvidersText;
 import grapevine.client.text.Screen;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** The subcommands of {@code grapevine cluster}, each of which calls one replica manager. */
 @Command(
-    mixinStandardHelpOptions = true,
     sortOptions = false,
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
@@ -27,8 +25,7 @@ import picocli.CommandLine.ParentCommand;
       "5:not possible now; the message says what to do first",
       "6:no answer, no majority, or not finished in time: try again"
     })
-abstract class MemberCommand implements Callable<Integer> {
-  @ParentCommand private ClusterCommand cluster;
+abstract class MemberCommand extends BaseCommand {
   @Mixin private ReplicaOptions replica;
 
   @Mixin private JsonOption json;
@@ -39,7 +36,7 @@ abstract class MemberCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() {
-    Screen screen = cluster.terminal().screen();
+    Screen screen = screen();
     json.print(screen, () -> ask(replica.admin(), replica), answer -> show(screen, answer));
     return ExitCode.DONE.number();
   }
@@ -51,7 +48,7 @@ abstract class MemberCommand implements Callable<Integer> {
       footerHeading = "%nExample:%n",
       footer =
           "  grapevine cluster members --url http://127.0.0.1:8180 --cluster-key data/cluster.key")
-  static final class Members extends MemberCommand {
+  static final class ListAll extends MemberCommand {
     @Override
     Answer ask(ReplicaAdmin admin, ReplicaOptions options) {
       return admin.members(options.url());
@@ -59,7 +56,7 @@ abstract class MemberCommand implements Callable<Integer> {
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return MembersText.lines(screen, answer.json());
+      return MembersText.lines(screen, answer.as(Members.class));
     }
   }
 
@@ -77,7 +74,7 @@ abstract class MemberCommand implements Callable<Integer> {
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return ProvidersText.lines(screen, answer.json());
+      return ProvidersText.lines(screen, answer);
     }
   }
 
@@ -96,6 +93,8 @@ abstract class MemberCommand implements Callable<Integer> {
         "    --cluster-key data/cluster.key"
       })
   static final class Retire extends MemberCommand {
+    private record Retired(long cut) {}
+
     @Parameters(paramLabel = "NAME", description = "The replica manager to remove.")
     private String name;
 
@@ -104,9 +103,7 @@ abstract class MemberCommand implements Callable<Integer> {
 
     @Override
     Answer ask(ReplicaAdmin admin, ReplicaOptions options) {
-      return isFrontEnd
-          ? admin.retireFrontEnd(options.url(), name)
-          : admin.retire(options.url(), name);
+      return admin.retire(options.url(), name, isFrontEnd);
     }
 
     @Override
@@ -116,7 +113,7 @@ abstract class MemberCommand implements Callable<Integer> {
       }
       return List.of(
           "Retired %s; the cluster keeps its records up to number %d"
-              .formatted(name, answer.json().path("cut").asLong()));
+              .formatted(name, answer.as(Retired.class).cut()));
     }
   }
 

@@ -1,7 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Menu;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.MenuText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -12,18 +14,17 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "menu",
     description = "Show a restaurant's menu, with the ids for ordering.",
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine menu RESTAURANT", "  grapevine menu RESTAURANT --json"})
-public final class MenuCommand extends ApiCommand {
+final class MenuCommand extends RequestCommand {
   @Mixin private RestaurantArgument restaurant;
 
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.menu(restaurant.id());
+  Answer ask(Connection api) {
+    return api.send(Requests.menu(restaurant.id()));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return MenuText.lines(screen, answer.json(), true);
+    return MenuText.lines(screen, answer.as(Menu.class), true);
   }
 }

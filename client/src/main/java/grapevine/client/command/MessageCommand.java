@@ -1,47 +1,44 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Message;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.Screen;
 import grapevine.client.text.TalkText;
 import java.util.List;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine message}: messages about an order, between accounts, or to a whole group. */
 @Command(
     name = "message",
-    mixinStandardHelpOptions = true,
     description = "Send and read messages.",
     subcommands = {
       MessageCommand.Send.class,
       MessageCommand.ListAll.class,
       MessageCommand.Read.class
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine message send --order ORDER \"No onions, please\"",
       "  grapevine message list --unread"
     })
-public final class MessageCommand implements Runnable {
-  @Spec private CommandSpec spec;
+final class MessageCommand extends BaseCommand {
 
   @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "choose send, list or read");
+  public Integer call() {
+    throw new UsageException("choose send, list or read");
   }
 
   /** {@code grapevine message send}. */
   @Command(
       name = "send",
       description = "Send a message.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  grapevine message send --order ORDER \"No onions, please\"",
         "  grapevine message send --to Bob \"Lunch?\" --json",
@@ -74,21 +71,21 @@ public final class MessageCommand implements Runnable {
     }
 
     @Override
-    Answer write(GrapevineApi api, String key) {
+    Request request() {
       if (receiver.order != null) {
-        return api.talk().sendToOrder(receiver.order, text, key);
+        return Requests.text(text, "/v1/orders/{id}/messages", receiver.order);
       }
       if (receiver.account != null) {
-        return api.talk().sendToAccount(receiver.account, text, key);
+        return Requests.message(receiver.account, text);
       }
       return receiver.couriers
-          ? api.talk().sendToCouriers(text, key)
-          : api.talk().sendToCustomers(receiver.restaurant, text, key);
+          ? Requests.text(text, "/v1/broadcasts")
+          : Requests.text(text, "/v1/restaurants/{id}/broadcasts", receiver.restaurant);
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return TalkText.message(screen, answer.json());
+      return TalkText.message(screen, answer.as(Message.class));
     }
   }
 
@@ -96,13 +93,12 @@ public final class MessageCommand implements Runnable {
   @Command(
       name = "list",
       description = "Show your latest messages in the order they were sent. * means unread.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  grapevine message list --unread",
         "  grapevine message list --order ORDER",
         "  grapevine message list --with Bob --json"
       })
-  static final class ListAll extends ApiCommand {
+  static final class ListAll extends RequestCommand {
     @ArgGroup private Asked asked = new Asked();
     @Mixin private PageOptions part;
 
@@ -119,15 +115,17 @@ public final class MessageCommand implements Runnable {
     }
 
     @Override
-    Answer ask(GrapevineApi api) {
-      return asked.order != null
-          ? api.talk().orderMessages(asked.order, part.page())
-          : api.talk().messages(asked.unread, asked.account, part.page());
+    Answer ask(Connection api) {
+      Request inbox =
+          Request.get("/v1/messages")
+              .withOptionalParameter("unread", asked.unread ? true : null)
+              .withOptionalParameter("with", asked.account);
+      return api.send(part.of(asked.order == null ? inbox : Requests.orderMessages(asked.order)));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return TalkText.messages(screen, answer.json());
+      return TalkText.messages(screen, answer.asPageOf(Message.class));
     }
   }
 
@@ -135,20 +133,20 @@ public final class MessageCommand implements Runnable {
   @Command(
       name = "read",
       description = "Mark messages as read.",
-      footerHeading = "%nExamples:%n",
       footer = {"  grapevine message read ID", "  grapevine message read ID ID --json"})
   static final class Read extends WriteCommand {
     @Parameters(arity = "1..100", paramLabel = "ID", description = "Ids from message list.")
     private List<String> ids;
 
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return api.talk().markRead(ids, key);
+    Request request() {
+      return Request.post("/v1/messages/read").withJson(Codec.write("ids", ids));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return List.of(screen.good("Read: " + answer.json().path("ids").size()));
+      record Marked(List<String> ids) {}
+      return List.of(screen.good("Read: " + answer.as(Marked.class).ids().size()));
     }
   }
 }

@@ -1,9 +1,9 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.Screen;
 import grapevine.client.text.TimeAhead;
@@ -15,26 +15,25 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The commands with which kitchens and couriers change an order's status, one for each change. */
-public final class MoveCommands {
+final class MoveCommands {
   private MoveCommands() {}
 
   /** Changes one order and prints it with its new status. */
   abstract static class Move extends WriteCommand {
     @Mixin private OrderArgument order;
 
-    /** Adds the command's options to the request body. */
-    void fill(ObjectNode body) {}
+    Requests.Move body() {
+      return Requests.Move.PLAIN;
+    }
 
     @Override
-    final Answer write(GrapevineApi api, String key) {
-      ObjectNode body = JsonNodeFactory.instance.objectNode();
-      fill(body);
-      return api.move(order.id(), word(), body, key);
+    final Request request() {
+      return Requests.move(order.id(), spec.name(), body());
     }
 
     @Override
     final List<String> show(Screen screen, Answer answer) {
-      return OrderText.lines(screen, answer.json());
+      return OrderText.lines(screen, answer.as(Order.class));
     }
   }
 
@@ -47,8 +46,8 @@ public final class MoveCommands {
     private String reason;
 
     @Override
-    final void fill(ObjectNode body) {
-      body.put("reason", reason);
+    final Requests.Move body() {
+      return new Requests.Move(null, reason);
     }
   }
 
@@ -58,10 +57,8 @@ public final class MoveCommands {
     abstract String readyIn();
 
     @Override
-    final void fill(ObjectNode body) {
-      if (readyIn() != null) {
-        body.put("readyAt", readyAt().toString());
-      }
+    final Requests.Move body() {
+      return new Requests.Move(readyIn() == null ? null : readyAt().toString(), null);
     }
 
     @Override
@@ -73,16 +70,15 @@ public final class MoveCommands {
 
     private Instant readyAt() {
       return TimeAhead.instant(readyIn(), LONGEST, Instant.now())
-          .orElseThrow(() -> usage("--ready-in must be a time like 25m or 1h10m"));
+          .orElseThrow(() -> new UsageException("--ready-in must be a time like 25m or 1h10m"));
     }
   }
 
   @Command(
       name = "accept",
       description = "Accept an order of your restaurant.",
-      footerHeading = "%nExamples:%n",
       footer = {"  grapevine accept ORDER", "  grapevine accept ORDER --ready-in 25m"})
-  public static final class Accept extends MoveWithTime {
+  static final class Accept extends MoveWithTime {
     @Option(names = "--ready-in", paramLabel = "TIME", description = "Time until it is ready: 25m.")
     private String readyIn;
 
@@ -95,9 +91,8 @@ public final class MoveCommands {
   @Command(
       name = "delay",
       description = "Change the time when an order will be ready.",
-      footerHeading = "%nExamples:%n",
       footer = {"  grapevine delay ORDER --ready-in 15m", "  grapevine delay ORDER --ready-in 1h"})
-  public static final class Delay extends MoveWithTime {
+  static final class Delay extends MoveWithTime {
     @Option(
         names = "--ready-in",
         paramLabel = "TIME",
@@ -114,49 +109,42 @@ public final class MoveCommands {
   @Command(
       name = "reject",
       description = "Reject an order of your restaurant.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine reject ORDER --reason \"the oven broke\"")
-  public static final class Reject extends MoveWithReason {}
+  static final class Reject extends MoveWithReason {}
 
   @Command(
       name = "fail",
       description = "Mark a delivery as failed.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine fail ORDER --reason \"nobody at the door\"")
-  public static final class Fail extends MoveWithReason {}
+  static final class Fail extends MoveWithReason {}
 
   @Command(
       name = "prepare",
       description = "Mark an order as being prepared.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine prepare ORDER")
-  public static final class Prepare extends Move {}
+  static final class Prepare extends Move {}
 
   @Command(
       name = "ready",
       description = "Mark an order as ready to be picked up.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine ready ORDER")
-  public static final class Ready extends Move {}
+  static final class Ready extends Move {}
 
   @Command(
       name = "collect",
       description = "Mark an order as collected by the customer.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine collect ORDER")
-  public static final class Collect extends Move {}
+  static final class Collect extends Move {}
 
   @Command(
       name = "pick-up",
       description = "Mark a delivery that you claimed as on its way.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine pick-up ORDER")
-  public static final class PickUp extends Move {}
+  static final class PickUp extends Move {}
 
   @Command(
       name = "deliver",
       description = "Mark an order as delivered.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine deliver ORDER")
-  public static final class Deliver extends Move {}
+  static final class Deliver extends Move {}
 }

@@ -1,8 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.text.Printable;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Requests;
 import grapevine.client.text.Screen;
 import java.util.List;
 import java.util.Locale;
@@ -13,14 +13,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "name",
     description = "Register a name that nobody else has.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine name account \"Ada King\"",
       "  grapevine name restaurant \"The Vine\" --json",
       "",
       "The name is yours in upper and lower case."
     })
-public final class NameCommand extends WriteCommand {
+final class NameCommand extends WriteCommand {
   @Parameters(index = "0", paramLabel = "KIND", description = "account or restaurant.")
   private String kind;
 
@@ -30,17 +29,18 @@ public final class NameCommand extends WriteCommand {
   @Override
   void check() {
     if (!kind.equals("account") && !kind.equals("restaurant")) {
-      throw usage("KIND must be account or restaurant");
+      throw new UsageException("KIND must be account or restaurant");
     }
   }
 
   @Override
-  Answer write(GrapevineApi api, String key) {
-    return api.registerName(kind.toUpperCase(Locale.ROOT), name, key);
+  Request request() {
+    return Requests.registerName(kind.toUpperCase(Locale.ROOT), name);
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return List.of(screen.good("Yours: " + Printable.of(answer.json(), "name")));
+    record Name(String name) {}
+    return List.of(screen.good("Yours: " + answer.as(Name.class).name()));
   }
 }

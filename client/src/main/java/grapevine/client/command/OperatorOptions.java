@@ -1,8 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.common.security.ClusterKey;
-import java.io.IOException;
+import grapevine.api.Request;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Option;
 
 /** The option --cluster-key, which operators can use instead of logging in. */
@@ -13,15 +13,17 @@ final class OperatorOptions {
       description = "The cluster's key, instead of logging in as an operator.")
   private Path clusterKey;
 
-  /** The credential derived from the key, or null if the option was not given. */
-  String credential(ApiCommand command) {
+  /** Adds the key's credential, if the option was given. */
+  Request authorise(Request request) {
+    return read().apply(request);
+  }
+
+  /** Reads the key now, and returns what adds its credential. */
+  UnaryOperator<Request> read() {
     if (clusterKey == null) {
-      return null;
+      return request -> request;
     }
-    try {
-      return ClusterKey.read(clusterKey).linkCredential();
-    } catch (IOException | IllegalArgumentException e) {
-      throw command.usage("cannot read " + clusterKey + ": " + e.getMessage());
-    }
+    String credential = ClusterKeyOption.read(clusterKey).linkCredential();
+    return request -> request.withCredential(credential);
   }
 }

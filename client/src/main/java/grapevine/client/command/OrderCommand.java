@@ -1,9 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.GrapevineApi;
 import grapevine.client.dialogue.OrderDialogue;
 import grapevine.client.dialogue.Prompt;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import picocli.CommandLine.Command;
 
@@ -11,16 +11,15 @@ import picocli.CommandLine.Command;
 @Command(
     name = "order",
     description = "Find a restaurant, fill a basket, place the order and follow it.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine order",
       "  grapevine order --front-end http://127.0.0.1:8080,http://127.0.0.1:8081",
       "",
       "At any prompt, type b to go back, q to quit or ? for help. Tab completes."
     })
-public final class OrderCommand extends DialogueCommand {
+final class OrderCommand extends DialogueCommand {
   @Override
-  ExitCode talk(GrapevineApi api, Prompt prompt, Screen screen) {
+  ExitCode talk(Connection api, Prompt prompt, Screen screen) {
     return new OrderDialogue(api, prompt, screen).run();
   }
 

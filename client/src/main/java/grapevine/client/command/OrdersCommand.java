@@ -1,41 +1,23 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.text.OrderText;
-import grapevine.client.text.Printable;
-import grapevine.client.text.Screen;
-import java.util.ArrayList;
-import java.util.List;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** {@code grapevine orders}: lists the orders of this session's customer. */
 @Command(
     name = "orders",
     description = "List your orders, newest first.",
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine orders", "  grapevine orders --session other.json --json"})
-public final class OrdersCommand extends ApiCommand {
-  @Option(names = "--limit", paramLabel = "N", description = "Show at most N.")
-  private Integer limit;
-
-  @Option(names = "--cursor", paramLabel = "CURSOR", description = "Continue an earlier list.")
-  private String cursor;
-
+final class OrdersCommand extends ListCommand {
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.orders(limit, cursor);
+  Answer list(Connection api, PageOptions page) {
+    return api.send(page.of(Request.get("/v1/orders")));
   }
 
   @Override
-  List<String> show(Screen screen, Answer answer) {
-    List<String> lines = new ArrayList<>(OrderText.list(screen, answer.json()));
-    String next = Printable.of(answer.json(), "nextCursor");
-    if (!next.isEmpty()) {
-      lines.add("");
-      lines.add("For more, add: --cursor " + next);
-    }
-    return lines;
+  String emptyText() {
+    return "No orders.";
   }
 }

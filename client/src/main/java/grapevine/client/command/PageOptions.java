@@ -1,6 +1,7 @@
 package grapevine.client.command;
 
-import grapevine.client.api.TalkApi.Page;
+import grapevine.api.Request;
+import grapevine.client.request.Requests;
 import picocli.CommandLine.Option;
 
 /** The options that select a part of a list. */
@@ -11,12 +12,15 @@ final class PageOptions {
   @Option(names = "--cursor", paramLabel = "CURSOR", description = "Continue an earlier list.")
   private String cursor;
 
-  /** The limit as a query parameter; null leaves it to the front end. */
-  String limitText() {
-    return limit == null ? null : limit.toString();
+  Request of(Request list) {
+    return Requests.page(list, limit, cursor);
   }
 
-  Page page() {
-    return new Page(limit, cursor);
+  Integer limit() {
+    return limit;
+  }
+
+  String cursor() {
+    return cursor;
   }
 }

@@ -24,37 +24,37 @@ final class PasswordOptions {
   /**
    * @param isNew a new password, which has to be typed twice
    */
-  String read(ApiCommand command, boolean isNew) {
-    UserTerminal terminal = command.terminal();
+  String read(UserTerminal terminal, boolean isNew) {
     String fromEnvironment = terminal.environment().getOrDefault(VARIABLE, "");
     if (file != null) {
-      return fromFile(command);
+      return fromFile();
     }
     if (!fromEnvironment.isEmpty()) {
       return fromEnvironment;
     }
     LineSource input = terminal.input().get();
-    String password = asked(input, "Password: ", command);
-    if (isNew && input.isEditor() && !password.equals(asked(input, "Password again: ", command))) {
-      throw command.usage("the two passwords differ");
+    String password = asked(input, "Password: ");
+    if (isNew && input.isEditor() && !password.equals(asked(input, "Password again: "))) {
+      throw new UsageException("the two passwords differ");
     }
     return password;
   }
 
-  private static String asked(LineSource input, String question, ApiCommand command) {
+  private static String asked(LineSource input, String question) {
     return input
         .secret(question)
-        .orElseThrow(() -> command.usage("no password: give --password-file or set " + VARIABLE));
+        .orElseThrow(
+            () -> new UsageException("no password: give --password-file or set " + VARIABLE));
   }
 
-  private String fromFile(ApiCommand command) {
+  private String fromFile() {
     try {
       if (Files.size(file) > FILE_BYTES_MAX) {
         throw new IOException("it has more than " + FILE_BYTES_MAX + " bytes");
       }
       return Files.readString(file, StandardCharsets.UTF_8).lines().findFirst().orElse("");
     } catch (IOException e) {
-      throw command.usage("cannot read the password from " + file + ": " + e.getMessage());
+      throw new UsageException("cannot read the password from " + file + ": " + e.getMessage());
     }
   }
 }

@@ -1,8 +1,7 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import grapevine.api.internal.Answer;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Codec;
 import grapevine.client.text.AffectedText;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.Screen;
@@ -22,7 +21,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "pause",
     description = "Take no new orders for a while, or show if your restaurant is paused.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine pause RESTAURANT",
       "  grapevine pause RESTAURANT --for 45m",
@@ -31,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "",
       "tomorrow is when the restaurant first opens on the next day."
     })
-public final class PauseCommand extends SettingCommand {
+final class PauseCommand extends SettingCommand {
   private static final Duration LONGEST = Duration.ofDays(31);
 
   @Parameters(
@@ -53,14 +51,12 @@ public final class PauseCommand extends SettingCommand {
   }
 
   @Override
-  Optional<JsonNode> body(Supplier<JsonNode> now) {
+  Optional<String> body(Supplier<Answer> now) {
     List<String> given = Stream.of(when, time, until).filter(Objects::nonNull).toList();
     if (given.size() > 1) {
-      throw usage("give --for or --until, not both");
+      throw new UsageException("give --for or --until, not both");
     }
-    return given.stream()
-        .findFirst()
-        .map(text -> JsonNodeFactory.instance.objectNode().put("until", until(text)));
+    return given.stream().findFirst().map(text -> Codec.write("until", until(text)));
   }
 
   private String until(String text) {
@@ -68,12 +64,12 @@ public final class PauseCommand extends SettingCommand {
       return TimeAhead.untilWord(text);
     }
     return TimeAhead.instant(text, LONGEST, Instant.now())
-        .orElseThrow(() -> usage("give a time like 45m or 1h30m, or tomorrow"))
+        .orElseThrow(() -> new UsageException("give a time like 45m or 1h30m, or tomorrow"))
         .toString();
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return AffectedText.below(KitchenText.pause(screen, answer.json()), screen, answer.json());
+    return AffectedText.below(KitchenText.pause(screen, answer), screen, answer);
   }
 }

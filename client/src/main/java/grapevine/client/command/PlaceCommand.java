@@ -1,8 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.api.OrderBody;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.Screen;
 import grapevine.ordering.orders.OrderRequest;
@@ -14,7 +14,6 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "place",
     description = "Place an order with a single command.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine place RESTAURANT --postcode \"DH1 3LE\" --item ITEM:2 \\",
       "    --name \"Ada King\" --line1 \"1 North Road\" --phone \"0191 496 0000\"",
@@ -22,7 +21,7 @@ import picocli.CommandLine.Mixin;
       "",
       "Repeat the command with the same --key, and the food is ordered only once."
     })
-public final class PlaceCommand extends ApiCommand {
+final class PlaceCommand extends RequestCommand {
   @Mixin private BasketOptions basket;
 
   @Mixin private DeliverToOptions to;
@@ -30,14 +29,14 @@ public final class PlaceCommand extends ApiCommand {
   @Mixin private KeyOption key;
 
   @Override
-  Answer ask(GrapevineApi api) {
+  Answer ask(Connection api) {
     if (!basket.isCollection() && !to.isComplete()) {
-      throw usage("give --name and --line1, or --collection to collect the order yourself");
+      throw new UsageException(
+          "give --name and --line1, or --collection to collect the order yourself");
     }
     OrderRequest request =
-        OrderBody.checked(() -> basket.request(to.deliverTo(), to.note(), to.expectedTotalPence()));
-    String usedKey = key.announce(this);
-    return api.place(request, usedKey);
+        Requests.checked(() -> basket.request(to.deliverTo(), to.note(), to.expectedTotalPence()));
+    return api.send(Requests.place(request, key.announce(this)));
   }
 
   @Override

@@ -1,7 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
 import grapevine.client.text.PostcodeText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Parameters;
     description = "Show where a postcode is, and the addresses there.",
     footerHeading = "%nExample:%n",
     footer = "  grapevine postcode DH1 3LE")
-public final class PostcodeCommand extends ApiCommand {
+final class PostcodeCommand extends RequestCommand {
   @Parameters(
       paramLabel = "POSTCODE",
       arity = "1..2",
@@ -22,12 +23,12 @@ public final class PostcodeCommand extends ApiCommand {
   private List<String> postcode;
 
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.postcode(String.join(" ", postcode));
+  Answer ask(Connection api) {
+    return api.send(Request.get("/v1/postcodes/{postcode}", String.join(" ", postcode)));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return PostcodeText.lines(screen, answer.json());
+    return PostcodeText.lines(screen, answer);
   }
 }

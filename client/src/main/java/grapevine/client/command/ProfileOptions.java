@@ -1,18 +1,11 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.client.json.Codec;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options that describe a restaurant. The front end checks their values. */
 final class ProfileOptions {
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
 
   @Option(names = "--postcode", paramLabel = "P", description = "Where it is.")
   private String postcode;
@@ -64,54 +57,44 @@ final class ProfileOptions {
   }
 
   /** What was given. An empty text removes what was there. */
-  ObjectNode body(String name) {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    put(body, "name", name);
-    put(body, "cuisines", cuisines);
-    put(body, "description", description);
-    put(body, "address", address);
-    put(body, "phone", phone);
-    put(body, "postcode", postcode);
-    if (latitude != null) {
-      body.put("latitude", latitude);
-    }
-    if (longitude != null) {
-      body.put("longitude", longitude);
-    }
-    if (delivery != null) {
-      body.put("delivery", delivery);
-    }
-    if (collection != null) {
-      body.put("collection", collection);
-    }
-    if (radius != null) {
-      body.put("radiusMetres", metres());
-    }
-    put(body, "outcodes", districts);
-    if (preparation != null) {
-      body.put("preparationMinutes", preparation);
-    }
-    return body;
+  String json(String name) {
+    record Profile(
+        String name,
+        List<String> cuisines,
+        String description,
+        String address,
+        String phone,
+        String postcode,
+        Double latitude,
+        Double longitude,
+        Boolean delivery,
+        Boolean collection,
+        Integer radiusMetres,
+        List<String> outcodes,
+        Integer preparationMinutes) {}
+    return Codec.write(
+        new Profile(
+            name,
+            filled(cuisines),
+            description,
+            address,
+            phone,
+            postcode,
+            latitude,
+            longitude,
+            delivery,
+            collection,
+            radius == null ? null : metres(),
+            filled(districts),
+            preparation));
   }
 
   private int metres() {
     return TypedAmount.metres(radius)
-        .orElseThrow(
-            () ->
-                new ParameterException(
-                    spec.commandLine(), "--radius must be a distance like 3km or 800m"));
+        .orElseThrow(() -> new UsageException("--radius must be a distance like 3km or 800m"));
   }
 
-  private static void put(ObjectNode body, String field, String text) {
-    if (text != null) {
-      body.put(field, text);
-    }
-  }
-
-  private static void put(ObjectNode body, String field, List<String> texts) {
-    if (texts != null) {
-      ArrayNode array = body.putArray(field);
-      texts.stream().filter(text -> !text.isBlank()).forEach(array::add);
-    }
+  private static List<String> filled(List<String> texts) {
+    return texts == null ? null : texts.stream().filter(text -> !text.isBlank()).toList();
   }
 }

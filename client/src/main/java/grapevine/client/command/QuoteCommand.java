@@ -1,8 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.api.OrderBody;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Quote;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.QuoteText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -13,22 +14,22 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "quote",
     description = "Show the price of a basket without ordering it.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine quote RESTAURANT --postcode \"DH1 3LE\" --item ITEM:2",
       "  grapevine quote RESTAURANT --postcode \"DH1 3LE\" --item ITEM:1:MILD,RICE",
       "  grapevine quote RESTAURANT --collection --item ITEM --at \"tomorrow 18:30\""
     })
-public final class QuoteCommand extends ApiCommand {
+final class QuoteCommand extends RequestCommand {
   @Mixin private BasketOptions basket;
 
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.quote(OrderBody.checked(() -> basket.request(null, null, null).toQuoteRequest()));
+  Answer ask(Connection api) {
+    return api.send(
+        Requests.quote(Requests.checked(() -> basket.request(null, null, null).toQuoteRequest())));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return QuoteText.whole(screen, answer.json());
+    return QuoteText.whole(screen, answer.as(Quote.class));
   }
 }

@@ -1,8 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.text.Printable;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Requests;
 import grapevine.client.text.Screen;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -12,18 +13,17 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "release",
     description = "Give a claimed delivery back.",
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine release ORDER", "  grapevine release ORDER --key KEY"})
-public final class ReleaseCommand extends WriteCommand {
+final class ReleaseCommand extends WriteCommand {
   @Mixin private OrderArgument order;
 
   @Override
-  Answer write(GrapevineApi api, String key) {
-    return api.release(order.id(), key);
+  Request request() {
+    return Requests.move(order.id(), "release", Requests.Move.PLAIN);
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return List.of(screen.good("Released: " + Printable.of(answer.json(), "id")));
+    return List.of(screen.good("Released: " + answer.as(Order.class).id()));
   }
 }

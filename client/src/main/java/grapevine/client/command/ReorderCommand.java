@@ -1,11 +1,14 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.api.OrderBody;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.json.Printable;
+import grapevine.client.json.Quote;
+import grapevine.client.json.Reorder;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.QuoteText;
 import grapevine.client.text.Screen;
 import grapevine.ordering.Service;
@@ -21,7 +24,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "reorder",
     description = "Show today's price of an earlier order, or order it again.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine reorder ORDER",
       "  grapevine reorder ORDER --place",
@@ -31,7 +33,7 @@ import picocli.CommandLine.Option;
       "others. --note \"\" leaves the note out.",
       "If a dish is no longer on the menu, --without-missing orders the rest."
     })
-public final class ReorderCommand extends ApiCommand {
+final class ReorderCommand extends RequestCommand {
   @Mixin private OrderArgument order;
 
   @Option(names = "--place", description = "Place the order, not only show its price.")
@@ -48,25 +50,24 @@ public final class ReorderCommand extends ApiCommand {
   @Mixin private KeyOption key;
 
   @Override
-  Answer ask(GrapevineApi api) {
-    JsonNode basket = api.favourites().basket(order.id()).json();
-    JsonNode request = basket.path("request");
-    printMissing(basket.path("missing"));
-    to.fillFrom(api.order(order.id()).json());
+  Answer ask(Connection api) {
+    Reorder basket = api.send(Request.get("/v1/orders/{id}/basket", order.id())).as(Reorder.class);
+    printMissing(basket.missing());
+    to.fillFrom(api.send(Requests.order(order.id())).as(Order.class));
     printDetails();
     if (!place) {
-      return api.favourites().quote(request);
+      return api.send(Requests.quote(basket.requestJson()));
     }
-    if (!basket.path("missing").isEmpty() && !withoutMissing) {
-      throw usage("not everything is on the menu now; to order the rest, add --without-missing");
+    if (!basket.missing().isEmpty() && !withoutMissing) {
+      throw new UsageException(
+          "not everything is on the menu now; to order the rest, add --without-missing");
     }
-    QuoteRequest earlier = OrderBody.read(request);
+    QuoteRequest earlier = basket.basket();
     if (earlier.service() == Service.DELIVERY && !to.isComplete()) {
-      throw usage("give --name and --line1 for the delivery");
+      throw new UsageException("give --name and --line1 for the delivery");
     }
-    OrderRequest again = OrderBody.checked(() -> again(earlier));
-    String usedKey = key.announce(this);
-    return api.place(again, usedKey);
+    OrderRequest again = Requests.checked(() -> again(earlier));
+    return api.send(Requests.place(again, key.announce(this)));
   }
 
   private OrderRequest again(QuoteRequest earlier) {
@@ -91,13 +92,13 @@ public final class ReorderCommand extends ApiCommand {
     }
   }
 
-  private void printMissing(JsonNode missing) {
-    for (JsonNode each : missing) {
-      String choice = Printable.of(each, "choice");
+  private void printMissing(List<Reorder.Missing> missing) {
+    for (Reorder.Missing each : missing) {
+      String choice = each.choice();
       screen()
           .notice(
               "No longer on the menu: "
-                  + Printable.of(each, "name")
+                  + each.name()
                   + (choice.isEmpty() ? "" : " with " + choice));
     }
   }
@@ -107,9 +108,9 @@ public final class ReorderCommand extends ApiCommand {
     if (place) {
       return OrderText.placed(screen, answer);
     }
-    JsonNode quote = answer.json();
+    Quote quote = answer.as(Quote.class);
     List<String> lines = new ArrayList<>(QuoteText.whole(screen, quote));
-    if (quote.path("orderable").asBoolean()) {
+    if (quote.orderable()) {
       lines.add("To order it again: grapevine reorder " + Printable.clean(order.id()) + " --place");
     }
     return lines;

@@ -1,32 +1,32 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.Answer;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Caller;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Restaurant;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
+import grapevine.client.request.Requests;
 import grapevine.client.text.AffectedText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.ProfileText;
+import grapevine.client.text.ProfileText.Profile;
 import grapevine.client.text.RestaurantsText;
 import grapevine.client.text.Screen;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grapevine restaurant}: lets owners open restaurants and describe them. */
 @Command(
     name = "restaurant",
-    mixinStandardHelpOptions = true,
     description = "Open a restaurant, describe it, or take it off the lists.",
     subcommands = {
       RestaurantCommand.Add.class,
@@ -36,34 +36,35 @@ import picocli.CommandLine.Spec;
       RestaurantCommand.Hide.class,
       RestaurantCommand.Unhide.class
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine restaurant add \"Ann's Pies\" --postcode \"DH1 3LE\" --cuisine pies",
       "  grapevine restaurant list",
       "  grapevine restaurant hide RESTAURANT"
     })
-public final class RestaurantCommand implements Runnable {
+final class RestaurantCommand extends BaseCommand {
   private static final String HIDDEN = "Off the lists: customers do not find it, and cannot order.";
 
-  @Spec private CommandSpec spec;
+  private record Listed(boolean listed) {}
+
+  private static Restaurant read(Connection api, String id) {
+    return api.send(Request.get("/v1/restaurants/{id}", id)).as(Restaurant.class);
+  }
 
   /** Only its owner may ask. A hidden restaurant is never open, so open ones are not asked for. */
-  private static boolean isHidden(GrapevineApi api, String id, JsonNode restaurant) {
-    return !restaurant.path("openNow").asBoolean()
-        && !api.kitchen().get(id, "listed").json().path("listed").asBoolean(true);
+  private static boolean isHidden(Connection api, String id, Restaurant restaurant) {
+    return !restaurant.openNow()
+        && !api.send(Requests.setting(id, "listed")).as(Listed.class).listed();
   }
 
   @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "choose add, edit, list, show, hide or unhide");
+  public Integer call() {
+    throw new UsageException("choose add, edit, list, show, hide or unhide");
   }
 
   /** {@code grapevine restaurant add}. */
   @Command(
       name = "add",
       description = "Open a restaurant. It is yours, and closed until you set its hours.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  grapevine restaurant add \"Ann's Pies\" --postcode \"DH1 3LE\" --cuisine pies",
         "  grapevine restaurant add \"Ann's Pies\" --postcode \"DH1 3LE\" --radius 3km \\",
@@ -78,21 +79,22 @@ public final class RestaurantCommand implements Runnable {
     @Override
     void check() {
       if (!profile.hasPlace()) {
-        throw usage("say where it is, as in --postcode \"DH1 3LE\"");
+        throw new UsageException("say where it is, as in --postcode \"DH1 3LE\"");
       }
     }
 
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return api.kitchen().open(profile.body(name), key);
+    Request request() {
+      return Request.post("/v1/restaurants").withJson(profile.json(name));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      String id = Printable.of(answer.json(), "restaurantId");
+      Profile added = answer.as(Profile.class);
+      String id = added.restaurantId();
       List<String> lines = new ArrayList<>();
       lines.add(screen.good("Added. Customers can order when it has hours and dishes."));
-      lines.addAll(ProfileText.lines(screen, answer.json()));
+      lines.addAll(ProfileText.lines(screen, added));
       lines.add("");
       lines.add("Next, set its hours:");
       lines.add("  grapevine hours " + id + " mon-sun=12:00-22:00");
@@ -107,7 +109,6 @@ public final class RestaurantCommand implements Runnable {
   @Command(
       name = "edit",
       description = "Change what is given. An empty text, as in --phone \"\", removes it.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  grapevine restaurant edit RESTAURANT --phone \"0191 334 2000\" --no-delivery",
         "  grapevine restaurant edit RESTAURANT --district DH1 --district DH7"
@@ -122,19 +123,21 @@ public final class RestaurantCommand implements Runnable {
 
     @Override
     void check() {
-      if (profile.body(name).isEmpty()) {
-        throw usage("nothing to change: give an option such as --phone \"0191 334 2000\"");
+      if (profile.json(name).equals("{}")) {
+        throw new UsageException(
+            "nothing to change: give an option such as --phone \"0191 334 2000\"");
       }
     }
 
     @Override
-    Answer write(GrapevineApi api, String key) {
-      return api.kitchen().set(restaurant.id(), "profile", profile.body(name), key);
+    Request request() {
+      return Requests.changeSetting(restaurant.id(), "profile", profile.json(name));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return AffectedText.below(ProfileText.lines(screen, answer.json()), screen, answer.json());
+      return AffectedText.below(
+          ProfileText.lines(screen, answer.as(Profile.class)), screen, answer);
     }
   }
 
@@ -142,37 +145,38 @@ public final class RestaurantCommand implements Runnable {
   @Command(
       name = "list",
       description = "List your restaurants.",
-      footerHeading = "%nExamples:%n",
       footer = {"  grapevine restaurant list", "  grapevine restaurant list --json"})
-  static final class ListOwn extends ApiCommand {
-    private GrapevineApi frontEnds;
+  static final class ListOwn extends RequestCommand {
+    private Connection frontEnds;
 
     @Override
-    Answer ask(GrapevineApi api) {
+    Answer ask(Connection api) {
       frontEnds = api;
-      return api.accounts().whoAmI();
+      return api.send(Request.get("/v1/sessions"));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      List<JsonNode> own = new ArrayList<>();
-      answer.json().path("restaurants").forEach(id -> own.add(restaurant(id.asText())));
+      List<Restaurant> own = new ArrayList<>();
+      Set<String> hidden = new HashSet<>();
+      for (String id : answer.as(Caller.class).restaurants()) {
+        try {
+          Restaurant restaurant = read(frontEnds, id);
+          if (isHidden(frontEnds, id, restaurant)) {
+            hidden.add(id);
+          }
+          own.add(restaurant);
+        } catch (GrapevineException e) {
+          if (ExitCode.of(e) != ExitCode.NOT_FOUND) {
+            throw e;
+          }
+          // A restaurant from the map may be gone from there; its owner still sees its id.
+          own.add(Restaurant.unknown(id));
+        }
+      }
       return own.isEmpty()
           ? screen.wrap("You have no restaurant. Open one with: grapevine restaurant add")
-          : RestaurantsText.lines(screen, own, true);
-    }
-
-    private JsonNode restaurant(String id) {
-      try {
-        ObjectNode restaurant = frontEnds.restaurant(id).json().deepCopy();
-        return restaurant.put("hidden", isHidden(frontEnds, id, restaurant));
-      } catch (RequestFailed e) {
-        if (ExitCode.of(e.problem()) != ExitCode.NOT_FOUND) {
-          throw e;
-        }
-        // A restaurant from the map may be gone from there; its owner still sees its id.
-        return JsonNodeFactory.instance.objectNode().put("id", id);
-      }
+          : RestaurantsText.lines(screen, own, true, hidden);
     }
   }
 
@@ -180,28 +184,27 @@ public final class RestaurantCommand implements Runnable {
   @Command(
       name = "show",
       description = "Show what a restaurant says of itself, and where it delivers.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine restaurant show RESTAURANT")
-  static final class Show extends ApiCommand {
+  static final class Show extends RequestCommand {
     @Mixin private RestaurantArgument restaurant;
 
-    private GrapevineApi frontEnds;
+    private Connection frontEnds;
 
     @Override
-    Answer ask(GrapevineApi api) {
+    Answer ask(Connection api) {
       frontEnds = api;
-      return api.kitchen().get(restaurant.id(), "profile");
+      return api.send(Requests.setting(restaurant.id(), "profile"));
     }
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      JsonNode now = frontEnds.restaurant(restaurant.id()).json();
-      List<String> lines = new ArrayList<>(ProfileText.lines(screen, answer.json()));
+      Restaurant now = read(frontEnds, restaurant.id());
+      List<String> lines = new ArrayList<>(ProfileText.lines(screen, answer.as(Profile.class)));
       if (isHidden(frontEnds, restaurant.id(), now)) {
         lines.add(screen.bad(HIDDEN));
       } else {
         lines.add(
-            now.path("openNow").asBoolean()
+            now.openNow()
                 ? "Open now"
                 : RestaurantsText.opening(now, Instant.now()).orElse("Closed"));
       }
@@ -219,16 +222,15 @@ public final class RestaurantCommand implements Runnable {
     }
 
     @Override
-    final Answer write(GrapevineApi api, String key) {
-      JsonNode body = JsonNodeFactory.instance.objectNode().put("listed", isListed);
-      return api.kitchen().set(restaurant.id(), "listed", body, key);
+    final Request request() {
+      return Requests.changeSetting(restaurant.id(), "listed", Codec.write("listed", isListed));
     }
 
     @Override
     final List<String> show(Screen screen, Answer answer) {
-      return answer.json().path("listed").asBoolean()
+      return answer.as(Listed.class).listed()
           ? List.of(screen.good("On the lists: customers find it."))
-          : AffectedText.below(List.of(screen.bad(HIDDEN)), screen, answer.json());
+          : AffectedText.below(List.of(screen.bad(HIDDEN)), screen, answer);
     }
   }
 
@@ -236,7 +238,6 @@ public final class RestaurantCommand implements Runnable {
   @Command(
       name = "hide",
       description = "Take a restaurant off the lists. It takes no orders then.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine restaurant hide RESTAURANT")
   static final class Hide extends Listing {
     Hide() {
@@ -248,7 +249,6 @@ public final class RestaurantCommand implements Runnable {
   @Command(
       name = "unhide",
       description = "Put a restaurant back on the lists.",
-      footerHeading = "%nExamples:%n",
       footer = "  grapevine restaurant unhide RESTAURANT")
   static final class Unhide extends Listing {
     Unhide() {

@@ -1,28 +1,27 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.api.RestaurantSearch;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Restaurant;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
+import grapevine.client.text.PageText;
 import grapevine.client.text.PostcodeText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.RestaurantsText;
 import grapevine.client.text.Screen;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code grapevine restaurants}: lists the restaurants that deliver to a postcode. */
 @Command(
     name = "restaurants",
     description = "List restaurants near a postcode.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine restaurants --postcode \"DH1 3LE\"",
       "  grapevine restaurants --postcode DH13LE --cuisine indian --open-now --sort fee"
     })
-public final class RestaurantsCommand extends ApiCommand {
+final class RestaurantsCommand extends RequestCommand {
   @Option(
       names = "--postcode",
       required = true,
@@ -42,34 +41,31 @@ public final class RestaurantsCommand extends ApiCommand {
   @Option(names = "--sort", paramLabel = "BY", description = "distance, rating or fee.")
   private String sort;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Show at most N.")
-  private Integer limit;
-
-  @Option(names = "--cursor", paramLabel = "CURSOR", description = "Continue an earlier list.")
-  private String cursor;
+  @Mixin private PageOptions page;
 
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.restaurants(
-        new RestaurantSearch(postcode, cuisine, text, openNow, sort, limit, cursor));
+  Answer ask(Connection api) {
+    return api.send(
+        page.of(
+            Requests.restaurants(postcode)
+                .withOptionalParameter("cuisine", cuisine)
+                .withOptionalParameter("q", text)
+                .withOptionalParameter("openNow", openNow ? true : null)
+                .withOptionalParameter("sort", sort)));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    JsonNode items = answer.json().path("items");
-    if (items.isEmpty()) {
+    Restaurant.Found found = answer.as(Restaurant.Found.class);
+    if (found.items().isEmpty()) {
       return List.of(
-          answer.json().path("degraded").asBoolean()
+          found.degraded()
               ? "Still looking for restaurants there. Try again in a moment."
               : "No restaurants found.");
     }
-    List<String> lines = new ArrayList<>(RestaurantsText.lines(screen, items, true));
-    String next = Printable.of(answer.json(), "nextCursor");
-    if (!next.isEmpty()) {
-      lines.add("");
-      lines.add("For more, add: --cursor " + next);
-    }
-    lines.addAll(PostcodeText.attributions(answer.json()));
+    List<String> lines =
+        PageText.withCursor(RestaurantsText.lines(screen, found.items(), true), found.nextCursor());
+    lines.addAll(PostcodeText.attributions(found.attributions()));
     return lines;
   }
 }

@@ -1,8 +1,7 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import grapevine.api.internal.Answer;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Codec;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -14,21 +13,20 @@ import picocli.CommandLine.Command;
 @Command(
     name = "resume",
     description = "End the pause: take orders again during opening hours.",
-    footerHeading = "%nExamples:%n",
     footer = "  grapevine resume RESTAURANT")
-public final class ResumeCommand extends SettingCommand {
+final class ResumeCommand extends SettingCommand {
   @Override
   String part() {
     return "pause";
   }
 
   @Override
-  Optional<JsonNode> body(Supplier<JsonNode> now) {
-    return Optional.of(JsonNodeFactory.instance.objectNode().putNull("until"));
+  Optional<String> body(Supplier<Answer> now) {
+    return Optional.of(Codec.write("until", null));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return KitchenText.pause(screen, answer.json());
+    return KitchenText.pause(screen, answer);
   }
 }

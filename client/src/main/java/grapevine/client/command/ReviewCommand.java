@@ -1,7 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Requests;
 import grapevine.client.text.Screen;
 import grapevine.client.text.TalkText;
 import java.util.List;
@@ -13,9 +14,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "review",
     description = "Review a completed order; a new review replaces your earlier one.",
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine review ORDER 5", "  grapevine review ORDER 4 \"Hot and on time\""})
-public final class ReviewCommand extends WriteCommand {
+final class ReviewCommand extends WriteCommand {
   @Mixin private OrderArgument order;
 
   @Parameters(index = "1", paramLabel = "STARS", description = "1 to 5.")
@@ -27,17 +27,17 @@ public final class ReviewCommand extends WriteCommand {
   @Override
   void check() {
     if (stars < 1 || stars > 5) {
-      throw usage("STARS must be from 1 to 5");
+      throw new UsageException("STARS must be from 1 to 5");
     }
   }
 
   @Override
-  Answer write(GrapevineApi api, String key) {
-    return api.talk().review(order.id(), stars, text, key);
+  Request request() {
+    return Requests.review(order.id(), stars, text);
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return TalkText.review(screen, answer.json());
+    return TalkText.review(screen, answer.as(TalkText.Review.class));
   }
 }

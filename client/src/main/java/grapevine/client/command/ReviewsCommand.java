@@ -1,7 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
 import grapevine.client.text.Screen;
 import grapevine.client.text.TalkText;
 import java.util.List;
@@ -12,20 +13,19 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "reviews",
     description = "Show the reviews of a restaurant, newest first.",
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine reviews RESTAURANT", "  grapevine reviews RESTAURANT --limit 5 --json"})
-public final class ReviewsCommand extends ApiCommand {
+final class ReviewsCommand extends RequestCommand {
   @Mixin private RestaurantArgument restaurant;
 
   @Mixin private PageOptions part;
 
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.talk().reviews(restaurant.id(), part.page());
+  Answer ask(Connection api) {
+    return api.send(part.of(Request.get("/v1/restaurants/{id}/reviews", restaurant.id())));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return TalkText.reviews(screen, answer.json());
+    return TalkText.reviews(screen, answer);
   }
 }

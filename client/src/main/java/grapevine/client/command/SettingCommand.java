@@ -1,14 +1,14 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 
 /** A command that shows one setting of a restaurant, or changes it if a new value is given. */
-abstract class SettingCommand extends ApiCommand {
+abstract class SettingCommand extends RequestCommand {
   @Mixin private RestaurantArgument restaurant;
 
   @Mixin private KeyOption key;
@@ -17,19 +17,21 @@ abstract class SettingCommand extends ApiCommand {
   abstract String part();
 
   /**
-   * The new value; empty to show the current one.
+   * The new value as JSON; empty to show the current one.
    *
    * @param now asks for the current value, for changes of only a part of it
    */
-  abstract Optional<JsonNode> body(Supplier<JsonNode> now);
+  abstract Optional<String> body(Supplier<Answer> now);
 
   @Override
-  final Answer ask(GrapevineApi api) {
-    Optional<JsonNode> body = body(() -> api.kitchen().get(restaurant.id(), part()).json());
-    if (body.isEmpty()) {
-      return api.kitchen().get(restaurant.id(), part());
-    }
-    String usedKey = key.announce(this);
-    return api.kitchen().set(restaurant.id(), part(), body.get(), usedKey);
+  final Answer ask(Connection api) {
+    Supplier<Answer> now = () -> api.send(Requests.setting(restaurant.id(), part()));
+    return body(now)
+        .map(
+            json ->
+                api.send(
+                    Requests.changeSetting(restaurant.id(), part(), json)
+                        .withKey(key.announce(this))))
+        .orElseGet(now);
   }
 }

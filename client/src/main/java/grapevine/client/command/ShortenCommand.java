@@ -1,8 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.api.OrderBody;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -16,14 +17,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "shorten",
     description = "Take dishes off an accepted order because they have run out.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine shorten ORDER 2=0",
       "  grapevine shorten ORDER 1=1 3=0 --reason \"the last one\"",
       "",
       "2=0 means: nothing is left of the second dish. The customer may cancel."
     })
-public final class ShortenCommand extends WriteCommand {
+final class ShortenCommand extends WriteCommand {
   @Mixin private OrderArgument order;
 
   @Parameters(
@@ -39,17 +39,17 @@ public final class ShortenCommand extends WriteCommand {
   @Override
   void check() {
     if (left.keySet().stream().anyMatch(line -> line < 1)) {
-      throw usage("the first line is 1, as in 1=0");
+      throw new UsageException("the first line is 1, as in 1=0");
     }
   }
 
   @Override
-  Answer write(GrapevineApi api, String key) {
-    return api.move(order.id(), "shorten", OrderBody.shorter(left, reason), key);
+  Request request() {
+    return Requests.shorten(order.id(), left, reason);
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return OrderText.lines(screen, answer.json());
+    return OrderText.lines(screen, answer.as(Order.class));
   }
 }

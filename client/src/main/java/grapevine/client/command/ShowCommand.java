@@ -1,7 +1,9 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -12,18 +14,17 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "show",
     description = "Show an order with its status, bill and history.",
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine show ORDER", "  grapevine show ORDER --json"})
-public final class ShowCommand extends ApiCommand {
+final class ShowCommand extends RequestCommand {
   @Mixin private OrderArgument order;
 
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.order(order.id());
+  Answer ask(Connection api) {
+    return api.send(Requests.order(order.id()));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return OrderText.lines(screen, answer.json());
+    return OrderText.lines(screen, answer.as(Order.class));
   }
 }

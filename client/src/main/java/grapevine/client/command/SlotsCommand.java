@@ -1,7 +1,10 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Codec;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.Screen;
 import grapevine.client.text.SlotText;
 import java.util.List;
@@ -13,7 +16,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "slots",
     description = "Show for which times a restaurant takes orders, or limit its orders.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine slots RESTAURANT --postcode \"DH1 3LE\" --date 2026-12-24",
       "  grapevine slots RESTAURANT --per-quarter 4",
@@ -21,7 +23,7 @@ import picocli.CommandLine.Option;
       "",
       "Only owners and operators can limit the orders."
     })
-public final class SlotsCommand extends ApiCommand {
+final class SlotsCommand extends RequestCommand {
   private static final String UNLIMITED = "unlimited";
 
   @Mixin private RestaurantArgument restaurant;
@@ -41,19 +43,24 @@ public final class SlotsCommand extends ApiCommand {
   @Mixin private KeyOption key;
 
   @Override
-  Answer ask(GrapevineApi api) {
+  Answer ask(Connection api) {
     if (perQuarter == null) {
-      return api.slots(restaurant.id(), date, postcode);
+      return api.send(
+          Requests.setting(restaurant.id(), "slots")
+              .withOptionalParameter("date", date)
+              .withOptionalParameter("postcode", postcode));
     }
     if (!perQuarter.equals(UNLIMITED) && !perQuarter.matches("[0-9]{1,4}")) {
-      throw usage("--per-quarter must be a whole number or " + UNLIMITED);
+      throw new UsageException("--per-quarter must be a whole number or " + UNLIMITED);
     }
     Integer limit = perQuarter.equals(UNLIMITED) ? null : Integer.valueOf(perQuarter);
-    return api.kitchen().limitSlots(restaurant.id(), limit, key.announce(this));
+    Request change =
+        Requests.changeSetting(restaurant.id(), "slots", Codec.write("perQuarter", limit));
+    return api.send(change.withKey(key.announce(this)));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return SlotText.lines(screen, answer.json());
+    return perQuarter == null ? SlotText.lines(screen, answer) : SlotText.limit(screen, answer);
   }
 }

@@ -1,7 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Requests;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -13,13 +14,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "stock",
     description = "Set how many portions of a dish are left (owners and operators only).",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine stock RESTAURANT ITEM 10",
       "  grapevine stock RESTAURANT ITEM unlimited --cluster-key data/cluster.key"
     })
-public final class StockCommand extends WriteCommand {
-  private static final String UNLIMITED = "unlimited";
+final class StockCommand extends WriteCommand {
 
   @Mixin private RestaurantArgument restaurant;
 
@@ -36,19 +35,18 @@ public final class StockCommand extends WriteCommand {
 
   @Override
   void check() {
-    if (!portions.equals(UNLIMITED) && !portions.matches("[0-9]{1,6}")) {
-      throw usage("PORTIONS must be a whole number or " + UNLIMITED);
+    if (!Requests.isPortions(portions)) {
+      throw new UsageException("PORTIONS must be a whole number or unlimited");
     }
   }
 
   @Override
-  Answer write(GrapevineApi api, String key) {
-    Integer count = portions.equals(UNLIMITED) ? null : Integer.valueOf(portions);
-    return api.setStock(restaurant.id(), item, count, key, operator.credential(this));
+  Request request() {
+    return operator.authorise(Requests.stock(restaurant.id(), item, portions));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return List.of(KitchenText.stock(screen, answer.json()));
+    return List.of(KitchenText.stock(screen, answer));
   }
 }

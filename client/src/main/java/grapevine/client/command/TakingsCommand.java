@@ -1,7 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
 import grapevine.client.text.Screen;
 import grapevine.client.text.TakingsText;
 import java.io.IOException;
@@ -18,12 +19,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "takings",
     description = "Add up your restaurant's completed orders. A day ends at 04:00 in London.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine takings RESTAURANT",
       "  grapevine takings RESTAURANT --from 2026-12-01 --to 2026-12-31 --orders december.csv"
     })
-public final class TakingsCommand extends ApiCommand {
+final class TakingsCommand extends RequestCommand {
   @Mixin private RestaurantArgument restaurant;
 
   @Option(names = "--from", paramLabel = "DATE", description = "The first day. Default: today.")
@@ -39,28 +39,30 @@ public final class TakingsCommand extends ApiCommand {
   private Path file;
 
   @Override
-  Answer ask(GrapevineApi api) {
+  Answer ask(Connection api) {
     if (file != null) {
-      save(api.kitchen().exportOrders(restaurant.id(), from, to));
+      save(api.download(ofDays("/v1/restaurants/{id}/orders/export")));
     }
-    return api.kitchen().takings(restaurant.id(), from, to);
+    return api.send(ofDays("/v1/restaurants/{id}/takings"));
   }
 
-  private void save(Answer orders) {
+  private Request ofDays(String path) {
+    return Request.get(path, restaurant.id())
+        .withOptionalParameter("from", from)
+        .withOptionalParameter("to", to);
+  }
+
+  private void save(byte[] orders) {
     try {
-      Files.write(
-          file,
-          orders.body().toByteArray(),
-          StandardOpenOption.WRITE,
-          StandardOpenOption.CREATE_NEW);
+      Files.write(file, orders, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
     } catch (IOException e) {
-      throw usage("cannot write " + file + ": choose a file that does not exist yet");
+      throw new UsageException("cannot write " + file + ": choose a file that does not exist yet");
     }
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    List<String> lines = new ArrayList<>(TakingsText.lines(screen, answer.json()));
+    List<String> lines = new ArrayList<>(TakingsText.lines(screen, answer));
     if (file != null) {
       lines.add(screen.good("Wrote the orders to " + file + "."));
     }

@@ -1,11 +1,11 @@
 package grapevine.client.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.Answer;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Codec;
 import grapevine.client.text.KitchenText;
+import grapevine.client.text.KitchenText.Band;
+import grapevine.client.text.KitchenText.Terms;
+import grapevine.client.text.KitchenText.Zone;
 import grapevine.client.text.Screen;
 import java.util.List;
 import java.util.Optional;
@@ -14,13 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code grapevine terms}: shows or sets the minimum order and delivery fees of a restaurant. */
 @Command(
     name = "terms",
     description = "Show or set your restaurant's minimum order and delivery fees.",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine terms RESTAURANT",
       "  grapevine terms RESTAURANT --minimum-pence 1500 --fee 0:299 --fee 3000:0",
@@ -30,7 +28,7 @@ import picocli.CommandLine.ParameterException;
       "--zone \"3km +1.50 min 15\" means: from 3 km away, delivery costs 1.50",
       "pounds more, and the minimum order is 15 pounds. Give all zones at once."
     })
-public final class TermsCommand extends SettingCommand {
+final class TermsCommand extends SettingCommand {
   private static final Pattern FEE = Pattern.compile("([0-9]{1,9}):([0-9]{1,9})");
   private static final Pattern ZONE = Pattern.compile("(\\S+) +\\+(\\S+) +min +(\\S+)");
 
@@ -58,67 +56,52 @@ public final class TermsCommand extends SettingCommand {
   }
 
   @Override
-  Optional<JsonNode> body(Supplier<JsonNode> now) {
+  Optional<String> body(Supplier<Answer> now) {
     if (minimumPence == null && fees == null && zones == null) {
       return Optional.empty();
     }
     if ((minimumPence == null) != (fees == null)) {
-      throw usage("give both --minimum-pence and --fee");
+      throw new UsageException("give both --minimum-pence and --fee");
     }
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    Optional<ArrayNode> given = Optional.ofNullable(zones).map(this::zones);
-    if (fees == null) {
-      JsonNode kept = now.get();
-      body.set("minimumOrderPence", kept.path("minimumOrderPence"));
-      body.set("bands", kept.path("bands"));
-    } else {
-      body.put("minimumOrderPence", minimumPence);
-      addFees(body.putArray("bands"));
-    }
-    given.ifPresent(all -> body.set("zones", all));
-    return Optional.of(body);
+    List<Zone> given = zones == null ? null : zones();
+    Terms kept = fees == null ? now.get().as(Terms.class) : null;
+    Terms terms =
+        kept == null
+            ? new Terms(minimumPence, fees.stream().map(this::band).toList(), given, null)
+            : new Terms(kept.minimumOrderPence(), kept.bands(), given, null);
+    return Optional.of(Codec.write(terms));
   }
 
-  private void addFees(ArrayNode bands) {
-    for (String text : fees) {
-      Matcher fee = FEE.matcher(text);
-      if (!fee.matches()) {
-        throw usage("--fee must be FROM:FEE in pence, such as 0:299");
-      }
-      bands
-          .addObject()
-          .put("minimumAmountPence", Long.parseLong(fee.group(1)))
-          .put("feePence", Long.parseLong(fee.group(2)));
+  private Band band(String text) {
+    Matcher fee = FEE.matcher(text);
+    if (!fee.matches()) {
+      throw new UsageException("--fee must be FROM:FEE in pence, such as 0:299");
     }
+    return new Band(Long.parseLong(fee.group(1)), Long.parseLong(fee.group(2)));
   }
 
-  private ArrayNode zones(List<String> texts) {
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    if (texts.equals(List.of("none"))) {
-      return all;
-    }
-    for (String text : texts) {
-      Matcher zone = ZONE.matcher(text.strip());
-      if (!zone.matches()) {
-        throw wrongZone(text);
-      }
-      all.addObject()
-          .put("fromMetres", TypedAmount.metres(zone.group(1)).orElseThrow(() -> wrongZone(text)))
-          .put(
-              "extraFeePence", TypedAmount.pounds(zone.group(2)).orElseThrow(() -> wrongZone(text)))
-          .put(
-              "minimumOrderPence",
-              TypedAmount.pounds(zone.group(3)).orElseThrow(() -> wrongZone(text)));
-    }
-    return all;
+  private List<Zone> zones() {
+    return zones.equals(List.of("none")) ? List.of() : zones.stream().map(this::zone).toList();
   }
 
-  private ParameterException wrongZone(String text) {
-    return usage("--zone '" + text + "' is not clear: write it like \"3km +1.50 min 15\"");
+  private Zone zone(String text) {
+    Matcher zone = ZONE.matcher(text.strip());
+    if (!zone.matches()) {
+      throw wrongZone(text);
+    }
+    return new Zone(
+        TypedAmount.metres(zone.group(1)).orElseThrow(() -> wrongZone(text)),
+        TypedAmount.pounds(zone.group(2)).orElseThrow(() -> wrongZone(text)),
+        TypedAmount.pounds(zone.group(3)).orElseThrow(() -> wrongZone(text)));
+  }
+
+  private UsageException wrongZone(String text) {
+    return new UsageException(
+        "--zone '" + text + "' is not clear: write it like \"3km +1.50 min 15\"");
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return KitchenText.terms(screen, answer.json());
+    return KitchenText.terms(screen, answer.as(Terms.class));
   }
 }

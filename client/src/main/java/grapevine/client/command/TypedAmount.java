@@ -11,11 +11,7 @@ import java.util.regex.Pattern;
  * unclear.
  */
 final class TypedAmount {
-  /** In other patterns; the pence stay optional there, too. */
-  static final String POUNDS = "£?[0-9]{1,4}(?:\\.[0-9]{2})?";
-
-  /** In other patterns, where a distance must be one word. */
-  static final String METRES = "[0-9]{1,2}(?:\\.[0-9]{1,3})?km|[0-9]{1,5}m?";
+  private static final String POUNDS = "£?[0-9]{1,4}(?:\\.[0-9]{2})?";
 
   private static final double METRES_PER_MILE = 1_609.344;
   private static final Pattern SHORT = Pattern.compile("([0-9]{1,5}) *(?:m|metres?|meters?)?");

@@ -1,13 +1,13 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.FrontEnds;
-import grapevine.api.internal.WaitListener;
 import grapevine.client.dialogue.LineSource;
+import grapevine.client.request.WaitDisplay;
 import grapevine.client.terminal.EditedLines;
 import grapevine.client.text.Screen;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,16 +18,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The input, screen, environment and clock of the process. Tests pass their own. {@code input} is
- * opened on first use, so that commands that ask nothing never read stdin.
+ * The input, screen and environment of the process. Tests pass their own. {@code input} reads the
+ * lines of {@code stdin}. It is opened on first use, so that commands that ask nothing never read
+ * them.
  */
 public record UserTerminal(
+    InputStream stdin,
     Supplier<LineSource> input,
     boolean inputIsTerminal,
     Screen screen,
     Map<String, String> environment,
-    FrontEnds.Pause pause,
-    WaitListener waitListener) {
+    WaitDisplay waitDisplay) {
   private static final int DEFAULT_WIDTH = 80;
   private static final int WIDTH_MIN = 40;
   private static final int WIDTH_MAX = 160;
@@ -51,11 +52,11 @@ public record UserTerminal(
     waitDisplay.reportOnInterrupt();
     boolean canEdit = terminalIn && terminalOut;
     return new UserTerminal(
+        System.in,
         () -> canEdit ? EditedLines.ofProcess(environment) : LineSource.of(System.in),
         terminalIn,
         screen,
         environment,
-        FrontEnds.Pause.SLEEPING,
         waitDisplay);
   }
 
@@ -63,7 +64,7 @@ public record UserTerminal(
   public UserTerminal withoutColour() {
     Screen plain =
         new Screen(screen.out(), screen.err(), screen.width(), false, screen.poundSign());
-    return new UserTerminal(input, inputIsTerminal, plain, environment, pause, waitListener);
+    return new UserTerminal(stdin, input, inputIsTerminal, plain, environment, waitDisplay);
   }
 
   static boolean allowsColour(Map<String, String> environment) {

@@ -1,8 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.text.Printable;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Codec;
 import grapevine.client.text.Screen;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -14,12 +14,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "voucher",
     description = "Issue a voucher with a limited number of uses (operators only).",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine voucher LUCKY-7 --discount-pence 300 --limit 100",
       "  grapevine voucher LUCKY-7 --discount-pence 300 --limit 100 --cluster-key data/cluster.key"
     })
-public final class VoucherCommand extends WriteCommand {
+final class VoucherCommand extends WriteCommand {
+  private record Voucher(String code, long discountPence, int limit, Integer limitPerCustomer) {}
+
   @Parameters(paramLabel = "CODE", description = "3 to 32 letters A-Z, digits and dashes.")
   private String code;
 
@@ -46,13 +47,13 @@ public final class VoucherCommand extends WriteCommand {
   @Mixin private OperatorOptions operator;
 
   @Override
-  Answer write(GrapevineApi api, String key) {
-    return api.issueVoucher(
-        code, discountPence, limit, limitPerCustomer, key, operator.credential(this));
+  Request request() {
+    Voucher voucher = new Voucher(code, discountPence, limit, limitPerCustomer);
+    return operator.authorise(Request.post("/v1/vouchers").withJson(Codec.write(voucher)));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return List.of(screen.good("Issued: " + Printable.of(answer.json(), "code")));
+    return List.of(screen.good("Issued: " + answer.as(Voucher.class).code()));
   }
 }

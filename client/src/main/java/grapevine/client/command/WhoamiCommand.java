@@ -1,7 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.api.internal.Answer;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
 import grapevine.client.text.AccountText;
 import grapevine.client.text.Screen;
 import java.util.List;
@@ -11,16 +12,15 @@ import picocli.CommandLine.Command;
 @Command(
     name = "whoami",
     description = "Show who you are logged in as.",
-    footerHeading = "%nExamples:%n",
     footer = {"  grapevine whoami", "  grapevine whoami --json"})
-public final class WhoamiCommand extends ApiCommand {
+final class WhoamiCommand extends RequestCommand {
   @Override
-  Answer ask(GrapevineApi api) {
-    return api.accounts().whoAmI();
+  Answer ask(Connection api) {
+    return api.send(Request.get("/v1/sessions"));
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return AccountText.identity(screen, answer.json());
+    return AccountText.identity(screen, answer);
   }
 }

@@ -1,12 +1,16 @@
 package grapevine.client.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.Answer;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.RestaurantSearch;
-import grapevine.client.api.TalkApi.Page;
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Cluster;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Dish;
+import grapevine.client.json.Menu;
+import grapevine.client.json.Order;
+import grapevine.client.json.Quote;
+import grapevine.client.json.Restaurant;
+import grapevine.client.request.Requests;
 import grapevine.client.text.Screen;
 import grapevine.ordering.Service;
 import grapevine.ordering.orders.BasketLine;
@@ -19,11 +23,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.StreamSupport;
 
 /**
  * The story of the demo: a customer, a kitchen and two couriers use two front ends, while a replica
@@ -39,7 +43,7 @@ public final class Evening {
   private static final String PASSWORD = "correct horse battery";
   private static final String ANNS_DEVICE = "ann";
   private static final int POSTS = 10;
-  private static final Page ALL = new Page(100, null);
+
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long POLL_MILLIS = 50;
 
@@ -50,7 +54,7 @@ public final class Evening {
   private final Person rita;
   private final Person tom;
 
-  private JsonNode restaurant;
+  private Restaurant restaurant;
   private String orderId;
 
   /**
@@ -66,11 +70,10 @@ public final class Evening {
   }
 
   private Person person(String name, int frontEnd, String device) {
-    return Person.on(
-        stage, name, frontEnd, device, notice -> narrator.says(name, "(her device) " + notice));
+    return Person.on(stage, name, frontEnd, device, narrator);
   }
 
-  /** Throws {@link StoryBroken} or {@link RequestFailed} if Grapevine breaks a promise. */
+  /** Throws {@link StoryBroken} or {@link GrapevineException} if Grapevine breaks a promise. */
   public void tell() {
     beforeTheEvening();
     annOrders();
@@ -91,94 +94,96 @@ public final class Evening {
     Duration took = awaitConverged();
     narrator.tells(
         "cluster",
-        ann.api().cluster().json().path("replicaManagers").size()
+        cluster().replicaManagers().size()
             + " replica managers and "
             + stage.frontEnds().size()
             + " front ends are running; all have the same data ("
             + took.toMillis()
             + " ms).");
-    RestaurantSearch search =
-        new RestaurantSearch(POSTCODE, OPEN_24_HOURS, null, true, null, 1, null);
-    restaurant = ann.api().restaurants(search).json().at("/items/0");
-    StoryBroken.unless(restaurant.hasNonNull("id"), "No restaurant is open near " + POSTCODE);
-    signUp(bella, "RESTAURANT", stage.credential());
-    bella.api().accounts().own(id(), bella.name(), Person.key(), stage.credential());
+    Request search =
+        Requests.restaurants(POSTCODE)
+            .withParameter("cuisine", OPEN_24_HOURS)
+            .withParameter("openNow", "true");
+    restaurant =
+        ann.send(search).asPageOf(Restaurant.class).items().stream()
+            .findFirst()
+            .orElseThrow(() -> new StoryBroken("No restaurant is open near " + POSTCODE));
+    signUp(bella, "RESTAURANT");
+    bella.send(
+        Requests.changeSetting(id(), "owner", Codec.write("account", bella.name()))
+            .withCredential(stage.credential()));
     narrator.tells("Bella", "gets an account and runs " + restaurantName() + ".");
-    signUp(rita, "COURIER", null);
-    signUp(tom, "COURIER", null);
+    signUp(rita, "COURIER");
+    signUp(tom, "COURIER");
     narrator.tells("Rita, Tom", "sign up as couriers, each at a different front end.");
   }
 
-  private void signUp(Person person, String role, String credential) {
-    person.api().accounts().create(person.name(), PASSWORD, role, Person.key(), credential);
-    person.api().accounts().logIn(person.name(), PASSWORD);
+  private void signUp(Person person, String role) {
+    Request create = Requests.createAccount(person.name(), PASSWORD, role);
+    person.send("RESTAURANT".equals(role) ? create.withCredential(stage.credential()) : create);
+    person.api().logIn(person.name(), PASSWORD);
   }
 
   private void annOrders() {
     narrator.act("Ann is hungry");
-    JsonNode dish = plainDish(ann.api().menu(id()).json());
-    long price = dish.path("pricePence").asLong();
-    int quantity = (int) (restaurant.path("minimumOrderPence").asLong() / price) + 1;
-    OrderRequest basket = basket(dish.path("id").asText(), quantity);
-    JsonNode quote = ann.api().quote(basket.toQuoteRequest()).json();
-    StoryBroken.unless(quote.path("orderable").asBoolean(), "Not orderable: " + quote);
+    Dish dish = plainDish(ann.send(Requests.menu(id())).as(Menu.class));
+    long price = dish.pricePence();
+    int quantity = (int) (restaurant.minimumOrderPence() / price) + 1;
+    OrderRequest basket = basket(dish.id(), quantity);
+    Quote quote = ann.send(Requests.quote(basket.toQuoteRequest())).as(Quote.class);
+    StoryBroken.unless(quote.orderable(), "Not orderable: " + quote);
     narrator.tells(
         "Ann",
         "orders as a guest at front end 1: %d x %s, delivered to %s, for %s."
             .formatted(
-                quantity,
-                dish.path("name").asText(),
-                POSTCODE,
-                narrator.screen().money(quote.path("totalPence").asLong())));
-    ann.api().orders(1, null); // gives her a guest identity
+                quantity, dish.name(), POSTCODE, narrator.screen().money(quote.totalPence())));
+    own(ann); // gives her a guest identity
     orderId = postedAtOnce(basket);
-    ann.api().accounts().create(ann.name(), PASSWORD, null, Person.key(), null);
-    ann.api().accounts().logIn(ann.name(), PASSWORD);
+    signUp(ann, null);
     StoryBroken.unless(own(ann).equals(List.of(orderId)), "Her account lacks her order");
     narrator.tells("Ann", "signs up; the order she placed as a guest now belongs to her account.");
   }
 
   /** Sends the same order many times with one key. Returns the id of the only order. */
   private String postedAtOnce(OrderRequest basket) {
-    String key = Person.key();
-    List<Callable<Answer>> posts = new ArrayList<>();
+    Request place = Requests.place(basket, "demo-" + UUID.randomUUID());
+    List<Callable<Order>> posts = new ArrayList<>();
     for (int i = 0; i < POSTS; i++) {
       // All tabs share one session, so she is one guest.
       Person tab = person(ann.name(), 1 + i % 2, ANNS_DEVICE);
-      posts.add(() -> tab.api().place(basket, key));
+      posts.add(() -> tab.send(place).as(Order.class));
     }
     long start = System.nanoTime();
-    List<Answer> answers = AtOnce.all(posts);
+    List<Order> answers = AtOnce.all(posts);
     Set<String> ids = new HashSet<>();
-    answers.forEach(answer -> ids.add(answer.json().path("id").asText()));
+    answers.forEach(answer -> ids.add(answer.id()));
     StoryBroken.unless(ids.size() == 1, POSTS + " posts made the orders " + ids);
     String id = ids.iterator().next();
-    JsonNode placed = answers.get(0).json();
+    Order placed = answers.get(0);
     StoryBroken.unless(own(ann).equals(List.of(id)), "Ann does not have exactly one order");
     narrator.tells(
         "Ann",
         "is impatient: her device sends the order %d times at once, to both front ends, with one key. One order is placed (%d ms), and it is on %d disks before she gets an answer."
-            .formatted(POSTS, millisSince(start), placed.path("durability").asInt()));
+            .formatted(POSTS, millisSince(start), placed.durability()));
     return id;
   }
 
   private void theKitchenAnswers(OrderScreen screen) {
     narrator.act("In the kitchen");
-    List<String> inbox = texts(bella.api().inbox(id(), "open", null, null).json(), "id");
+    List<String> inbox = ids(bella.send(Requests.inbox(id(), "open")));
     StoryBroken.unless(inbox.equals(List.of(orderId)), "The inbox has " + inbox);
     narrator.tells("Bella", "finds the order in her inbox at front end 2.");
-    ann.api().talk().sendToOrder(orderId, "No onions, please", Person.key());
+    ann.send(Requests.text("No onions, please", "/v1/orders/{id}/messages", orderId));
     narrator.tells("Ann", "writes: No onions, please");
-    List<String> read = awaitTexts(() -> bella.api().talk().orderMessages(orderId, ALL).json(), 1);
+    List<String> read = awaitTexts(bella, Requests.orderMessages(orderId), 1);
     StoryBroken.unless(read.equals(List.of("No onions, please")), "Bella reads " + read);
-    bella.api().talk().sendToOrder(orderId, "None it is", Person.key());
-    List<String> both = awaitTexts(() -> ann.api().talk().orderMessages(orderId, ALL).json(), 2);
+    bella.send(Requests.text("None it is", "/v1/orders/{id}/messages", orderId));
+    List<String> both = awaitTexts(ann, Requests.orderMessages(orderId), 2);
     StoryBroken.unless(
         both.equals(List.of("No onions, please", "None it is")), "Ann reads " + both);
     narrator.tells("Bella", "answers: None it is. Nobody can see this answer before the question.");
     Instant readyAt = Instant.now().plus(25, ChronoUnit.MINUTES).truncatedTo(ChronoUnit.MINUTES);
-    ObjectNode body = JsonNodeFactory.instance.objectNode().put("readyAt", readyAt.toString());
-    bella.api().move(orderId, "accept", body, Person.key());
+    bella.send(Requests.move(orderId, "accept", new Requests.Move(readyAt.toString(), null)));
     narrator.tells("Bella", "accepts.");
     screen.await("ACCEPTED");
     move(bella, "prepare");
@@ -191,9 +196,8 @@ public final class Evening {
     stage.kill(VICTIM);
     narrator.tells(VICTIM, "is killed without warning (kill -9).");
     long start = System.nanoTime();
-    JsonNode seen = ann.api().order(orderId).json();
-    StoryBroken.unless(
-        seen.path("status").asText().equals("PREPARING"), "Ann sees " + seen.path("status"));
+    Order seen = ann.send(Requests.order(orderId)).as(Order.class);
+    StoryBroken.unless(seen.status().equals("PREPARING"), "Ann sees " + seen.status());
     narrator.tells("Ann", "looks again: her order is still there (" + millisSince(start) + " ms).");
     start = System.nanoTime();
     move(bella, "ready");
@@ -228,10 +232,10 @@ public final class Evening {
 
   private boolean isClaimedBy(Person courier) {
     try {
-      courier.api().claim(orderId, Person.key());
+      move(courier, "claim");
       return true;
-    } catch (RequestFailed e) {
-      if (!e.problem().code().equals("CLAIM_LOST")) {
+    } catch (GrapevineException e) {
+      if (!e.code().equals("CLAIM_LOST")) {
         throw e;
       }
       return false;
@@ -240,9 +244,10 @@ public final class Evening {
 
   private void annReviews() {
     narrator.act("Ann writes a review");
-    ann.api().talk().review(orderId, 5, "Warm, and no onions", Person.key());
-    JsonNode reviews = ann.api().talk().reviews(id(), ALL).json();
-    StoryBroken.unless(reviews.path("reviewCount").asInt() == 1, "Reviews: " + reviews);
+    record Reviews(int reviewCount) {}
+    ann.send(Requests.review(orderId, 5, "Warm, and no onions"));
+    Reviews reviews = ann.send(Request.get("/v1/restaurants/{id}/reviews", id())).as(Reviews.class);
+    StoryBroken.unless(reviews.reviewCount() == 1, "Reviews: " + reviews);
     narrator.tells("Ann", "gives five stars; " + restaurantName() + " has its first review.");
   }
 
@@ -258,40 +263,40 @@ public final class Evening {
 
   private void aMessageWaits() {
     narrator.act("A message waits for Ann");
-    ann.api().accounts().logOut();
+    ann.api().logOut();
     narrator.tells("Ann", "logs out.");
-    bella.api().talk().sendToAccount(ann.name(), "You forgot your voucher", Person.key());
-    bella.api().talk().postNotice("Closed on Monday", Person.key());
+    bella.send(Requests.message(ann.name(), "You forgot your voucher"));
+    bella.send(Requests.text("Closed on Monday", "/v1/notices"));
     narrator.tells("Bella", "writes to her anyway, and posts on the notice board.");
     Person phone = person(ann.name(), 2, "ann-phone");
-    phone.api().accounts().logIn(ann.name(), PASSWORD);
-    List<String> unread = awaitTexts(() -> phone.api().talk().messages(true, null, ALL).json(), 1);
+    phone.api().logIn(ann.name(), PASSWORD);
+    List<String> unread = awaitTexts(phone, Request.get("/v1/messages?unread=true"), 1);
     StoryBroken.unless(
         unread.contains("You forgot your voucher"), "The message did not wait: " + unread);
     narrator.tells("Ann", "logs in on her phone, at the other front end: the message has waited.");
-    List<String> board = awaitTexts(() -> phone.api().talk().notices(ALL).json(), 1);
+    List<String> board = awaitTexts(phone, Request.get("/v1/notices"), 1);
     StoryBroken.unless(board.contains("Closed on Monday"), "The board has " + board);
     narrator.tells("Ann", "reads the notice board: Closed on Monday");
   }
 
   private void theEnd() {
     narrator.act("The end");
-    JsonNode order = ann.api().order(orderId).json();
-    StoryBroken.unless(order.path("status").asText().equals("COMPLETED"), "Ann sees " + order);
+    Order order = ann.send(Requests.order(orderId)).as(Order.class);
+    StoryBroken.unless(order.status().equals("COMPLETED"), "Ann sees " + order);
     StoryBroken.unless(own(ann).equals(List.of(orderId)), "Ann does not have exactly one order");
     narrator.tells("cluster", "One order, one courier, nothing lost, nothing twice.");
   }
 
   private void move(Person person, String word) {
-    person.api().move(orderId, word, JsonNodeFactory.instance.objectNode(), Person.key());
+    person.send(Requests.move(orderId, word, Requests.Move.PLAIN));
   }
 
   private String id() {
-    return restaurant.path("id").asText();
+    return restaurant.id();
   }
 
   private String restaurantName() {
-    return restaurant.path("name").asText();
+    return restaurant.name();
   }
 
   private OrderRequest basket(String dishId, int quantity) {
@@ -307,28 +312,27 @@ public final class Evening {
         null);
   }
 
-  private static JsonNode plainDish(JsonNode menu) {
-    return StreamSupport.stream(menu.path("categories").spliterator(), false)
-        .flatMap(category -> StreamSupport.stream(category.path("items").spliterator(), false))
-        .filter(dish -> dish.path("inStock").asBoolean() && dish.path("options").isEmpty())
+  private static Dish plainDish(Menu menu) {
+    return menu.dishes().stream()
+        .filter(dish -> dish.isInStock() && dish.options().isEmpty())
         .findFirst()
         .orElseThrow(() -> new StoryBroken("Every dish has options"));
   }
 
   private static List<String> own(Person person) {
-    return texts(person.api().orders(null, null).json(), "id");
+    return ids(person.send(Request.get("/v1/orders")));
   }
 
-  private static List<String> texts(JsonNode page, String field) {
-    List<String> texts = new ArrayList<>();
-    page.path("items").forEach(item -> texts.add(item.path(field).asText()));
-    return texts;
+  private static List<String> ids(Answer orders) {
+    return orders.asPageOf(Order.class).items().stream().map(Order::id).toList();
   }
 
   /** Waits until gossip has brought what others wrote. */
-  private static List<String> awaitTexts(Supplier<JsonNode> page, int count) {
-    await(() -> page.get().path("items").size() >= count, "A message never came");
-    return texts(page.get(), "text");
+  private static List<String> awaitTexts(Person reader, Request list, int count) {
+    record Written(String text) {}
+    Supplier<List<Written>> items = () -> reader.send(list).asPageOf(Written.class).items();
+    await(() -> items.get().size() >= count, "A message never came");
+    return items.get().stream().map(Written::text).toList();
   }
 
   private Duration awaitConverged() {
@@ -337,15 +341,19 @@ public final class Evening {
     return Duration.ofMillis(millisSince(start));
   }
 
+  private Cluster cluster() {
+    return ann.send(Request.get("/v1/cluster")).as(Cluster.class);
+  }
+
   private boolean isConverged() {
-    JsonNode cluster = ann.api().cluster().json();
+    Cluster cluster = cluster();
     Set<String> digests = new HashSet<>();
     boolean areAllThere = true;
-    for (JsonNode replica : cluster.path("replicaManagers")) {
-      digests.add(replica.path("stateDigest").asText());
-      areAllThere &= replica.path("status").asText().equals("ACTIVE");
+    for (Cluster.Replica replica : cluster.replicaManagers()) {
+      digests.add(replica.stateDigest());
+      areAllThere &= replica.status().equals("ACTIVE");
     }
-    return areAllThere && cluster.path("converged").asBoolean() && digests.size() == 1;
+    return areAllThere && cluster.converged() && digests.size() == 1;
   }
 
   private static void await(BooleanSupplier holds, String otherwise) {

@@ -1,7 +1,7 @@
 package grapevine.client.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.api.GrapevineException;
+import grapevine.client.json.Codec;
 import grapevine.common.security.ClusterKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,17 +10,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import okhttp3.HttpUrl;
 
 /** A cluster of processes on this machine, started by {@code launch.sh} in a folder of its own. */
 public final class LaunchedStage implements Stage, AutoCloseable {
   private static final long LAUNCH_SECONDS_MAX = 600;
   private static final long END_SECONDS_MAX = 10;
 
+  /** A process as {@code launch.sh --status --json} lists it. */
+  private record Launched(String name, String kind, String url, long pid) {}
+
   private final Path launcher;
   private final Path data;
   private final String[] size;
-  private final List<HttpUrl> frontEnds = new ArrayList<>();
+  private final List<String> frontEnds = new ArrayList<>();
 
   /**
    * @param launcher the path of {@code launch.sh}
@@ -36,15 +38,15 @@ public final class LaunchedStage implements Stage, AutoCloseable {
   /** Starts the cluster and waits until all processes are ready. */
   public void start() {
     launch("--fresh");
-    for (JsonNode process : processes()) {
-      if (process.path("kind").asText().equals("frontend")) {
-        frontEnds.add(HttpUrl.get(process.path("url").asText()));
+    for (Launched process : processes()) {
+      if (process.kind().equals("frontend")) {
+        frontEnds.add(process.url());
       }
     }
   }
 
   @Override
-  public List<HttpUrl> frontEnds() {
+  public List<String> frontEnds() {
     return List.copyOf(frontEnds);
   }
 
@@ -64,9 +66,9 @@ public final class LaunchedStage implements Stage, AutoCloseable {
 
   @Override
   public void kill(String replicaManager) {
-    for (JsonNode process : processes()) {
-      if (process.path("name").asText().equals(replicaManager)) {
-        end(process.path("pid").asLong());
+    for (Launched process : processes()) {
+      if (process.name().equals(replicaManager)) {
+        end(process.pid());
         return;
       }
     }
@@ -107,11 +109,11 @@ public final class LaunchedStage implements Stage, AutoCloseable {
     run(arguments);
   }
 
-  private JsonNode processes() {
+  private Launched[] processes() {
     String status = run(List.of("--status", "--json", "--data", data.toString()));
     try {
-      return new ObjectMapper().readTree(status);
-    } catch (IOException e) {
+      return Codec.read(status, Launched[].class);
+    } catch (GrapevineException e) {
       throw new StoryBroken("launch.sh --status --json said: " + status);
     }
   }

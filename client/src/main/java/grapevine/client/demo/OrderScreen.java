@@ -1,7 +1,7 @@
 package grapevine.client.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.api.internal.LiveStream;
+import grapevine.api.Subscription;
+import grapevine.client.json.Order;
 import grapevine.client.text.OrderText;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,16 +14,16 @@ final class OrderScreen implements AutoCloseable {
   private final Person owner;
   private final Narrator narrator;
   private final List<String> statuses = new ArrayList<>();
-  private final LiveStream stream;
+  private final Subscription stream;
 
   OrderScreen(Person owner, String orderId, Narrator narrator) {
     this.owner = owner;
     this.narrator = narrator;
-    this.stream = owner.api().follow(orderId, this::shown);
+    this.stream = owner.api().followOrder(orderId, this::shown);
   }
 
-  private synchronized void shown(JsonNode order) {
-    String status = order.path("status").asText();
+  private synchronized void shown(Order order) {
+    String status = order.status();
     if (!statuses.contains(status)) {
       statuses.add(status);
       narrator.says(owner.name(), "(her screen) " + OrderText.statusLine(order));

@@ -1,40 +1,32 @@
 package grapevine.client.demo;
 
-import grapevine.api.internal.FrontEnds;
-import grapevine.api.internal.SessionFile;
-import grapevine.client.api.GrapevineApi;
-import java.nio.file.Path;
+import grapevine.api.ConnectionSettings;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
+import grapevine.client.request.WaitDisplay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
-import java.util.function.Consumer;
-import okhttp3.HttpUrl;
 
 /** A person with a session of their own, who uses one front end and the others if it fails. */
-record Person(String name, GrapevineApi api) {
+record Person(String name, Connection api) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /**
-   * @param frontEnd the number of the preferred front end, counted from 1
-   */
-  static Person on(
-      Stage stage, String name, int frontEnd, String device, Consumer<String> notices) {
-    List<HttpUrl> urls = new ArrayList<>(stage.frontEnds());
+  /** {@code frontEnd} is the number of the preferred front end, counted from 1. */
+  static Person on(Stage stage, String name, int frontEnd, String device, Narrator narrator) {
+    List<String> urls = new ArrayList<>(stage.frontEnds());
     urls.add(0, urls.remove(frontEnd - 1));
-    Path session = stage.folder().resolve(device + ".json");
-    FrontEnds frontEnds =
-        new FrontEnds(
-            urls,
-            new SessionFile(session, notices),
-            TIMEOUT,
-            notices,
-            FrontEnds.SILENT,
-            FrontEnds.Pause.SLEEPING);
-    return new Person(name, new GrapevineApi(frontEnds));
+    ConnectionSettings settings =
+        ConnectionSettings.of(urls.toArray(String[]::new))
+            .withTimeout(TIMEOUT)
+            .withSessionFile(stage.folder().resolve(device + ".json"))
+            .withNotices(notice -> narrator.says(name, "(her device) " + notice));
+    return new Person(
+        name, new Connection(settings, new WaitDisplay(narrator.screen().err(), false)));
   }
 
-  static String key() {
-    return "demo-" + UUID.randomUUID();
+  Answer send(Request request) {
+    return api.send(request);
   }
 }

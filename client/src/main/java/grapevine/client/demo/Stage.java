@@ -2,12 +2,11 @@ package grapevine.client.demo;
 
 import java.nio.file.Path;
 import java.util.List;
-import okhttp3.HttpUrl;
 
 /** The cluster on which the demo runs. */
 public interface Stage {
   /** At least two. */
-  List<HttpUrl> frontEnds();
+  List<String> frontEnds();
 
   /** The cluster's credential, which makes a call an operator's. */
   String credential();

@@ -1,10 +1,9 @@
 package grapevine.client.desk;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.api.internal.Watch;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
 import grapevine.client.text.AreaText;
 import grapevine.client.text.OrderText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.Screen;
 import grapevine.client.text.Table;
 import grapevine.client.text.Table.Column;
@@ -44,7 +43,7 @@ final class Board {
     GONE
   }
 
-  private record Entry(int number, JsonNode order, String list, Place place) {
+  private record Entry(int number, Order order, String list, Place place) {
     boolean isGone() {
       return place == Place.LEFT || place == Place.GONE;
     }
@@ -57,7 +56,7 @@ final class Board {
   /** By order id, lowest number first. */
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
-  private final Map<String, JsonNode> lists = new LinkedHashMap<>();
+  private final Map<String, Page<Order>> lists = new LinkedHashMap<>();
 
   /** The ids of the offers that the user has claimed, until they show in the user's own list. */
   private final Set<String> claimed = new HashSet<>();
@@ -83,9 +82,9 @@ final class Board {
    * Stores the current page of a list and returns messages about the changes. The oldest order
    * comes first, or in an area the nearest.
    */
-  synchronized List<String> update(Screen screen, String list, JsonNode page) {
-    Optional<JsonNode> before = Optional.ofNullable(lists.put(list, page));
-    Map<String, JsonNode> items = items(page);
+  synchronized List<String> update(Screen screen, String list, Page<Order> page) {
+    Optional<Page<Order>> before = Optional.ofNullable(lists.put(list, page));
+    Map<String, Order> items = items(page);
     List<String> news = new ArrayList<>(gone(list, before));
     List<String> ids = new ArrayList<>(items.keySet());
     if (!AreaText.hasDistances(page)) {
@@ -94,21 +93,21 @@ final class Board {
     for (String id : ids) {
       change(screen, list, items.get(id), before).ifPresent(news::add);
     }
-    if (before.isPresent() && Watch.isCut(page) && !Watch.isCut(before.get())) {
+    if (before.isPresent() && page.isCut() && !before.get().isCut()) {
       news.add(more(page));
     }
     forget();
     return news;
   }
 
-  private static Map<String, JsonNode> items(JsonNode page) {
-    Map<String, JsonNode> items = new LinkedHashMap<>();
-    page.path("items").forEach(item -> items.put(Printable.of(item, "id"), item));
+  private static Map<String, Order> items(Page<Order> page) {
+    Map<String, Order> items = new LinkedHashMap<>();
+    page.items().forEach(item -> items.put(item.id(), item));
     return items;
   }
 
-  private List<String> gone(String list, Optional<JsonNode> before) {
-    Map<String, JsonNode> present = new LinkedHashMap<>();
+  private List<String> gone(String list, Optional<Page<Order>> before) {
+    Map<String, Order> present = new LinkedHashMap<>();
     lists.values().forEach(page -> present.putAll(items(page)));
     List<String> news = new ArrayList<>();
     for (Map.Entry<String, Entry> each : entries.entrySet()) {
@@ -116,16 +115,16 @@ final class Board {
       if (present.containsKey(each.getKey()) || entry.isGone()) {
         continue;
       }
-      JsonNode page = lists.get(entry.list());
-      Optional<JsonNode> then = entry.list().equals(list) ? before : Optional.of(page);
-      if (Watch.isCut(page) && then.map(it -> isOldest(each.getKey(), it, page)).orElse(true)) {
+      Page<Order> page = lists.get(entry.list());
+      Optional<Page<Order>> then = entry.list().equals(list) ? before : Optional.of(page);
+      if (page.isCut() && then.map(it -> isOldest(each.getKey(), it, page)).orElse(true)) {
         each.setValue(entry.at(Place.BEYOND));
       } else if (isKitchen) {
         each.setValue(entry.at(Place.LEFT));
       } else {
         each.setValue(entry.at(Place.GONE));
         if (!claimed.contains(each.getKey())) {
-          String name = Printable.of(entry.order(), "restaurantName");
+          String name = entry.order().restaurantName();
           news.add(
               entry.number()
                   + " is no longer here: "
@@ -146,7 +145,7 @@ final class Board {
   }
 
   /** The orders that have left a kitchen's list, as they were seen last. */
-  synchronized List<JsonNode> unexplained() {
+  synchronized List<Order> unexplained() {
     return entries.values().stream()
         .filter(entry -> entry.place() == Place.LEFT)
         .map(Entry::order)
@@ -154,32 +153,30 @@ final class Board {
   }
 
   /** Takes one of those that is still open, so that it comes back without a message. */
-  synchronized void expect(JsonNode order) {
-    entries.computeIfPresent(Printable.of(order, "id"), (id, entry) -> entry.at(Place.BEYOND));
+  synchronized void expect(Order order) {
+    entries.computeIfPresent(order.id(), (id, entry) -> entry.at(Place.BEYOND));
   }
 
   /** Takes one of those as it is now. Returns a message, unless the user has ended it here. */
-  synchronized Optional<String> explain(Screen screen, JsonNode order) {
-    Entry known = entries.get(Printable.of(order, "id"));
-    entries.put(
-        Printable.of(order, "id"), new Entry(known.number(), order, known.list(), Place.GONE));
-    if (OrderText.isFinal(known.order())
-        && known.order().path("status").equals(order.path("status"))) {
+  synchronized Optional<String> explain(Screen screen, Order order) {
+    Entry known = entries.get(order.id());
+    entries.put(order.id(), new Entry(known.number(), order, known.list(), Place.GONE));
+    if (known.order().isFinal() && known.order().status().equals(order.status())) {
       return Optional.empty();
     }
     String which = known.number() + ": " + OrderText.number(order) + ". ";
-    if (OrderText.isCalledOff(order)) {
+    if (order.isCalledOff()) {
       return Optional.of(screen.bad("CANCELLED ") + which + OrderText.ending(order));
     }
     return Optional.of(which + OrderText.ending(order));
   }
 
-  private static String more(JsonNode page) {
+  private static String more(Page<Order> page) {
     return AreaText.hasDistances(page) ? MORE_FURTHER : MORE;
   }
 
   /** Whether all older orders have left the page too. Then this one may be on the next page. */
-  private static boolean isOldest(String id, JsonNode before, JsonNode page) {
+  private static boolean isOldest(String id, Page<Order> before, Page<Order> page) {
     List<String> ids = List.copyOf(items(before).keySet());
     int index = ids.indexOf(id);
     return index < 0
@@ -187,16 +184,16 @@ final class Board {
   }
 
   /** Whether an old order moved up from the next page. New orders come before all known ones. */
-  private static boolean cameUp(String id, JsonNode before, JsonNode page) {
+  private static boolean cameUp(String id, Page<Order> before, Page<Order> page) {
     List<String> ids = List.copyOf(items(page).keySet());
-    return Watch.isCut(before)
+    return before.isCut()
         && !AreaText.hasDistances(page)
         && ids.subList(0, ids.indexOf(id)).stream().anyMatch(items(before)::containsKey);
   }
 
   private Optional<String> change(
-      Screen screen, String list, JsonNode order, Optional<JsonNode> before) {
-    String id = Printable.of(order, "id");
+      Screen screen, String list, Order order, Optional<Page<Order>> before) {
+    String id = order.id();
     Entry known = entries.get(id);
     int number = known == null ? ++highest : known.number();
     entries.put(id, new Entry(number, order, list, Place.HERE));
@@ -214,8 +211,8 @@ final class Board {
     if (known.isGone()) {
       return Optional.of(number + " is here again: " + told(screen, order));
     }
-    String was = Printable.of(known.order(), "status");
-    String now = Printable.of(order, "status");
+    String was = known.order().status();
+    String now = order.status();
     String courier = isKitchen ? OrderText.courier(order) : "";
     if (!was.equals(now)) {
       return Optional.of(number + " is now " + now + (courier.isEmpty() ? "" : ". " + courier));
@@ -231,11 +228,11 @@ final class Board {
             + (courier.isEmpty() ? "The courier has given it back." : courier));
   }
 
-  private static String told(Screen screen, JsonNode order) {
+  private static String told(Screen screen, Order order) {
     List<String> parts = new ArrayList<>();
     parts.add(OrderText.number(order) + ", " + OrderText.brief(screen, order));
     if (AreaText.hasDistance(order)) {
-      parts.add(Printable.of(order, "restaurantName") + ", " + AreaText.distance(order) + " away");
+      parts.add(order.restaurantName() + ", " + AreaText.distance(order) + " away");
     }
     parts.addAll(OrderText.people(order));
     return parts.stream()
@@ -259,23 +256,22 @@ final class Board {
   }
 
   /** Stores an order that the user just changed, so that its stream does not report it again. */
-  synchronized void put(JsonNode order) {
+  synchronized void put(Order order) {
     entries.computeIfPresent(
-        Printable.of(order, "id"),
-        (id, entry) -> new Entry(entry.number(), order, entry.list(), entry.place()));
+        order.id(), (id, entry) -> new Entry(entry.number(), order, entry.list(), entry.place()));
   }
 
   /**
    * Finds an order by its place here, like 3, or by the number that everybody sees, like KD 471,
    * even if it is in no list while it moves to another. Empty if two orders have the number.
    */
-  synchronized Optional<JsonNode> order(String number) {
+  synchronized Optional<Order> order(String number) {
     Optional<String> called = OrderNumber.parse(number);
     if (called.isPresent()) {
-      List<JsonNode> found =
+      List<Order> found =
           entries.values().stream()
               .map(Entry::order)
-              .filter(order -> called.get().equals(Printable.of(order, "number")))
+              .filter(order -> called.get().equals(order.number()))
               .toList();
       return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
     }
@@ -292,8 +288,9 @@ final class Board {
     return entries.values().stream()
         .filter(entry -> entry.place() == Place.HERE)
         .sorted(
-            Comparator.comparingLong(
-                entry -> entry.order().path("distanceMetres").asLong(Long.MAX_VALUE)))
+            Comparator.comparing(
+                (Entry entry) -> entry.order().distanceMetres(),
+                Comparator.nullsLast(Comparator.naturalOrder())))
         .toList();
   }
 
@@ -308,7 +305,7 @@ final class Board {
   synchronized List<String> lines(Screen screen) {
     List<String> more =
         lists.values().stream()
-            .filter(Watch::isCut)
+            .filter(Page::isCut)
             .map(Board::more)
             .distinct()
             .flatMap(text -> screen.wrap(text).stream())
@@ -327,20 +324,20 @@ final class Board {
             Column.right("Total"),
             Column.left("When").optional());
     for (Entry entry : here) {
-      JsonNode order = entry.order();
+      Order order = entry.order();
       table.row(
           String.valueOf(entry.number()),
-          Printable.of(order, "number"),
-          Printable.of(order, "status"),
+          order.number(),
+          order.status(),
           AreaText.distance(order),
           OrderText.dishes(order),
-          screen.money(order.path("totalPence").asLong()),
+          screen.money(order.totalPence()),
           OrderText.when(order));
     }
     table.omitIfEmpty("Away");
-    List<String> rows = table.lines(screen.width());
+    List<String> rows = table.lines(screen);
     List<String> lines = new ArrayList<>();
-    lines.add(screen.bold(rows.get(0)));
+    lines.add(rows.get(0));
     for (int i = 0; i < here.size(); i++) {
       lines.add(rows.get(i + 1));
       for (String line : OrderText.people(here.get(i).order())) {

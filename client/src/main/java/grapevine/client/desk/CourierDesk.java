@@ -1,10 +1,12 @@
 package grapevine.client.desk;
 
-import grapevine.api.internal.Answer;
-import grapevine.api.internal.LiveStream;
-import grapevine.client.api.Area;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.Subscription;
 import grapevine.client.dialogue.Prompt;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Area;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.AreaText;
 import grapevine.client.text.Screen;
 import java.util.Optional;
@@ -12,14 +14,14 @@ import java.util.Optional;
 /** The live view of a courier: unclaimed deliveries and the courier's own. */
 public final class CourierDesk extends Desk {
   /** As many as the stream sends. */
-  private static final String OFFERS_MAX = "50";
+  private static final int OFFERS_MAX = 50;
 
   private final Optional<Area> area;
 
   /**
    * @param area empty for the offers of all places
    */
-  public CourierDesk(GrapevineApi api, Prompt prompt, Screen screen, Optional<Area> area) {
+  public CourierDesk(Connection api, Prompt prompt, Screen screen, Optional<Area> area) {
     super(api, prompt, screen, new Board());
     this.area = area;
     add(moves().claim());
@@ -43,15 +45,15 @@ public final class CourierDesk extends Desk {
   @Override
   void open() {
     Answer offers =
-        area.map(near -> api().deliveries(near, OFFERS_MAX, null))
-            .orElseGet(() -> api().deliveries(false, null, OFFERS_MAX, null));
-    into("offered").accept(offers.json());
-    into(Board.YOURS)
-        .accept(whole(cursor -> api().deliveries(true, null, GrapevineApi.PAGE_MAX, cursor)));
+        area.map(near -> near.offers(api(), OFFERS_MAX, null))
+            .orElseGet(
+                () -> api().send(Requests.page(Requests.deliveries(false), OFFERS_MAX, null)));
+    into("offered").accept(offers.asPageOf(Order.class));
+    into(Board.YOURS).accept(whole(Requests.deliveries(true)));
   }
 
   @Override
-  LiveStream follow() {
+  Subscription follow() {
     return api().followDeliveries(area, into("offered"), into(Board.YOURS), this::ended);
   }
 }

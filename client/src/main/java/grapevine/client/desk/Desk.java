@@ -1,25 +1,22 @@
 package grapevine.client.desk;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.Answer;
-import grapevine.api.internal.LiveStream;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.api.Subscription;
 import grapevine.client.dialogue.Interrupted;
 import grapevine.client.dialogue.Prompt;
 import grapevine.client.dialogue.Question;
 import grapevine.client.dialogue.Reply;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
+import grapevine.client.request.Requests;
 import grapevine.client.text.ProblemText;
 import grapevine.client.text.Screen;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * The live view of a kitchen or courier: orders appear by themselves, and the user types commands
@@ -29,15 +26,15 @@ public abstract class Desk {
   /** A stream sends 1,000 orders of a list at most, and a page has 100. */
   private static final int PAGES_MAX = 10;
 
-  private final GrapevineApi api;
+  private final Connection api;
   private final Prompt prompt;
   private final Screen screen;
   private final Board board;
   private final Moves moves;
   private final List<Command> commands = new ArrayList<>();
-  private final AtomicBoolean isOver = new AtomicBoolean();
+  private boolean isOver;
 
-  Desk(GrapevineApi api, Prompt prompt, Screen screen, Board board) {
+  Desk(Connection api, Prompt prompt, Screen screen, Board board) {
     this.api = api;
     this.board = board;
     this.prompt = prompt;
@@ -57,7 +54,7 @@ public abstract class Desk {
   abstract void open();
 
   /** Opens the stream that keeps the board up to date. */
-  abstract LiveStream follow();
+  abstract Subscription follow();
 
   /** Stops what {@link #follow} has started beside the stream. */
   void stop() {}
@@ -67,7 +64,7 @@ public abstract class Desk {
     return List.of();
   }
 
-  final GrapevineApi api() {
+  final Connection api() {
     return api;
   }
 
@@ -88,33 +85,35 @@ public abstract class Desk {
   }
 
   /** Returns a consumer that puts pages of this list on the board and prints the changes. */
-  final Consumer<JsonNode> into(String list) {
+  final Consumer<Page<Order>> into(String list) {
     return page -> board.update(screen, list, page).forEach(this::print);
   }
 
   /**
    * Reads as much of a list as its stream will send. Otherwise the rest would come as news, and its
    * tickets would be printed again.
-   *
-   * @param pageAfter reads the page after a cursor, which is null for the first
    */
-  static JsonNode whole(Function<String, Answer> pageAfter) {
-    ObjectNode list = JsonNodeFactory.instance.objectNode();
-    ArrayNode items = list.putArray("items");
-    String cursor = null;
+  final Page<Order> whole(Request list) {
+    List<Order> orders = new ArrayList<>();
+    Page<Order> page = null;
     int pages = 0;
     do {
-      JsonNode page = pageAfter.apply(cursor).json();
-      page.path("items").forEach(items::add);
-      cursor = page.path("nextCursor").textValue();
-    } while (cursor != null && ++pages < PAGES_MAX);
-    return list.put("nextCursor", cursor);
+      String cursor = page == null ? null : page.nextCursor();
+      page = api.send(Requests.page(list, Requests.PAGE_MAX, cursor)).asPageOf(Order.class);
+      orders.addAll(page.items());
+    } while (page.isCut() && ++pages < PAGES_MAX);
+    return Page.of(orders, page.isCut());
   }
 
   /** Warns at once: without new orders, the user would see no reason to type anything. */
-  final void ended() {
-    isOver.set(true);
+  final synchronized void ended() {
+    isOver = true;
     print("Live updates have stopped. Are you still logged in? Press Enter, then start again.");
+  }
+
+  /** Waits while the warning is printed, so that it comes before the last words. */
+  private synchronized boolean isOver() {
+    return isOver;
   }
 
   final void print(String news) {
@@ -129,7 +128,7 @@ public abstract class Desk {
     screen.line(screen.bold(title()));
     screen.paragraph("New orders appear by themselves. Type ? for help, q to quit. Tab completes.");
     board.lines(screen).forEach(screen::line);
-    LiveStream stream = follow();
+    Subscription stream = follow();
     try {
       return talk();
     } catch (Interrupted e) {
@@ -151,7 +150,7 @@ public abstract class Desk {
       } else if (!reply.text().isEmpty()) {
         execute(reply.text());
       }
-      if (isOver.get()) {
+      if (isOver()) {
         return end(ExitCode.FAILED);
       }
     }
@@ -185,7 +184,7 @@ public abstract class Desk {
       command.action().run(parts.length == 2 ? parts[1] : "").forEach(screen::line);
     } catch (Command.UsageError e) {
       screen.paragraph(e.getMessage() + " Use: " + command.name() + " " + command.usage());
-    } catch (RequestFailed failure) {
+    } catch (GrapevineException failure) {
       ProblemText.lines(screen, failure).forEach(screen::line);
       moves.unknownOutcome().forEach(screen::line);
       if (wasUnknown && !moves.isUnknown()) {

@@ -1,18 +1,21 @@
 package grapevine.client.desk;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.LiveStream;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.api.TalkApi;
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.api.Subscription;
 import grapevine.client.dialogue.Chosen;
 import grapevine.client.dialogue.Prompt;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Dish;
+import grapevine.client.json.Message;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
+import grapevine.client.json.Printable;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
 import grapevine.client.text.AffectedText;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.OrderText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.Screen;
 import grapevine.client.text.TimeAhead;
 import java.time.Duration;
@@ -22,11 +25,11 @@ import java.util.Optional;
 
 /** The live view of a kitchen: its orders, and commands for orders, dishes and pauses. */
 public final class KitchenDesk extends Desk {
-  private static final String UNLIMITED = "unlimited";
+
   private static final Duration PAUSE_MAX = Duration.ofDays(31);
 
   private final String restaurant;
-  private final List<JsonNode> dishes = new ArrayList<>();
+  private final List<Dish> dishes = new ArrayList<>();
 
   private final Optional<Printing> printing;
   private final KitchenOrders orders;
@@ -36,7 +39,7 @@ public final class KitchenDesk extends Desk {
    * @param printing prints the tickets; empty for none
    */
   public KitchenDesk(
-      GrapevineApi api,
+      Connection api,
       Prompt prompt,
       Screen screen,
       String restaurant,
@@ -45,9 +48,12 @@ public final class KitchenDesk extends Desk {
     this.restaurant = restaurant;
     this.printing = printing;
     this.orders = new KitchenOrders(this::see);
-    TalkApi.Page newest = new TalkApi.Page(Integer.valueOf(GrapevineApi.PAGE_MAX), null);
+
     this.messages =
-        new OrderMessages(board(), id -> api.talk().orderMessages(id, newest).json(), this::print);
+        new OrderMessages(
+            board(),
+            id -> api.send(firstPage(Requests.orderMessages(id))).asPageOf(Message.class),
+            this::print);
     printing.ifPresent(tickets -> add(moves().print(tickets)));
     add(moves().withTime("accept", "accept an order, with the time until it is ready", false));
     add(moves().withReason("reject", "reject an order"));
@@ -64,7 +70,9 @@ public final class KitchenDesk extends Desk {
             none ->
                 OrderText.list(
                     screen(),
-                    api().inbox(restaurant, "later", GrapevineApi.PAGE_MAX, null).json())));
+                    api()
+                        .send(firstPage(Requests.inbox(restaurant, "later")))
+                        .asPageOf(Order.class))));
     add(moves().plain("collect", "mark it as collected by the customer"));
     add(dish("stock", "DISH 10|unlimited", "set how many portions are left", this::stock));
     add(dish("off", "DISH", "mark a dish as out of stock", dish -> turn(dish, false)));
@@ -77,6 +85,10 @@ public final class KitchenDesk extends Desk {
             Command.Argument.NONE,
             this::pause));
     add(new Command("resume", "", "take orders again", Command.Argument.NONE, none -> until(null)));
+  }
+
+  private static Request firstPage(Request list) {
+    return Requests.page(list, Requests.PAGE_MAX, null);
   }
 
   private static Command dish(
@@ -97,27 +109,27 @@ public final class KitchenDesk extends Desk {
   @Override
   void open() {
     orders.both(list("open"), later());
-    api().kitchen().dishes(restaurant).json().path("items").forEach(dishes::add);
+    dishes.addAll(api().send(Requests.dishes(restaurant)).asPageOf(Dish.class).items());
     printing.ifPresent(tickets -> tickets.learnMenu(dishes));
   }
 
-  private JsonNode list(String status) {
-    return whole(cursor -> api().inbox(restaurant, status, GrapevineApi.PAGE_MAX, cursor));
+  private Page<Order> list(String status) {
+    return whole(Requests.inbox(restaurant, status));
   }
 
-  private JsonNode later() {
+  private Page<Order> later() {
     try {
       return list("later");
-    } catch (RequestFailed failure) {
-      if (failure.problem().status() != 400) {
+    } catch (GrapevineException failure) {
+      if (failure.status() != 400) {
         throw failure;
       }
       // A front end of the first release knows no orders for later.
-      return JsonNodeFactory.instance.objectNode();
+      return Page.of(List.of(), false);
     }
   }
 
-  private void see(JsonNode page) {
+  private void see(Page<Order> page) {
     into("orders").accept(page);
     printing.ifPresent(tickets -> tickets.see(page));
     askWhyGone();
@@ -128,16 +140,16 @@ public final class KitchenDesk extends Desk {
    * later page overtakes the answer. After a failure it asks again with the next page.
    */
   private void askWhyGone() {
-    for (JsonNode left : board().unexplained()) {
-      JsonNode order = left;
+    for (Order left : board().unexplained()) {
+      Order order = left;
       try {
-        order = api().order(Printable.of(left, "id")).json();
-        if (order.hasNonNull("wantedAt") && !OrderText.isFinal(order)) {
+        order = api().send(Requests.order(left.id())).as(Order.class);
+        if (order.isForLater() && !order.isFinal()) {
           board().expect(left); // it is due now, and on its way from one list to the other
           continue;
         }
-      } catch (RequestFailed failure) {
-        if (!Moves.isDefinite(failure.problem().status())) {
+      } catch (GrapevineException failure) {
+        if (!Moves.isDefinite(failure.status())) {
           String number = OrderText.number(left);
           print(
               "%s has left the list, and may be cancelled. Type show %s to find out."
@@ -153,8 +165,8 @@ public final class KitchenDesk extends Desk {
   }
 
   @Override
-  LiveStream follow() {
-    LiveStream stream = api().followInbox(restaurant, orders::open, orders::later, this::ended);
+  Subscription follow() {
+    Subscription stream = api().followKitchen(restaurant, orders::open, orders::later, this::ended);
     messages.start();
     return stream;
   }
@@ -169,20 +181,19 @@ public final class KitchenDesk extends Desk {
     return dishes.stream().map(this::withHeadingIfNeeded).toList();
   }
 
-  private String withHeadingIfNeeded(JsonNode dish) {
-    String name = Printable.of(dish, "name");
-    long alike =
-        dishes.stream().filter(other -> other.path("name").equals(dish.path("name"))).count();
-    return alike > 1 ? name + " (" + Printable.of(dish, "category") + ")" : name;
+  private String withHeadingIfNeeded(Dish dish) {
+    String name = dish.name();
+    long alike = dishes.stream().filter(other -> other.name().equals(dish.name())).count();
+    return alike > 1 ? name + " (" + dish.category() + ")" : name;
   }
 
   private String dishId(String typed) {
     Chosen chosen = Chosen.of(typed.strip(), dishes());
     if (chosen.index().isPresent()) {
-      return dishes.get(chosen.index().getAsInt()).path("id").asText();
+      return dishes.get(chosen.index().getAsInt()).id();
     }
     return dishes.stream()
-        .map(dish -> dish.path("id").asText())
+        .map(dish -> dish.id())
         .filter(typed.strip()::equals)
         .findFirst()
         .orElseThrow(() -> new Command.UsageError(chosen.advice("a dish", dishes.size())));
@@ -191,23 +202,23 @@ public final class KitchenDesk extends Desk {
   private List<String> stock(String arguments) {
     int space = arguments.lastIndexOf(' ');
     String count = arguments.substring(space + 1);
-    if (space < 0 || !(count.equals(UNLIMITED) || count.matches("[0-9]{1,6}"))) {
+    if (space < 0 || !Requests.isPortions(count)) {
       throw new Command.UsageError("How many are left?");
     }
     String id = dishId(arguments.substring(0, space));
-    Integer portions = count.equals(UNLIMITED) ? null : Integer.valueOf(count);
+
     return moves()
         .write(
-            key -> api().setStock(restaurant, id, portions, key, null),
-            answer -> List.of(KitchenText.stock(screen(), answer.json())));
+            Requests.stock(restaurant, id, count),
+            answer -> List.of(KitchenText.stock(screen(), answer)));
   }
 
   private List<String> turn(String dish, boolean inStock) {
     String id = dishId(dish);
     return moves()
         .write(
-            key -> api().kitchen().switchDish(restaurant, id, inStock, key),
-            answer -> KitchenText.dish(screen(), answer.json()));
+            Requests.availability(restaurant, id, inStock, null),
+            answer -> KitchenText.dish(screen(), answer.as(Dish.class)));
   }
 
   private List<String> pause(String time) {
@@ -221,12 +232,10 @@ public final class KitchenDesk extends Desk {
    * @param instant the end of the pause; null for no pause
    */
   private List<String> until(String instant) {
-    ObjectNode body = JsonNodeFactory.instance.objectNode().put("until", instant);
+
     return moves()
         .write(
-            key -> api().kitchen().set(restaurant, "pause", body, key),
-            answer ->
-                AffectedText.below(
-                    KitchenText.pause(screen(), answer.json()), screen(), answer.json()));
+            Requests.changeSetting(restaurant, "pause", Codec.write("until", instant)),
+            answer -> AffectedText.below(KitchenText.pause(screen(), answer), screen(), answer));
   }
 }

@@ -1,13 +1,10 @@
 package grapevine.client.desk;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.Watch;
-import grapevine.client.text.Printable;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -18,37 +15,34 @@ import java.util.function.Consumer;
 final class KitchenOrders {
   private static final Set<String> STARTED = Set.of("PREPARING", "READY", "OUT_FOR_DELIVERY");
 
-  private final Consumer<JsonNode> watcher;
-  private JsonNode open = MissingNode.getInstance();
-  private JsonNode later = MissingNode.getInstance();
+  private final Consumer<Page<Order>> watcher;
+  private Page<Order> open = Page.of(List.of(), false);
+  private Page<Order> later = Page.of(List.of(), false);
 
-  KitchenOrders(Consumer<JsonNode> watcher) {
+  KitchenOrders(Consumer<Page<Order>> watcher) {
     this.watcher = watcher;
   }
 
-  synchronized void open(JsonNode page) {
+  synchronized void open(Page<Order> page) {
     both(page, later);
   }
 
-  synchronized void later(JsonNode page) {
+  synchronized void later(Page<Order> page) {
     both(open, page);
   }
 
-  synchronized void both(JsonNode openPage, JsonNode laterPage) {
+  synchronized void both(Page<Order> openPage, Page<Order> laterPage) {
     open = openPage;
     later = laterPage;
     Set<String> ids = new HashSet<>();
-    open.path("items").forEach(order -> ids.add(Printable.of(order, "id")));
-    ObjectNode page = JsonNodeFactory.instance.objectNode().put("more", Watch.isCut(open));
-    ArrayNode items = page.putArray("items");
-    for (JsonNode order : later.path("items")) {
-      if (order.hasNonNull("wantedAt")
-          && STARTED.contains(Printable.of(order, "status"))
-          && !ids.contains(Printable.of(order, "id"))) {
+    open.items().forEach(order -> ids.add(order.id()));
+    List<Order> items = new ArrayList<>();
+    for (Order order : later.items()) {
+      if (order.isForLater() && STARTED.contains(order.status()) && !ids.contains(order.id())) {
         items.add(order);
       }
     }
-    open.path("items").forEach(items::add);
-    watcher.accept(page);
+    items.addAll(open.items());
+    watcher.accept(Page.of(items, open.isCut()));
   }
 }

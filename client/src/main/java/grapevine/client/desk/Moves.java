@@ -1,15 +1,13 @@
 package grapevine.client.desk;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.api.internal.Answer;
-import grapevine.api.internal.Problem;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.GrapevineApi;
-import grapevine.client.api.OrderBody;
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
+import grapevine.client.request.Requests.Move;
 import grapevine.client.text.OrderText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.Screen;
 import grapevine.client.text.TimeAhead;
 import java.time.Duration;
@@ -17,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -26,24 +23,23 @@ import java.util.function.Function;
 final class Moves {
   private static final Duration LONGEST = Duration.ofDays(1);
 
-  /** A write that still needs a key, and the function that formats its answer. */
-  private record Write(Function<String, Answer> send, Function<Answer, List<String>> show) {}
+  /** A write, how to send it, and how to format its answer. */
+  private record Write(
+      Request request, Function<Request, Answer> send, Function<Answer, List<String>> show) {}
 
-  private record Unknown(Write write, String key) {}
-
-  private final GrapevineApi api;
+  private final Connection api;
   private final Board board;
   private final Screen screen;
-  private Optional<Unknown> unknown = Optional.empty();
+  private Optional<Write> unknown = Optional.empty();
 
-  Moves(GrapevineApi api, Board board, Screen screen) {
+  Moves(Connection api, Board board, Screen screen) {
     this.api = api;
     this.board = board;
     this.screen = screen;
   }
 
   List<String> show(String number) {
-    return OrderText.lines(screen, api.order(id(number)).json());
+    return OrderText.lines(screen, fetch(number));
   }
 
   /** A command that only needs the number of an order. */
@@ -53,7 +49,7 @@ final class Moves {
         "N",
         description,
         Command.Argument.ORDER,
-        number -> move(name, id(number), new Body().json()));
+        number -> move(name, id(number), Move.PLAIN));
   }
 
   Command claim() {
@@ -64,15 +60,19 @@ final class Moves {
         Command.Argument.ORDER,
         number -> {
           String id = id(number);
-          return write(key -> claim(id, key), this::moved);
+          return write(
+              new Write(
+                  Requests.move(id, "claim", Move.PLAIN),
+                  request -> claim(id, request),
+                  this::moved));
         });
   }
 
-  private Answer claim(String id, String key) {
+  private Answer claim(String id, Request request) {
     board.claiming(id);
     try {
-      return api.move(id, "claim", new Body().json(), key);
-    } catch (RequestFailed failure) {
+      return api.send(request);
+    } catch (GrapevineException failure) {
       board.notClaimed(id);
       throw failure;
     }
@@ -89,7 +89,7 @@ final class Moves {
           if (reason.isEmpty()) {
             throw new Command.UsageError("Give a reason; the customer sees it.");
           }
-          return move(name, id(first(arguments)), new Body().with("reason", reason).json());
+          return move(name, id(first(arguments)), new Move(null, reason));
         });
   }
 
@@ -100,12 +100,9 @@ final class Moves {
         description,
         Command.Argument.ORDER,
         arguments -> {
-          Body body = new Body();
           String time = rest(arguments);
-          if (isNeeded || !time.isEmpty()) {
-            body = body.with("readyAt", time(time, LONGEST).toString());
-          }
-          return move(name, id(first(arguments)), body.json());
+          String readyAt = isNeeded || !time.isEmpty() ? time(time, LONGEST).toString() : null;
+          return move(name, id(first(arguments)), new Move(readyAt, null));
         });
   }
 
@@ -124,7 +121,7 @@ final class Moves {
           String[] numbers = line.split(" +", -1);
           Map<Integer, Integer> left =
               Map.of(Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1]));
-          return move("shorten", id(first(arguments)), OrderBody.shorter(left, null));
+          return write(Requests.shorten(id(first(arguments)), left, null), this::moved);
         });
   }
 
@@ -133,35 +130,40 @@ final class Moves {
         .orElseThrow(() -> new Command.UsageError("Give a time like 25m or 1h10m."));
   }
 
-  private List<String> move(String name, String id, ObjectNode body) {
-    return write(key -> api.move(id, name, body, key), this::moved);
+  private List<String> move(String name, String id, Move body) {
+    return write(Requests.move(id, name, body), this::moved);
   }
 
   private List<String> moved(Answer answer) {
-    board.put(answer.json());
-    return List.of(screen.good(OrderText.progress(answer.json())));
+    Order order = answer.as(Order.class);
+    board.put(order);
+    return List.of(screen.good(OrderText.progress(order)));
   }
 
-  List<String> write(Function<String, Answer> send, Function<Answer, List<String>> show) {
+  List<String> write(Request request, Function<Answer, List<String>> show) {
+    return write(new Write(request, api::send, show));
+  }
+
+  private List<String> write(Write write) {
     if (isUnknown()) {
       throw new Command.UsageError("First type again, to repeat the unanswered command.");
     }
-    return send(new Unknown(new Write(send, show), UUID.randomUUID().toString()));
+    return send(write);
   }
 
   List<String> again(String nothing) {
     return unknown.map(this::send).orElse(List.of("There is nothing to repeat."));
   }
 
-  private List<String> send(Unknown attempt) {
+  private List<String> send(Write attempt) {
     try {
-      Answer answer = attempt.write().send().apply(attempt.key());
+      Answer answer = attempt.send().apply(attempt.request());
       unknown = Optional.empty();
-      return attempt.write().show().apply(answer);
-    } catch (RequestFailed failure) {
-      if (failure.problem().code().equals(Problem.OUTCOME_UNKNOWN)) {
+      return attempt.show().apply(answer);
+    } catch (GrapevineException failure) {
+      if (failure.code().equals("OUTCOME_UNKNOWN")) {
         unknown = Optional.of(attempt);
-      } else if (isDefinite(failure.problem().status())) {
+      } else if (isDefinite(failure.status())) {
         unknown = Optional.empty();
       }
       throw failure;
@@ -188,17 +190,18 @@ final class Moves {
                 List.of(
                     "We do not know whether this was done.",
                     "Type again to repeat it with its key:",
-                    "  " + attempt.key()))
+                    "  " + attempt.request().key().orElseThrow()))
         .orElse(List.of());
   }
 
-  private String id(String number) {
-    return Printable.of(order(number), "id");
+  private Order fetch(String number) {
+    return api.send(Requests.order(id(number))).as(Order.class);
   }
 
-  private JsonNode order(String number) {
+  private String id(String number) {
     return board
         .order(number.strip())
+        .map(Order::id)
         .orElseThrow(() -> new Command.UsageError("There is no order with this number."));
   }
 
@@ -210,7 +213,7 @@ final class Moves {
         "print an order again, for the kitchen or for the bag",
         Command.Argument.ORDER,
         arguments -> {
-          JsonNode order = api.order(id(first(arguments))).json();
+          Order order = fetch(first(arguments));
           boolean isForBag = rest(arguments).equals("bag");
           if (isForBag) {
             printing.printForBag(order);
@@ -233,16 +236,5 @@ final class Moves {
   private static String rest(String arguments) {
     String[] parts = split(arguments);
     return parts.length == 2 ? parts[1].strip() : "";
-  }
-
-  /** The request body of a status change. */
-  private record Body(ObjectNode json) {
-    Body() {
-      this(JsonNodeFactory.instance.objectNode());
-    }
-
-    Body with(String field, String text) {
-      return new Body(json.deepCopy().put(field, text));
-    }
   }
 }

@@ -1,8 +1,9 @@
 package grapevine.client.desk;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Message;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
 import grapevine.client.text.OrderText;
-import grapevine.client.text.Printable;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -21,7 +22,7 @@ final class OrderMessages implements AutoCloseable {
   private static final int LOOK_SECONDS = 8;
 
   private final Board board;
-  private final Function<String, JsonNode> messagesOf;
+  private final Function<String, Page<Message>> messagesOf;
   private final Consumer<String> news;
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
@@ -33,7 +34,7 @@ final class OrderMessages implements AutoCloseable {
   /**
    * @param messagesOf reads the newest messages about the order with this id
    */
-  OrderMessages(Board board, Function<String, JsonNode> messagesOf, Consumer<String> news) {
+  OrderMessages(Board board, Function<String, Page<Message>> messagesOf, Consumer<String> news) {
     this.board = board;
     this.messagesOf = messagesOf;
     this.news = news;
@@ -63,22 +64,22 @@ final class OrderMessages implements AutoCloseable {
     isFailing = hasFailed;
   }
 
-  private void look(String number, JsonNode order) {
-    String id = Printable.of(order, "id");
+  private void look(String number, Order order) {
+    String id = order.id();
     Set<String> before = told.getOrDefault(id, Set.of());
     Set<String> now = new HashSet<>();
-    for (JsonNode message : messagesOf.apply(id).path("items")) {
-      String role = Printable.of(message, "role");
-      now.add(Printable.of(message, "id"));
-      if (!role.equals("restaurant") && !before.contains(Printable.of(message, "id"))) {
+    for (Message message : messagesOf.apply(id).items()) {
+      String role = message.role();
+      now.add(message.id());
+      if (!role.equals("restaurant") && !before.contains(message.id())) {
         news.accept(
             "MESSAGE %s: %s. %sThe %s writes: %s"
                 .formatted(
                     number,
                     OrderText.number(order),
-                    message.path("mentionsAllergy").asBoolean() ? "ALLERGY! " : "",
+                    message.mentionsAllergy() ? "ALLERGY! " : "",
                     role,
-                    String.join(" ", Printable.lines(message, "text"))));
+                    String.join(" ", message.text().lines())));
       }
     }
     told.put(id, now);

@@ -1,14 +1,14 @@
 package grapevine.client.desk;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Dish;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
 import grapevine.client.text.OrderText;
-import grapevine.client.text.Printable;
 import grapevine.client.ticket.Ticket;
 import grapevine.client.ticket.TicketPrinter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -16,7 +16,6 @@ import java.util.function.Consumer;
  * changes or is called off. Thread-safe.
  */
 public final class Printing {
-  private static final Set<String> COOKED = Set.of("ACCEPTED", "PREPARING");
 
   /** Twice the longest list, so that no order is forgotten while it is listed. */
   private static final int REMEMBERED_MAX = 2_000;
@@ -27,12 +26,12 @@ public final class Printing {
   private boolean isOpen;
 
   /** The orders as they were printed, by id. The one that was not seen for longest goes first. */
-  private final Map<String, JsonNode> printed =
+  private final Map<String, Order> printed =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, JsonNode> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, Order> eldest) {
           return size() > REMEMBERED_MAX;
         }
       };
@@ -46,57 +45,55 @@ public final class Printing {
     this.news = news;
   }
 
-  synchronized void learnMenu(List<JsonNode> dishes) {
+  synchronized void learnMenu(List<Dish> dishes) {
     ticket.learnMenu(dishes);
   }
 
   /** Looks for orders to print. Those of the first page were printed before this desk opened. */
-  synchronized void see(JsonNode page) {
-    for (JsonNode order : page.path("items")) {
-      String status = Printable.of(order, "status");
-      if (COOKED.contains(status)) {
-        see(order, Printable.of(order, "id"));
-      } else if (status.equals("READY")) {
-        seeReady(order, Printable.of(order, "id"));
+  synchronized void see(Page<Order> page) {
+    for (Order order : page.items()) {
+      if (order.isToBeCooked()) {
+        see(order, order.id());
+      } else if (order.status().equals("READY")) {
+        seeReady(order, order.id());
       }
     }
     isOpen = true;
   }
 
   /** Takes an order that has left the list. Only one that the cooks know of needs a ticket. */
-  synchronized void ended(JsonNode order) {
-    JsonNode before = printed.get(Printable.of(order, "id"));
-    if (before != null && OrderText.isCalledOff(order) && !OrderText.isCalledOff(before)) {
+  synchronized void ended(Order order) {
+    Order before = printed.get(order.id());
+    if (before != null && order.isCalledOff() && !before.isCalledOff()) {
       print(order);
     }
   }
 
   /** Nothing is left to cook, but its bag must stay in the house if it is called off. */
-  private void seeReady(JsonNode order, String id) {
-    JsonNode before = printed.putIfAbsent(id, order);
-    if (before != null && OrderText.isCalledOff(before)) {
+  private void seeReady(Order order, String id) {
+    Order before = printed.putIfAbsent(id, order);
+    if (before != null && before.isCalledOff()) {
       print(order);
     }
   }
 
-  private void see(JsonNode order, String id) {
-    JsonNode before = printed.get(id);
+  private void see(Order order, String id) {
+    Order before = printed.get(id);
     if (!isOpen) {
       printed.put(id, order);
-    } else if (before == null || isChanged(order, before) || OrderText.isCalledOff(before)) {
+    } else if (before == null || isChanged(order, before) || before.isCalledOff()) {
       // A merge can undo a cancellation.
       print(order);
     }
   }
 
-  private static boolean isChanged(JsonNode order, JsonNode before) {
-    return !order.path("lines").equals(before.path("lines"))
-        || !order.path("note").equals(before.path("note"));
+  private static boolean isChanged(Order order, Order before) {
+    return !order.lines().equals(before.lines()) || !order.note().equals(before.note());
   }
 
   /** Prints an order for the kitchen, however often it was printed. */
-  synchronized void print(JsonNode order) {
-    JsonNode before = printed.put(Printable.of(order, "id"), order);
+  synchronized void print(Order order) {
+    Order before = printed.put(order.id(), order);
     printer.print(OrderText.number(order), ticket.forKitchen(order, before));
     List<String> numbered = ticket.numbered(order);
     if (!numbered.isEmpty()) {
@@ -105,7 +102,7 @@ public final class Printing {
     }
   }
 
-  synchronized void printForBag(JsonNode order) {
+  synchronized void printForBag(Order order) {
     printer.print(OrderText.number(order), ticket.forBag(order));
   }
 }

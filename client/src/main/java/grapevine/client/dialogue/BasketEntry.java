@@ -1,7 +1,6 @@
 package grapevine.client.dialogue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.client.text.Printable;
+import grapevine.client.json.Dish;
 import grapevine.ordering.orders.BasketLine;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,19 +10,19 @@ import java.util.stream.Collectors;
  *
  * @param note for the kitchen; null if there is none
  */
-record BasketEntry(JsonNode item, int quantity, List<JsonNode> choices, String note) {
+record BasketEntry(Dish item, int quantity, List<Dish.Choice> choices, String note) {
   BasketEntry {
     choices = List.copyOf(choices);
   }
 
-  BasketEntry(JsonNode item, int quantity, List<JsonNode> choices) {
+  BasketEntry(Dish item, int quantity, List<Dish.Choice> choices) {
     this(item, quantity, choices, null);
   }
 
   long previewPence() {
-    long each = item.path("pricePence").asLong();
-    for (JsonNode choice : choices) {
-      each += choice.path("pricePence").asLong();
+    long each = item.pricePence();
+    for (Dish.Choice choice : choices) {
+      each += choice.pricePence();
     }
     return each * quantity;
   }
@@ -37,20 +36,14 @@ record BasketEntry(JsonNode item, int quantity, List<JsonNode> choices, String n
   }
 
   String label() {
-    String name = "%2d x %s".formatted(quantity, Printable.of(item, "name"));
-    String chosen =
-        choices.stream()
-            .map(choice -> Printable.of(choice, "name"))
-            .collect(Collectors.joining(", "));
+    String name = "%2d x %s".formatted(quantity, item.name());
+    String chosen = choices.stream().map(choice -> choice.name()).collect(Collectors.joining(", "));
     String all = chosen.isEmpty() ? name : name + " (" + chosen + ")";
     return note == null ? all : all + " \"" + note + "\"";
   }
 
   BasketLine line() {
     return new BasketLine(
-        item.path("id").asText(),
-        quantity,
-        choices.stream().map(choice -> choice.path("id").asText()).toList(),
-        note);
+        item.id(), quantity, choices.stream().map(choice -> choice.id()).toList(), note);
   }
 }

@@ -67,7 +67,7 @@ record BasketLines(Conversation conversation) {
   /** Asks for the options of a line again. Returns a reply only if the user quits. */
   Optional<Reply> chooseAgain(String line) {
     OptionalInt index = index(line);
-    if (index.isEmpty() || at(index).item().path("options").isEmpty()) {
+    if (index.isEmpty() || at(index).item().options().isEmpty()) {
       conversation
           .screen()
           .paragraph("Type o and the number of a basket line with options, as in o 1.");

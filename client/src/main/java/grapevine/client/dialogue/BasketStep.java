@@ -1,8 +1,9 @@
 package grapevine.client.dialogue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Dish;
+import grapevine.client.json.Menu;
+import grapevine.client.request.Requests;
 import grapevine.client.text.MenuText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.RestaurantsText;
 import grapevine.client.text.Screen;
 import java.time.Instant;
@@ -30,7 +31,7 @@ record BasketStep(Conversation conversation) {
   Step run() {
     OrderDraft draft = conversation.draft();
     if (draft.menu == null) {
-      draft.menu = conversation.api().menu(draft.restaurant.path("id").asText()).json();
+      draft.menu = conversation.api().send(Requests.menu(draft.restaurant.id())).as(Menu.class);
     }
     showMenu();
     while (true) {
@@ -58,7 +59,7 @@ record BasketStep(Conversation conversation) {
 
   private List<String> completions() {
     List<String> words = new ArrayList<>(WORDS);
-    words.addAll(RestaurantStep.names(MenuText.items(conversation.draft().menu)));
+    words.addAll(names());
     return words;
   }
 
@@ -87,8 +88,8 @@ record BasketStep(Conversation conversation) {
 
   private Optional<Reply> add(String text) {
     Screen screen = conversation.screen();
-    List<JsonNode> items = MenuText.items(conversation.draft().menu);
-    List<String> names = RestaurantStep.names(items);
+    List<Dish> items = conversation.draft().menu.dishes();
+    List<String> names = names();
     String quantity = "";
     Chosen chosen = Chosen.of(text, names);
     int space = text.lastIndexOf(' ');
@@ -105,9 +106,9 @@ record BasketStep(Conversation conversation) {
       screen.paragraph(chosen.advice("a dish", items.size()) + " Type ? for help.");
       return Optional.empty();
     }
-    JsonNode item = items.get(index.getAsInt());
-    if (!item.path("inStock").asBoolean(true)) {
-      screen.paragraph(Printable.of(item, "name") + " is sold out; choose another dish.");
+    Dish item = items.get(index.getAsInt());
+    if (!item.isInStock()) {
+      screen.paragraph(item.name() + " is sold out; choose another dish.");
       return Optional.empty();
     }
     if (conversation.draft().basket.size() == LINES_MAX) {
@@ -117,10 +118,14 @@ record BasketStep(Conversation conversation) {
     return new DishQuestions(conversation, item).add(quantity);
   }
 
+  private List<String> names() {
+    return conversation.draft().menu.dishes().stream().map(Dish::name).toList();
+  }
+
   private void showMenu() {
     Screen screen = conversation.screen();
     screen
-        .wrap(Printable.of(conversation.draft().restaurant, "name"))
+        .wrap(conversation.draft().restaurant.name())
         .forEach(line -> screen.line(screen.bold(line)));
     RestaurantsText.opening(conversation.draft().restaurant, Instant.now()).ifPresent(screen::line);
     MenuText.lines(screen, conversation.draft().menu, false).forEach(screen::line);

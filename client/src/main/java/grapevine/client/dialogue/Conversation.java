@@ -1,12 +1,12 @@
 package grapevine.client.dialogue;
 
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.GrapevineApi;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import java.util.OptionalInt;
 
 /** The objects that all steps of the dialogue share. */
-record Conversation(GrapevineApi api, Prompt prompt, Screen screen, OrderDraft draft) {
+record Conversation(Connection api, Prompt prompt, Screen screen, OrderDraft draft) {
 
   Conversation forAnotherOrder() {
     OrderDraft another = new OrderDraft();

@@ -1,8 +1,7 @@
 package grapevine.client.dialogue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Dish;
 import grapevine.client.text.MenuText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.Screen;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -15,7 +14,7 @@ import java.util.Set;
  * Asks for the quantity and the options of a dish, then adds it to the basket unless the user goes
  * back.
  */
-record DishQuestions(Conversation conversation, JsonNode item) {
+record DishQuestions(Conversation conversation, Dish item) {
   static final int QUANTITY_MAX = 99;
 
   /** Returns a reply only if the user quits. */
@@ -26,7 +25,7 @@ record DishQuestions(Conversation conversation, JsonNode item) {
           conversation
               .prompt()
               .ask(
-                  "How many " + Printable.of(item, "name") + "? [1]",
+                  "How many " + item.name() + "? [1]",
                   "Type a number from 1 to 99, or press Enter for one.");
       if (!reply.isText()) {
         return unlessBack(reply, "Not added.");
@@ -34,7 +33,7 @@ record DishQuestions(Conversation conversation, JsonNode item) {
       String text = reply.text().isEmpty() ? "1" : reply.text();
       quantity = Conversation.number(text, 1, QUANTITY_MAX);
     }
-    List<JsonNode> chosen = new ArrayList<>();
+    List<Dish.Choice> chosen = new ArrayList<>();
     Optional<Reply> other = chooseAll(chosen);
     if (other.isPresent()) {
       return unlessBack(other.get(), "Not added.");
@@ -47,7 +46,7 @@ record DishQuestions(Conversation conversation, JsonNode item) {
 
   /** Asks for the options again and keeps the quantity. Returns a reply only if the user quits. */
   Optional<Reply> chooseAgain(int line) {
-    List<JsonNode> chosen = new ArrayList<>();
+    List<Dish.Choice> chosen = new ArrayList<>();
     Optional<Reply> other = chooseAll(chosen);
     if (other.isPresent()) {
       return unlessBack(other.get(), "Not changed.");
@@ -66,8 +65,8 @@ record DishQuestions(Conversation conversation, JsonNode item) {
     return Optional.of(reply);
   }
 
-  private Optional<Reply> chooseAll(List<JsonNode> chosen) {
-    for (JsonNode option : item.path("options")) {
+  private Optional<Reply> chooseAll(List<Dish.Choice> chosen) {
+    for (Dish.Option option : item.options()) {
       Optional<Reply> other = choose(option, chosen);
       if (other.isPresent()) {
         return other;
@@ -76,17 +75,17 @@ record DishQuestions(Conversation conversation, JsonNode item) {
     return Optional.empty();
   }
 
-  private Optional<Reply> choose(JsonNode option, List<JsonNode> chosen) {
+  private Optional<Reply> choose(Dish.Option option, List<Dish.Choice> chosen) {
     Screen screen = conversation.screen();
-    String name = Printable.of(option, "name") + " (" + MenuText.howMany(option) + ")";
+    String name = option.name() + " (" + MenuText.howMany(option) + ")";
     int number = 0;
-    for (JsonNode choice : option.path("choices")) {
-      String label = "  %2d  %s".formatted(++number, Printable.of(choice, "name"));
+    for (Dish.Choice choice : option.choices()) {
+      String label = "  %2d  %s".formatted(++number, choice.name());
       screen.line(screen.bill(label, MenuText.extra(screen, choice)));
       MenuText.choiceNotes(screen, 6, item, choice).forEach(screen::line);
     }
-    List<String> names = RestaurantStep.names(option.path("choices"));
-    boolean isNeeded = option.path("min").asInt() > 0;
+    List<String> names = option.choices().stream().map(Dish.Choice::name).toList();
+    boolean isNeeded = option.min() > 0;
     while (true) {
       Reply reply =
           conversation
@@ -102,14 +101,15 @@ record DishQuestions(Conversation conversation, JsonNode item) {
       }
       Optional<Set<Integer>> indexes = indexes(reply.text(), names, option);
       if (indexes.isPresent()) {
-        indexes.get().forEach(i -> chosen.add(option.path("choices").get(i)));
+        indexes.get().forEach(i -> chosen.add(option.choices().get(i)));
         return Optional.empty();
       }
       screen.paragraph("That does not fit: " + MenuText.howMany(option) + " of the options above.");
     }
   }
 
-  private static Optional<Set<Integer>> indexes(String text, List<String> names, JsonNode option) {
+  private static Optional<Set<Integer>> indexes(
+      String text, List<String> names, Dish.Option option) {
     Set<Integer> indexes = new LinkedHashSet<>();
     boolean isNumbers = text.matches("[0-9, ]*");
     for (String part :
@@ -119,9 +119,7 @@ record DishQuestions(Conversation conversation, JsonNode item) {
         return Optional.empty();
       }
     }
-    boolean fits =
-        indexes.size() >= option.path("min").asInt()
-            && indexes.size() <= option.path("max").asInt();
+    boolean fits = indexes.size() >= option.min() && indexes.size() <= option.max();
     return fits ? Optional.of(indexes) : Optional.empty();
   }
 }

@@ -1,9 +1,9 @@
 package grapevine.client.dialogue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.api.internal.LiveStream;
+import grapevine.api.Subscription;
+import grapevine.client.json.Order;
+import grapevine.client.json.Printable;
 import grapevine.client.text.OrderText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.Screen;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -29,8 +29,8 @@ record FollowStep(Conversation conversation) {
     Screen screen = conversation.screen();
     String orderId = conversation.draft().orderId;
     screen.paragraph("Following your order live. Press Enter to stop, or type ? for help.");
-    BlockingQueue<JsonNode> news = new LinkedBlockingQueue<>(EVENTS_AHEAD_MAX);
-    try (LiveStream stream = conversation.api().follow(orderId, news::offer)) {
+    BlockingQueue<Order> news = new LinkedBlockingQueue<>(EVENTS_AHEAD_MAX);
+    try (Subscription stream = conversation.api().followOrder(orderId, news::offer)) {
       show(stream, news);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -39,18 +39,18 @@ record FollowStep(Conversation conversation) {
     return conversation.prompt().isPerson() ? Step.POSTCODE : Step.LEAVE;
   }
 
-  private void show(LiveStream stream, BlockingQueue<JsonNode> news) throws InterruptedException {
+  private void show(Subscription stream, BlockingQueue<Order> news) throws InterruptedException {
     long patienceEnds = System.nanoTime() + PATIENCE.toNanos();
     String shown = "";
     while (true) {
-      JsonNode order = news.poll(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+      Order order = news.poll(LOOK.toMillis(), TimeUnit.MILLISECONDS);
       if (order != null) {
         String status = OrderText.progress(order);
         if (!status.equals(shown)) {
           conversation.screen().paragraph(status);
           shown = status;
         }
-        if (OrderText.isFinal(order)) {
+        if (order.isFinal()) {
           return;
         }
       } else if (stream.isOver()) {

@@ -1,8 +1,8 @@
 package grapevine.client.dialogue;
 
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.GrapevineApi;
+import grapevine.api.GrapevineException;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
 import grapevine.client.text.ProblemText;
 import grapevine.client.text.Screen;
 
@@ -10,7 +10,7 @@ import grapevine.client.text.Screen;
 public final class OrderDialogue {
   private Conversation conversation;
 
-  public OrderDialogue(GrapevineApi api, Prompt prompt, Screen screen) {
+  public OrderDialogue(Connection api, Prompt prompt, Screen screen) {
     this.conversation = new Conversation(api, prompt, screen, new OrderDraft());
   }
 
@@ -32,7 +32,7 @@ public final class OrderDialogue {
   private Step takeOrRecover(Step step) {
     try {
       return take(step);
-    } catch (RequestFailed failure) {
+    } catch (GrapevineException failure) {
       return recover(step, failure);
     }
   }
@@ -57,7 +57,7 @@ public final class OrderDialogue {
     };
   }
 
-  private Step recover(Step step, RequestFailed failure) {
+  private Step recover(Step step, GrapevineException failure) {
     Screen screen = conversation.screen();
     ProblemText.lines(screen, failure).forEach(screen::line);
     Reply reply =
@@ -69,7 +69,7 @@ public final class OrderDialogue {
     }
     Step next = conversation.backOrLeave(reply, step.previous());
     if (next == Step.LEAVE) {
-      conversation.draft().exitCode = ExitCode.of(failure.problem());
+      conversation.draft().exitCode = ExitCode.of(failure);
     }
     return next;
   }

@@ -1,8 +1,10 @@
 package grapevine.client.dialogue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.OrderBody;
+import grapevine.client.json.Menu;
+import grapevine.client.json.Quote;
+import grapevine.client.json.Restaurant;
+import grapevine.client.request.ExitCode;
+import grapevine.client.request.Requests;
 import grapevine.ordering.Service;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
@@ -14,14 +16,14 @@ import java.util.UUID;
 /** The user's input so far. Used only by the dialogue's thread. */
 final class OrderDraft {
   String postcode;
-  final List<JsonNode> restaurants = new ArrayList<>();
+  final List<Restaurant> restaurants = new ArrayList<>();
   String nextCursor;
 
   /** The credits of the data's providers, to be shown with the list. */
   final List<String> attributions = new ArrayList<>();
 
-  JsonNode restaurant;
-  JsonNode menu;
+  Restaurant restaurant;
+  Menu menu;
   final List<BasketEntry> basket = new ArrayList<>();
   boolean collection;
 
@@ -32,7 +34,7 @@ final class OrderDraft {
   String voucher;
 
   long tipPence;
-  JsonNode quote;
+  Quote quote;
   String name = "";
   String line1 = "";
   String line2 = "";
@@ -66,9 +68,8 @@ final class OrderDraft {
     idempotencyKey = null;
   }
 
-  void choose(JsonNode chosen) {
-    boolean same =
-        restaurant != null && restaurant.path("id").asText().equals(chosen.path("id").asText());
+  void choose(Restaurant chosen) {
+    boolean same = restaurant != null && restaurant.id().equals(chosen.id());
     if (!same) {
       basket.clear();
       menu = null;
@@ -79,17 +80,17 @@ final class OrderDraft {
 
   /** The basket alone: name and address are asked for after the bill. */
   QuoteRequest quoteRequest() {
-    return OrderBody.checked(() -> request(null, null).toQuoteRequest());
+    return Requests.checked(() -> request(null, null).toQuoteRequest());
   }
 
   /** The order at the price that the user has seen. */
   OrderRequest request() {
-    return OrderBody.checked(() -> request(deliverTo(), quote.path("totalPence").asLong()));
+    return Requests.checked(() -> request(deliverTo(), quote.totalPence()));
   }
 
   private OrderRequest request(DeliverTo deliverTo, Long expectedTotalPence) {
     return new OrderRequest(
-        restaurant.path("id").asText(),
+        restaurant.id(),
         collection ? Service.COLLECTION : Service.DELIVERY,
         postcode,
         basket.stream().map(BasketEntry::line).toList(),

@@ -1,11 +1,10 @@
 package grapevine.client.dialogue;
 
-import grapevine.api.internal.Answer;
-import grapevine.api.internal.Problem;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.ExitCode;
+import grapevine.api.GrapevineException;
+import grapevine.client.json.Order;
+import grapevine.client.request.ExitCode;
+import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.ProblemText;
 import grapevine.client.text.Screen;
 
@@ -18,7 +17,7 @@ record PlaceStep(Conversation conversation) {
   Step run() {
     Screen screen = conversation.screen();
     OrderDraft draft = conversation.draft();
-    String total = screen.money(draft.quote.path("totalPence").asLong());
+    String total = screen.money(draft.quote.totalPence());
     while (!draft.outcomeUnknown) {
       Reply reply =
           conversation
@@ -44,11 +43,15 @@ record PlaceStep(Conversation conversation) {
     screen.paragraph("Placing your order ...");
     while (true) {
       try {
-        return placed(conversation.api().place(draft.request(), draft.idempotencyKey()));
-      } catch (RequestFailed failure) {
+        return placed(
+            conversation
+                .api()
+                .send(Requests.place(draft.request(), draft.idempotencyKey()))
+                .as(Order.class));
+      } catch (GrapevineException failure) {
         ProblemText.lines(screen, failure).forEach(screen::line);
-        draft.outcomeUnknown |= failure.problem().code().equals(Problem.OUTCOME_UNKNOWN);
-        boolean retryHelps = ExitCode.of(failure.problem()) == ExitCode.UNREACHABLE;
+        draft.outcomeUnknown |= failure.code().equals("OUTCOME_UNKNOWN");
+        boolean retryHelps = ExitCode.of(failure) == ExitCode.UNREACHABLE;
         if (!draft.outcomeUnknown && !retryHelps) {
           draft.startNewCheckout();
           return reviewAgain();
@@ -68,15 +71,15 @@ record PlaceStep(Conversation conversation) {
     }
   }
 
-  private Step placed(Answer answer) {
+  private Step placed(Order order) {
     OrderDraft draft = conversation.draft();
     Screen screen = conversation.screen();
     draft.outcomeUnknown = false;
-    draft.orderId = answer.json().path("id").asText();
+    draft.orderId = order.id();
     screen
-        .wrap("Placed: order " + Printable.clean(draft.orderId))
+        .wrap("Placed: order " + draft.orderId)
         .forEach(line -> screen.line(screen.good(screen.bold(line))));
-    screen.paragraph(OrderText.safety(answer.json()));
+    screen.paragraph(OrderText.safety(order));
     return Step.FOLLOW;
   }
 

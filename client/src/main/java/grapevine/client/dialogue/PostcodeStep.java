@@ -1,13 +1,12 @@
 package grapevine.client.dialogue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.ExitCode;
-import grapevine.client.api.RestaurantSearch;
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.client.json.Restaurant;
+import grapevine.client.request.ExitCode;
+import grapevine.client.request.Requests;
 import grapevine.client.text.PostcodeText;
-import grapevine.client.text.Printable;
 import grapevine.client.text.ProblemText;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Asks for a postcode until restaurants are found near it. */
@@ -39,25 +38,19 @@ record PostcodeStep(Conversation conversation) {
     if (typed.isBlank() || typed.length() > PREFIX_CHARS_MAX) {
       return List.of();
     }
-    List<String> postcodes = new ArrayList<>();
-    conversation
+    return conversation
         .api()
-        .postcodes(typed.strip())
-        .ifPresent(
-            answer ->
-                answer
-                    .json()
-                    .path("items")
-                    .forEach(postcode -> postcodes.add(Printable.clean(postcode.asText()))));
-    return postcodes;
+        .tryOnce(Request.get("/v1/postcodes").withParameter("prefix", typed.strip()))
+        .map(answer -> answer.asPageOf(String.class).items())
+        .orElse(List.of());
   }
 
   private boolean hasRestaurantsNear(String postcode) {
-    JsonNode found;
+    Restaurant.Found found;
     try {
-      found = conversation.api().restaurants(RestaurantSearch.near(postcode)).json();
-    } catch (RequestFailed failure) {
-      ExitCode kind = ExitCode.of(failure.problem());
+      found = conversation.api().send(Requests.restaurants(postcode)).as(Restaurant.Found.class);
+    } catch (GrapevineException failure) {
+      ExitCode kind = ExitCode.of(failure);
       boolean anotherPostcodeHelps =
           kind == ExitCode.NOT_FOUND || kind == ExitCode.REFUSED || kind == ExitCode.USAGE;
       if (!anotherPostcodeHelps) {
@@ -66,17 +59,17 @@ record PostcodeStep(Conversation conversation) {
       ProblemText.lines(conversation.screen(), failure).forEach(conversation.screen()::line);
       return false;
     }
-    if (found.path("items").isEmpty()) {
+    if (found.items().isEmpty()) {
       conversation.screen().paragraph("No restaurant delivers there. Try another postcode.");
       return false;
     }
     OrderDraft draft = conversation.draft();
     draft.postcode = postcode;
     draft.restaurants.clear();
-    found.path("items").forEach(draft.restaurants::add);
-    draft.nextCursor = Printable.of(found, "nextCursor");
+    draft.restaurants.addAll(found.items());
+    draft.nextCursor = found.nextCursor();
     draft.attributions.clear();
-    draft.attributions.addAll(PostcodeText.attributions(found));
+    draft.attributions.addAll(PostcodeText.attributions(found.attributions()));
     return true;
   }
 }

@@ -1,6 +1,6 @@
 package grapevine.client.dialogue;
 
-import grapevine.client.text.Printable;
+import grapevine.client.json.Printable;
 import grapevine.client.text.Screen;
 import java.time.Duration;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package grapevine.client.dialogue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.client.api.RestaurantSearch;
-import grapevine.client.text.Printable;
+import grapevine.api.Request;
+import grapevine.client.json.Page;
+import grapevine.client.json.Restaurant;
+import grapevine.client.request.Requests;
 import grapevine.client.text.RestaurantsText;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the restaurants that were found and lets the user choose one. */
@@ -18,14 +18,11 @@ record RestaurantStep(Conversation conversation) {
     show();
     while (true) {
       boolean more = !draft.nextCursor.isEmpty();
+      List<String> names = draft.restaurants.stream().map(Restaurant::name).toList();
       Reply reply =
           conversation
               .prompt()
-              .ask(
-                  Question.ofWords(
-                      more ? "Restaurant, n for more" : "Restaurant",
-                      HELP,
-                      RestaurantStep.names(draft.restaurants)));
+              .ask(Question.ofWords(more ? "Restaurant, n for more" : "Restaurant", HELP, names));
       if (!reply.isText()) {
         return conversation.backOrLeave(reply, Step.POSTCODE);
       }
@@ -34,7 +31,7 @@ record RestaurantStep(Conversation conversation) {
         show();
         continue;
       }
-      Chosen chosen = Chosen.of(reply.text(), names(draft.restaurants));
+      Chosen chosen = Chosen.of(reply.text(), names);
       if (chosen.index().isPresent()) {
         draft.choose(draft.restaurants.get(chosen.index().getAsInt()));
         return Step.BASKET;
@@ -43,27 +40,21 @@ record RestaurantStep(Conversation conversation) {
     }
   }
 
-  static List<String> names(Iterable<JsonNode> named) {
-    List<String> names = new ArrayList<>();
-    named.forEach(each -> names.add(Printable.of(each, "name")));
-    return names;
-  }
-
   private void show() {
     OrderDraft draft = conversation.draft();
     RestaurantsText.lines(conversation.screen(), draft.restaurants, false)
         .forEach(conversation.screen()::line);
     draft.attributions.forEach(conversation.screen()::paragraph);
-    if (draft.restaurants.stream().anyMatch(item -> item.path("degraded").asBoolean())) {
+    if (draft.restaurants.stream().anyMatch(item -> item.degraded())) {
       conversation.screen().paragraph("Some of this may be out of date.");
     }
   }
 
   private void fetchMore() {
     OrderDraft draft = conversation.draft();
-    RestaurantSearch search = RestaurantSearch.near(draft.postcode).from(draft.nextCursor);
-    JsonNode found = conversation.api().restaurants(search).json();
-    found.path("items").forEach(draft.restaurants::add);
-    draft.nextCursor = Printable.of(found, "nextCursor");
+    Request next = Requests.page(Requests.restaurants(draft.postcode), null, draft.nextCursor);
+    Page<Restaurant> found = conversation.api().send(next).asPageOf(Restaurant.class);
+    draft.restaurants.addAll(found.items());
+    draft.nextCursor = found.nextCursor();
   }
 }

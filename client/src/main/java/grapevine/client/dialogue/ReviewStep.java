@@ -1,6 +1,7 @@
 package grapevine.client.dialogue;
 
-import grapevine.client.text.Printable;
+import grapevine.client.json.Quote;
+import grapevine.client.request.Requests;
 import grapevine.client.text.QuoteText;
 import grapevine.client.text.Screen;
 import grapevine.client.text.WantedTime;
@@ -24,9 +25,9 @@ record ReviewStep(Conversation conversation) {
   Step run() {
     OrderDraft draft = conversation.draft();
     while (true) {
-      draft.quote = conversation.api().quote(draft.quoteRequest()).json();
+      draft.quote = conversation.api().send(Requests.quote(draft.quoteRequest())).as(Quote.class);
       show();
-      boolean orderable = draft.quote.path("orderable").asBoolean();
+      boolean orderable = draft.quote.orderable();
       String other = draft.collection ? "delivery" : "collection";
       Reply reply =
           conversation
@@ -81,12 +82,12 @@ record ReviewStep(Conversation conversation) {
     OrderDraft draft = conversation.draft();
     String service = draft.collection ? "Collection from " : "Delivery by ";
     screen
-        .wrap("Review: " + service + Printable.of(draft.restaurant, "name"))
+        .wrap("Review: " + service + draft.restaurant.name())
         .forEach(line -> screen.line(screen.bold(line)));
     QuoteText.lines(screen, draft.quote).forEach(screen::line);
     QuoteText.arrival(draft.quote).ifPresent(screen::line);
     QuoteText.issues(screen, draft.quote).forEach(screen::line);
-    if (!draft.quote.path("orderable").asBoolean()) {
+    if (!draft.quote.orderable()) {
       screen.line(screen.bad("This cannot be ordered as it is."));
     }
   }

@@ -1,9 +1,9 @@
 package grapevine.client.terminal;
 
-import grapevine.client.api.ExitCode;
 import grapevine.client.dialogue.Interrupted;
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.dialogue.Question;
+import grapevine.client.request.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

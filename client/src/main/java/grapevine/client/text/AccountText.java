@@ -1,6 +1,8 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Caller;
+import grapevine.client.json.Page;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,43 +12,34 @@ import java.util.Locale;
 public final class AccountText {
   private AccountText() {}
 
-  public static List<String> identity(Screen screen, JsonNode me) {
-    JsonNode account = me.path("account");
-    if (!account.isObject()) {
-      return List.of("A guest: " + Printable.of(me, "customerId"));
+  public static List<String> identity(Screen screen, Answer answer) {
+    Caller me = answer.as(Caller.class);
+    Caller.Account account = me.account();
+    if (account == null) {
+      return List.of("A guest: " + me.customerId());
     }
     List<String> lines = new ArrayList<>();
-    lines.add(screen.good(Printable.of(account, "name") + ", " + role(account)));
-    me.path("restaurants").forEach(id -> lines.add("Owns " + Printable.clean(id.asText())));
-    lines.add("Logged in until " + Printable.of(me, "expiresAt"));
+    lines.add(screen.good(account.name() + ", " + role(account)));
+    me.restaurants().forEach(id -> lines.add("Owns " + id));
+    lines.add("Logged in until " + me.expiresAt());
     return lines;
   }
 
-  public static List<String> list(Screen screen, JsonNode page) {
+  public static List<String> list(Screen screen, Page<Caller.Account> page) {
     Table table =
         new Table(
             Column.flexible("Name"),
             Column.left("Role"),
             Column.left("Created"),
             Column.left("State"));
-    for (JsonNode account : page.path("items")) {
+    for (Caller.Account account : page.items()) {
       table.row(
-          Printable.of(account, "name"),
-          role(account),
-          Printable.of(account, "createdAt"),
-          account.path("deleted").asBoolean() ? "deleted" : "");
+          account.name(), role(account), account.createdAt(), account.deleted() ? "deleted" : "");
     }
-    List<String> lines = new ArrayList<>(table.lines(screen.width()));
-    lines.set(0, screen.bold(lines.get(0)));
-    String next = Printable.of(page, "nextCursor");
-    if (!page.path("nextCursor").isNull() && !next.isEmpty()) {
-      lines.add("");
-      lines.add("For more, add: --cursor " + next);
-    }
-    return lines;
+    return PageText.withCursor(table.lines(screen), page.nextCursor());
   }
 
-  private static String role(JsonNode account) {
-    return Printable.of(account, "role").toLowerCase(Locale.ROOT);
+  private static String role(Caller.Account account) {
+    return account.role().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,16 +1,19 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Names the orders that a changed setting would refuse, and says what the owner can do. */
 public final class AffectedText {
+  private record Affected(List<Order> affectedOrders) {}
+
   private AffectedText() {}
 
   /** The lines of the setting, and below them the orders that the answer names, if any. */
-  public static List<String> below(List<String> setting, Screen screen, JsonNode answer) {
-    JsonNode orders = answer.path("affectedOrders");
+  public static List<String> below(List<String> setting, Screen screen, Answer answer) {
+    List<Order> orders = answer.as(Affected.class).affectedOrders();
     if (orders.isEmpty()) {
       return setting;
     }
@@ -23,14 +26,14 @@ public final class AffectedText {
                 + orders.size()
                 + " orders would no longer be taken, but their customers still expect them:";
     screen.wrap(heading).forEach(line -> lines.add(screen.bad(line)));
-    for (JsonNode order : orders) {
-      String wanted = Printable.of(order, "wantedAt");
+    for (Order order : orders) {
+      String wanted = order.wantedAt();
       lines.add(
           "  %s  %-16s  %s"
               .formatted(
-                  Printable.of(order, "number"),
+                  order.number(),
                   wanted.isEmpty() ? "for now" : LondonTime.dated(wanted),
-                  Printable.of(order, "id")));
+                  order.id()));
     }
     lines.add("To keep one:                    grapevine accept ORDER");
     lines.add("To turn it down:                grapevine reject ORDER --reason TEXT");

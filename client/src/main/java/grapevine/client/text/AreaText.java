@@ -1,8 +1,9 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import grapevine.client.api.Area;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
+import grapevine.client.json.Printable;
+import grapevine.client.request.Area;
 import java.util.Locale;
 
 /** Formats a courier's area, and how far away its offers are. */
@@ -13,21 +14,21 @@ public final class AreaText {
   public static String of(Area area) {
     return "within %s of %s"
         .formatted(
-            RestaurantsText.distance(IntNode.valueOf(area.withinMetres())),
+            RestaurantsText.distance((long) area.withinMetres()),
             Printable.clean(area.postcode()).toUpperCase(Locale.ROOT));
   }
 
   /** Whether this is a page of an area's offers. Only those have distances. */
-  public static boolean hasDistances(JsonNode page) {
-    return hasDistance(page.path("items").path(0));
+  public static boolean hasDistances(Page<Order> page) {
+    return !page.items().isEmpty() && hasDistance(page.items().get(0));
   }
 
-  public static boolean hasDistance(JsonNode order) {
-    return order.hasNonNull("distanceMetres");
+  public static boolean hasDistance(Order order) {
+    return order.distanceMetres() != null;
   }
 
   /** How far away the restaurant is, as in "800 m". Empty if the order does not say. */
-  public static String distance(JsonNode order) {
-    return hasDistance(order) ? RestaurantsText.distance(order.path("distanceMetres")) : "";
+  public static String distance(Order order) {
+    return hasDistance(order) ? RestaurantsText.distance(order.distanceMetres()) : "";
   }
 }

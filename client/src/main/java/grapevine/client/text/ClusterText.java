@@ -1,18 +1,21 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Cluster;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Formats the cluster as a front end sees it. */
 public final class ClusterText {
   private ClusterText() {}
 
-  public static List<String> lines(Screen screen, JsonNode cluster) {
+  public static List<String> lines(Screen screen, Cluster cluster) {
     List<String> lines = new ArrayList<>();
-    boolean isConverged = cluster.path("converged").asBoolean();
+    boolean isConverged = cluster.converged();
     String headline =
         isConverged
             ? "Converged: all replica managers have the same data"
@@ -33,48 +36,43 @@ public final class ClusterText {
             Column.right("Held").optional(),
             Column.right("Heard ms").optional(),
             Column.flexible("Digest").optional());
-    for (JsonNode replica : cluster.path("replicaManagers")) {
-      long held = replica.path("heldUpdates").asLong() + replica.path("heldQueries").asLong();
+    for (Cluster.Replica replica : cluster.replicaManagers()) {
+      long held = replica.heldUpdates() + replica.heldQueries();
       table.row(
-          Printable.of(replica, "name"),
-          Printable.of(replica, "status"),
-          release(replica),
-          Printable.of(replica, "level"),
-          timestamp(replica.path("valueTimestamp")),
-          Printable.of(replica, "logLength"),
+          replica.name(),
+          replica.status(),
+          release(replica.release()),
+          Objects.toString(replica.level(), ""),
+          timestamp(replica.valueTimestamp()),
+          Objects.toString(replica.logLength(), ""),
           Long.toString(held),
-          Printable.of(replica, "lastHeardMillis"),
-          Printable.of(replica, "stateDigest"));
+          Objects.toString(replica.lastHeardMillis(), ""),
+          replica.stateDigest());
     }
-    List<String> rows = table.lines(screen.width());
-    rows.set(0, screen.bold(rows.get(0)));
-    lines.addAll(rows);
+    lines.addAll(table.lines(screen));
     lines.add("");
-    for (JsonNode frontEnd : cluster.path("frontEnds")) {
+    for (Cluster.FrontEnd frontEnd : cluster.frontEnds()) {
       String line =
           "%s  %s, level %s  %s  %s"
               .formatted(
-                  Printable.of(frontEnd, "name"),
-                  release(frontEnd),
-                  Printable.of(frontEnd, "level"),
-                  Printable.of(frontEnd, "url"),
-                  timestamp(frontEnd.path("timestamp")));
+                  frontEnd.name(),
+                  release(frontEnd.release()),
+                  Objects.toString(frontEnd.level(), ""),
+                  frontEnd.url(),
+                  timestamp(frontEnd.timestamp()));
       lines.add(Table.cut(line, screen.width()));
     }
     return lines;
   }
 
   /** The progress of an upgrade; empty if no process has newer features than the cluster uses. */
-  private static Optional<String> upgrade(JsonNode cluster) {
-    int agreed = cluster.path("level").asInt();
+  private static Optional<String> upgrade(Cluster cluster) {
     List<String> newer = new ArrayList<>();
     List<String> older = new ArrayList<>();
-    for (String kind : List.of("replicaManagers", "frontEnds")) {
-      for (JsonNode process : cluster.path(kind)) {
-        boolean isNewer = process.path("level").asInt() > agreed;
-        (isNewer ? newer : older).add(Printable.of(process, "name"));
-      }
-    }
+    BiConsumer<String, Integer> sort =
+        (name, level) -> (level != null && level > cluster.level() ? newer : older).add(name);
+    cluster.replicaManagers().forEach(replica -> sort.accept(replica.name(), replica.level()));
+    cluster.frontEnds().forEach(frontEnd -> sort.accept(frontEnd.name(), frontEnd.level()));
     if (newer.isEmpty()) {
       return Optional.empty();
     }
@@ -84,17 +82,13 @@ public final class ClusterText {
             : "An upgrade is in progress; still to be upgraded: " + String.join(", ", older));
   }
 
-  private static String release(JsonNode process) {
-    String release = Printable.of(process, "release");
+  private static String release(String release) {
     return release.isEmpty() ? "first" : release;
   }
 
-  private static String timestamp(JsonNode timestamp) {
+  private static String timestamp(Map<String, Long> timestamp) {
     List<String> parts = new ArrayList<>();
-    timestamp
-        .properties()
-        .forEach(
-            entry -> parts.add(Printable.clean(entry.getKey()) + ":" + entry.getValue().asLong()));
+    timestamp.forEach((origin, count) -> parts.add(origin + ":" + count));
     return String.join(" ", parts);
   }
 }

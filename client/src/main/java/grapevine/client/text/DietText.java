@@ -1,6 +1,7 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Bill;
+import grapevine.client.json.Dish;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,38 +16,35 @@ final class DietText {
 
   private DietText() {}
 
-  static String ofDish(JsonNode dish) {
-    boolean isStated =
-        !dish.path("allergens").isEmpty() || dish.path("allergensStated").asBoolean(false);
-    return joined(words(dish, "diet"), isStated ? allergens(dish) : ASK);
+  static String ofDish(Dish dish) {
+    boolean isStated = !dish.allergens().isEmpty() || dish.allergensStated();
+    return joined(dish.diet(), isStated ? allergens(dish.allergens()) : ASK);
   }
 
   /** A line of a basket or an order: the dish together with its choices. */
-  static String ofLine(JsonNode line) {
-    return joined(words(line, "diet"), line.path("allergens").isArray() ? allergens(line) : ASK);
+  static String ofLine(Bill.Line line) {
+    return joined(line.diet(), line.allergens() != null ? allergens(line.allergens()) : ASK);
   }
 
   /** What a choice changes; empty if it changes nothing, or states nothing, as most sizes do. */
-  static String ofChoice(JsonNode dish, JsonNode choice) {
+  static String ofChoice(Dish dish, Dish.Choice choice) {
     if (statesNothing(choice)) {
       return "";
     }
-    List<String> notes = choice.path("diet").isArray() ? changedDiets(dish, choice) : List.of();
-    if (!choice.path("allergens").isArray()) {
+    List<String> notes = choice.diet() != null ? changedDiets(dish, choice) : List.of();
+    if (choice.allergens() == null) {
       return joined(notes, ASK);
     }
-    return joined(notes, choice.path("allergens").isEmpty() ? "" : allergens(choice));
+    return joined(notes, choice.allergens().isEmpty() ? "" : allergens(choice.allergens()));
   }
 
   /** A warning that what a dish states need not hold with its choices; else empty. */
-  static String ofChoices(JsonNode dish) {
+  static String ofChoices(Dish dish) {
     boolean statesAny =
-        !dish.path("diet").isEmpty()
-            || !dish.path("allergens").isEmpty()
-            || dish.path("allergensStated").asBoolean(false);
-    for (JsonNode option : dish.path("options")) {
-      for (JsonNode choice : option.path("choices")) {
-        if (statesAny && !(choice.path("diet").isArray() && choice.path("allergens").isArray())) {
+        !dish.diet().isEmpty() || !dish.allergens().isEmpty() || dish.allergensStated();
+    for (Dish.Option option : dish.options()) {
+      for (Dish.Choice choice : option.choices()) {
+        if (statesAny && (choice.diet() == null || choice.allergens() == null)) {
           return "This is for the dish alone; the basket says what holds with your choices.";
         }
       }
@@ -54,18 +52,18 @@ final class DietText {
     return "";
   }
 
-  private static boolean statesNothing(JsonNode choice) {
-    return !choice.path("diet").isArray() && !choice.path("allergens").isArray();
+  private static boolean statesNothing(Dish.Choice choice) {
+    return choice.diet() == null && choice.allergens() == null;
   }
 
   /** Empty if the dish keeps its diets. No choice gives a dish a diet that it does not have. */
-  private static List<String> changedDiets(JsonNode dish, JsonNode choice) {
-    Set<String> suited = implied(words(choice, "diet"));
-    List<String> stated = words(dish, "diet");
+  private static List<String> changedDiets(Dish dish, Dish.Choice choice) {
+    Set<String> suited = implied(choice.diet());
+    List<String> stated = dish.diet();
     if (suited.containsAll(stated)) {
       return List.of();
     }
-    List<String> notes = new ArrayList<>(words(choice, "diet"));
+    List<String> notes = new ArrayList<>(choice.diet());
     notes.retainAll(implied(stated));
     stated.stream().filter(diet -> !suited.contains(diet)).map("not "::concat).forEach(notes::add);
     return notes;
@@ -79,19 +77,12 @@ final class DietText {
     return all;
   }
 
-  private static String allergens(JsonNode food) {
-    List<String> words = words(food, "allergens");
+  private static String allergens(List<String> words) {
     return "allergens: " + (words.isEmpty() ? "none" : String.join(", ", words));
   }
 
   private static String joined(List<String> diets, String allergens) {
     String text = String.join(", ", diets);
     return text.isEmpty() || allergens.isEmpty() ? text + allergens : text + "; " + allergens;
-  }
-
-  private static List<String> words(JsonNode food, String field) {
-    List<String> words = new ArrayList<>();
-    food.path(field).forEach(word -> words.add(Printable.clean(word.asText())));
-    return words;
   }
 }

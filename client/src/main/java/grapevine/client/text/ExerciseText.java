@@ -1,6 +1,7 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -16,14 +17,16 @@ public record ExerciseText(boolean isSolved, String text) {
   private static final long SILENT_MILLIS = 2_000;
 
   /** 1: an order outlives one of the replica managers that took it. */
-  public static ExerciseText survives(JsonNode order) {
+  public static ExerciseText survives(Answer answer) {
+    record Place(String name, boolean answered, boolean received) {}
+    record Places(List<Place> replicaManagers) {}
     List<String> dead = new ArrayList<>();
     List<String> holders = new ArrayList<>();
-    for (JsonNode place : order.path("replicaManagers")) {
-      if (!place.path("answered").asBoolean()) {
-        dead.add(Printable.of(place, "name"));
-      } else if (place.path("received").asBoolean()) {
-        holders.add(Printable.of(place, "name"));
+    for (Place place : answer.as(Places.class).replicaManagers()) {
+      if (!place.answered()) {
+        dead.add(place.name());
+      } else if (place.received()) {
+        holders.add(place.name());
       }
     }
     String where = "the order is on the disks of " + String.join(", ", holders);
@@ -33,8 +36,8 @@ public record ExerciseText(boolean isSolved, String text) {
   }
 
   /** 2: neither of two timestamps covers the other. */
-  public static ExerciseText differs(JsonNode cluster) {
-    JsonNode replicas = cluster.path("replicaManagers");
+  public static ExerciseText differs(Cluster cluster) {
+    List<Cluster.Replica> replicas = cluster.replicaManagers();
     for (int i = 0; i < replicas.size(); i++) {
       for (int j = i + 1; j < replicas.size(); j++) {
         String first = missing(replicas.get(i), replicas.get(j));
@@ -49,20 +52,22 @@ public record ExerciseText(boolean isSolved, String text) {
   }
 
   /** 4: causal updates succeed without a majority. */
-  public static ExerciseText decidesAlone(JsonNode answer) {
-    return answer.path("restaurantId").isMissingNode()
+  public static ExerciseText decidesAlone(Answer answer) {
+    record Placed(String restaurantId) {}
+    return answer.as(Placed.class).restaurantId().isEmpty()
         ? new ExerciseText(false, "A name was registered, so there is a majority: cut more links.")
         : new ExerciseText(true, "No name can be registered, but an order was accepted.");
   }
 
   /** 5: a log keeps what a silent member lacks. */
-  public static ExerciseText keeps(JsonNode cluster) {
-    for (JsonNode keeper : cluster.path("replicaManagers")) {
-      for (JsonNode other : cluster.path("replicaManagers")) {
+  public static ExerciseText keeps(Cluster cluster) {
+    for (Cluster.Replica keeper : cluster.replicaManagers()) {
+      for (Cluster.Replica other : cluster.replicaManagers()) {
         String lacks = missing(other, keeper);
-        boolean isSilent = other.path("lastHeardMillis").asLong() > SILENT_MILLIS;
-        if (isSilent && !lacks.isEmpty() && keeper.path("logLength").asLong() > 0) {
-          String log = Printable.of(keeper, "name") + " keeps " + keeper.path("logLength");
+        boolean isSilent =
+            other.lastHeardMillis() != null && other.lastHeardMillis() > SILENT_MILLIS;
+        if (isSilent && !lacks.isEmpty() && keeper.logLength() != null && keeper.logLength() > 0) {
+          String log = keeper.name() + " keeps " + keeper.logLength();
           return new ExerciseText(true, log + " records in its log. " + lacks);
         }
       }
@@ -72,27 +77,19 @@ public record ExerciseText(boolean isSolved, String text) {
   }
 
   /** Which records of the other one a replica manager lacks; empty if it lacks none. */
-  private static String missing(JsonNode one, JsonNode other) {
-    JsonNode here = one.path("replicaTimestamp");
-    JsonNode there = other.path("replicaTimestamp");
+  private static String missing(Cluster.Replica one, Cluster.Replica other) {
     TreeSet<String> missing = new TreeSet<>();
-    there
-        .properties()
+    other
+        .replicaTimestamp()
         .forEach(
-            count -> {
-              long known = here.path(count.getKey()).asLong();
-              if (known < count.getValue().asLong()) {
-                missing.add(
-                    Printable.clean(count.getKey()) + " " + (known + 1) + ".." + count.getValue());
+            (origin, count) -> {
+              long known = one.replicaTimestamp().getOrDefault(origin, 0L);
+              if (known < count) {
+                missing.add(origin + " " + (known + 1) + ".." + count);
               }
             });
     return missing.isEmpty()
         ? ""
-        : Printable.of(one, "name")
-            + " lacks "
-            + String.join(", ", missing)
-            + ", which "
-            + Printable.of(other, "name")
-            + " has.";
+        : one.name() + " lacks " + String.join(", ", missing) + ", which " + other.name() + " has.";
   }
 }

@@ -1,6 +1,5 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,39 +22,54 @@ final class FileReadingText {
           "PART",
           "Parts");
 
+  /** How a file was read. */
+  record Reading(
+      String form,
+      String sheet,
+      List<String> sheets,
+      List<FileColumn> columns,
+      List<Unused> unused,
+      int moreUnused) {}
+
+  record FileColumn(String letter, String name, String example, String use, boolean guessed) {}
+
+  record Unused(String kind, String name, Integer row) {}
+
   private FileReadingText() {}
 
   /** Nothing for the answer of an earlier release, which has no reading. */
-  static List<String> of(Screen screen, JsonNode reading) {
+  static List<String> of(Screen screen, Reading reading) {
     List<String> lines = new ArrayList<>();
-    if (reading.hasNonNull("form") || reading.hasNonNull("sheet")) {
-      String sheet =
-          reading.hasNonNull("sheet") ? " the sheet " + Printable.of(reading, "sheet") : "";
-      String form =
-          reading.hasNonNull("form") ? " in the form of " + Printable.of(reading, "form") : "";
+    if (reading == null) {
+      return lines;
+    }
+    if (!reading.form().isEmpty() || !reading.sheet().isEmpty()) {
+      String sheet = reading.sheet().isEmpty() ? "" : " the sheet " + reading.sheet();
+      String form = reading.form().isEmpty() ? "" : " in the form of " + reading.form();
       lines.add("");
       lines.addAll(screen.wrap("Read" + sheet + form + "."));
     }
-    addColumns(lines, screen, reading, column -> column.hasNonNull("use"));
+    addColumns(lines, screen, reading, column -> !column.use().isEmpty());
     addUnused(lines, screen, reading);
     return lines;
   }
 
   /** All that the owner of a refused file can choose from. */
-  static List<String> choices(Screen screen, JsonNode reading) {
+  static List<String> choices(Screen screen, Reading reading) {
     List<String> lines = new ArrayList<>();
+    if (reading == null) {
+      return lines;
+    }
     addColumns(lines, screen, reading, column -> true);
-    if (!reading.path("sheets").isEmpty()) {
-      List<String> sheets = new ArrayList<>();
-      reading.path("sheets").forEach(sheet -> sheets.add(Printable.clean(sheet.asText())));
+    if (!reading.sheets().isEmpty()) {
       lines.add("");
-      lines.addAll(screen.wrap("Sheets for --sheet: " + String.join(", ", sheets)));
+      lines.addAll(screen.wrap("Sheets for --sheet: " + String.join(", ", reading.sheets())));
     }
     return lines;
   }
 
   private static void addColumns(
-      List<String> lines, Screen screen, JsonNode reading, Predicate<JsonNode> isShown) {
+      List<String> lines, Screen screen, Reading reading, Predicate<FileColumn> isShown) {
     Table table =
         new Table(
             Column.flexible("Column"),
@@ -63,42 +77,39 @@ final class FileReadingText {
             Column.flexible("Example").optional());
     boolean hasAny = false;
     boolean hasGuess = false;
-    for (JsonNode column : reading.path("columns")) {
+    for (FileColumn column : reading.columns()) {
       if (isShown.test(column)) {
-        boolean isGuess = column.path("guessed").asBoolean();
+        boolean isGuess = column.guessed();
         table.row(
-            (Printable.of(column, "letter") + " " + Printable.of(column, "name")).strip(),
-            Printable.of(column, "use") + (isGuess ? " (a guess)" : ""),
-            Printable.of(column, "example"));
+            (column.letter() + " " + column.name()).strip(),
+            column.use() + (isGuess ? " (a guess)" : ""),
+            column.example());
         hasAny = true;
         hasGuess |= isGuess;
       }
     }
     if (hasAny) {
-      List<String> rows = table.lines(screen.width());
       lines.add("");
-      lines.add(screen.bold(rows.get(0)));
-      lines.addAll(rows.subList(1, rows.size()));
+      lines.addAll(table.lines(screen));
     }
     if (hasGuess) {
       lines.addAll(screen.wrap("Check the guesses. Correct one like this: --column name=B"));
     }
   }
 
-  private static void addUnused(List<String> lines, Screen screen, JsonNode reading) {
-    if (reading.path("unused").isEmpty()) {
+  private static void addUnused(List<String> lines, Screen screen, Reading reading) {
+    if (reading.unused().isEmpty()) {
       return;
     }
     Map<String, List<String>> byKind = new LinkedHashMap<>();
     List<String> single = new ArrayList<>();
-    for (JsonNode unused : reading.path("unused")) {
-      String kind = KINDS.get(unused.path("kind").asText());
-      String name = Printable.of(unused, "name");
+    for (Unused unused : reading.unused()) {
+      String kind = KINDS.get(unused.kind());
+      String name = unused.name();
       if (kind != null) {
         byKind.computeIfAbsent(kind, any -> new ArrayList<>()).add(name);
       } else {
-        single.add(
-            unused.path("row").isInt() ? "Row " + unused.path("row").asInt() + ", " + name : name);
+        single.add(unused.row() != null ? "Row " + unused.row() + ", " + name : name);
       }
     }
     lines.add("");
@@ -106,8 +117,8 @@ final class FileReadingText {
     byKind.forEach(
         (kind, names) -> lines.addAll(screen.wrap(kind + ": " + String.join("; ", names))));
     single.forEach(one -> lines.addAll(screen.wrap(one)));
-    if (reading.path("moreUnused").asInt() > 0) {
-      lines.add("And " + reading.path("moreUnused").asInt() + " more.");
+    if (reading.moreUnused() > 0) {
+      lines.add("And " + reading.moreUnused() + " more.");
     }
   }
 }

@@ -1,102 +1,111 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Dish;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Formats dishes and settings of a restaurant for its owner. */
 public final class KitchenText {
+  /** The spans of each weekday and of special dates. A span is a list of two times. */
+  public record Hours(
+      Map<String, List<List<String>>> hours,
+      Map<String, List<List<String>>> dates,
+      Integer lastOrdersMinutes) {}
+
+  public record Terms(
+      long minimumOrderPence, List<Band> bands, List<Zone> zones, Long radiusMetres) {}
+
+  public record Band(long minimumAmountPence, long feePence) {}
+
+  public record Zone(long fromMetres, long extraFeePence, long minimumOrderPence) {}
+
   private KitchenText() {}
 
-  public static List<String> dish(Screen screen, JsonNode dish) {
+  public static List<String> dish(Screen screen, Dish dish) {
     List<String> lines = new ArrayList<>();
     List<String> marks = new ArrayList<>();
-    if (!dish.path("onMenu").asBoolean(true)) {
+    if (!dish.isOnMenu()) {
       marks.add("off the menu");
     }
-    if (!dish.path("inStock").asBoolean(true)) {
+    if (!dish.isInStock()) {
       marks.add("out of stock");
     }
     String marked = marks.isEmpty() ? "" : " (" + String.join(", ", marks) + ")";
-    lines.addAll(
-        screen.bill(
-            "",
-            Printable.of(dish, "id"),
-            Printable.of(dish, "name") + marked,
-            screen.money(dish.path("pricePence").asLong())));
-    lines.addAll(screen.indented(5, Printable.of(dish, "category")));
+    lines.addAll(screen.bill("", dish.id(), dish.name() + marked, screen.money(dish.pricePence())));
+    lines.addAll(screen.indented(5, dish.category()));
     lines.addAll(MenuText.notes(screen, dish));
     lines.addAll(MenuText.optionLines(screen, dish));
     return lines;
   }
 
-  public static String stock(Screen screen, JsonNode answer) {
-    boolean isLimited = answer.path("portions").isInt();
-    return screen.good(
-        isLimited ? "Portions left: " + answer.path("portions").asInt() : "Portions: unlimited");
+  public static String stock(Screen screen, Answer answer) {
+    record Stock(Integer portions) {}
+    Integer portions = answer.as(Stock.class).portions();
+    return screen.good(portions == null ? "Portions: unlimited" : "Portions left: " + portions);
   }
 
-  public static List<String> dishes(Screen screen, JsonNode all) {
+  public static List<String> dishes(Screen screen, Answer answer) {
+    record Dishes(List<Dish> items, int added, int addedMax) {}
+    Dishes all = answer.as(Dishes.class);
     List<String> lines = new ArrayList<>();
-    all.path("items").forEach(dish -> lines.addAll(dish(screen, dish)));
+    all.items().forEach(dish -> lines.addAll(dish(screen, dish)));
     lines.add("");
-    lines.add("Dishes: " + all.path("items").size() + ".");
-    int addedMax = all.path("addedMax").asInt();
-    if (all.path("added").asInt() >= addedMax) {
+    lines.add("Dishes: " + all.items().size() + ".");
+    int addedMax = all.addedMax();
+    if (all.added() >= addedMax) {
       lines.addAll(
           screen.wrap("You cannot add more than " + addedMax + " one by one. Use dish import."));
     }
     return lines;
   }
 
-  public static List<String> hours(JsonNode answer) {
+  public static List<String> hours(Hours answer) {
     List<String> lines = new ArrayList<>();
-    addHours(lines, answer.path("hours"));
-    addHours(lines, answer.path("dates"));
-    int last = answer.path("lastOrdersMinutes").asInt();
-    if (last > 0) {
+    addHours(lines, answer.hours());
+    addHours(lines, answer.dates());
+    Integer last = answer.lastOrdersMinutes();
+    if (last != null && last > 0) {
       lines.add("Last orders " + last + " minutes before closing.");
     }
     return lines;
   }
 
-  private static void addHours(List<String> lines, JsonNode days) {
-    for (var day : days.properties()) {
-      List<String> spans = new ArrayList<>();
-      for (JsonNode span : day.getValue()) {
-        spans.add(span.path(0).asText() + "-" + span.path(1).asText());
-      }
-      String open = spans.isEmpty() ? "closed" : String.join(", ", spans);
-      lines.add(Printable.clean(day.getKey()) + "  " + Printable.clean(open));
-    }
+  private static void addHours(List<String> lines, Map<String, List<List<String>>> days) {
+    days.forEach(
+        (day, spans) -> {
+          List<String> open = spans.stream().map(span -> String.join("-", span)).toList();
+          lines.add(day + "  " + (open.isEmpty() ? "closed" : String.join(", ", open)));
+        });
   }
 
-  public static List<String> pause(Screen screen, JsonNode answer) {
-    String until = Printable.of(answer, "until");
+  public static List<String> pause(Screen screen, Answer answer) {
+    record Pause(String until) {}
+    String until = answer.as(Pause.class).until();
     return List.of(
         until.isEmpty()
             ? screen.good("Not paused.")
             : screen.bad("Paused until " + LondonTime.dated(until) + "."));
   }
 
-  public static List<String> terms(Screen screen, JsonNode answer) {
+  public static List<String> terms(Screen screen, Terms answer) {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        screen.bill("Minimum order", screen.money(answer.path("minimumOrderPence").asLong())));
-    for (JsonNode band : answer.path("bands")) {
-      String from = screen.money(band.path("minimumAmountPence").asLong());
-      lines.add(screen.bill("Delivery from " + from, screen.money(band.path("feePence").asLong())));
+    lines.add(screen.bill("Minimum order", screen.money(answer.minimumOrderPence())));
+    for (Band band : answer.bands()) {
+      String from = screen.money(band.minimumAmountPence());
+      lines.add(screen.bill("Delivery from " + from, screen.money(band.feePence())));
     }
-    for (JsonNode zone : answer.path("zones")) {
+    for (Zone zone : answer.zones()) {
       lines.addAll(
           screen.wrap(
               "From %s away: %s more, minimum order %s."
                   .formatted(
-                      RestaurantsText.distance(zone.path("fromMetres")),
-                      screen.money(zone.path("extraFeePence").asLong()),
-                      screen.money(zone.path("minimumOrderPence").asLong()))));
+                      RestaurantsText.distance(zone.fromMetres()),
+                      screen.money(zone.extraFeePence()),
+                      screen.money(zone.minimumOrderPence()))));
     }
-    lines.add("Delivers up to " + answer.path("radiusMetres").asLong() + " m away.");
+    lines.add("Delivers up to " + answer.radiusMetres() + " m away.");
     return lines;
   }
 }

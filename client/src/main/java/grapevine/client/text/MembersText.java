@@ -1,18 +1,19 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Members;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Formats the members as one replica manager knows them. */
 public final class MembersText {
   private MembersText() {}
 
-  public static List<String> lines(Screen screen, JsonNode page) {
+  public static List<String> lines(Screen screen, Members page) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        page.path("majority").asBoolean()
+        page.majority()
             ? screen.good("A majority is there" + ledBy(page) + ": members can be changed")
             : screen.bad("No majority: members cannot be changed, but orders are still taken"));
     lines.add("");
@@ -24,28 +25,22 @@ public final class MembersText {
             Column.left("Incarnation"),
             Column.right("Cut"),
             Column.right("Heard ms"));
-    for (JsonNode member : page.path("members")) {
-      boolean isAsked = member.path("name").equals(page.path("name"));
+    for (Members.Member member : page.members()) {
+      boolean isAsked = member.name().equals(page.name());
       table.row(
-          Printable.of(member, "name"),
-          Printable.of(member, "state"),
-          Printable.of(member, "address"),
-          Printable.of(member, "incarnation"),
-          orDash(member, "cut"),
-          isAsked ? "asked" : orDash(member, "lastHeardMillis"));
+          member.name(),
+          member.state(),
+          member.address(),
+          member.incarnation(),
+          Objects.toString(member.cut(), "-"),
+          isAsked ? "asked" : Objects.toString(member.lastHeardMillis(), "-"));
     }
-    List<String> rows = table.lines(screen.width());
-    rows.set(0, screen.bold(rows.get(0)));
-    lines.addAll(rows);
+    lines.addAll(table.lines(screen));
     return lines;
   }
 
-  private static String ledBy(JsonNode page) {
-    String leader = Printable.of(page, "leader");
+  private static String ledBy(Members page) {
+    String leader = page.leader();
     return leader.isEmpty() ? "" : ", led by " + leader;
-  }
-
-  private static String orDash(JsonNode member, String field) {
-    return member.path(field).isNumber() ? member.path(field).asText() : "-";
   }
 }

@@ -1,7 +1,9 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.api.internal.Problem;
+import grapevine.api.GrapevineException;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Dish;
+import grapevine.client.json.FileDish;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,25 +41,43 @@ public final class MenuFileText {
           "PRICE_MISSING", "the price is missing",
           "PRICE_UNCLEAR", "it is not clear what it costs");
 
+  /** The answer to a dry run or an import. Each has only some of the fields. */
+  private record MenuFile(
+      String refused,
+      FileReadingText.Reading reading,
+      List<FileDish> dishes,
+      List<LeftOut> left,
+      int added,
+      int changed,
+      int removed,
+      int unchanged) {}
+
+  private record LeftOut(Integer row, String name, String reason, String currency) {}
+
   private MenuFileText() {}
+
+  public static boolean isRefused(Answer answer) {
+    return !answer.as(MenuFile.class).refused().isEmpty();
+  }
 
   /**
    * What to do about a refused file, with the options of this program. The API's text names query
    * parameters. Empty for a problem of another kind.
    */
-  public static Optional<String> whatToDo(Problem problem) {
-    return Optional.ofNullable(REFUSALS.get(problem.json().path("reason").asText()));
+  public static Optional<String> whatToDo(GrapevineException problem) {
+    return Optional.ofNullable(REFUSALS.get(ProblemText.Details.of(problem).reason()));
   }
 
   /** The dishes in a file that was only looked at. */
-  public static List<String> understood(Screen screen, JsonNode file) {
-    String refused = Printable.of(file, "refused");
+  public static List<String> understood(Screen screen, Answer answer) {
+    MenuFile file = answer.as(MenuFile.class);
+    String refused = file.refused();
     if (!refused.isEmpty()) {
       String why = REFUSALS.getOrDefault(refused, "The file cannot be understood.");
       List<String> lines =
           new ArrayList<>(
               screen.wrap(why + " (" + refused + ")").stream().map(screen::bad).toList());
-      lines.addAll(FileReadingText.choices(screen, file.path("reading")));
+      lines.addAll(FileReadingText.choices(screen, file.reading()));
       return lines;
     }
     Table table =
@@ -67,76 +87,71 @@ public final class MenuFileText {
             Column.right("Price"),
             Column.flexible("Sizes and options").optional(),
             Column.flexible("Diets and allergens").optional());
-    for (JsonNode dish : file.path("dishes")) {
+    for (FileDish dish : file.dishes()) {
       table.row(
-          Printable.of(dish, "section"),
-          Printable.of(dish, "name"),
-          screen.money(dish.path("pricePence").asLong()),
+          dish.section(),
+          dish.name(),
+          screen.money(dish.pricePence()),
           choices(screen, dish),
           claims(dish));
     }
-    List<String> lines = new ArrayList<>(table.lines(screen.width()));
-    lines.set(0, screen.bold(lines.get(0)));
+    List<String> lines = table.lines(screen);
     addLeft(lines, screen, file);
-    lines.addAll(FileReadingText.of(screen, file.path("reading")));
+    lines.addAll(FileReadingText.of(screen, file.reading()));
     lines.add("");
-    lines.add("Dishes: " + file.path("dishes").size() + ". Nothing was changed.");
+    lines.add("Dishes: " + file.dishes().size() + ". Nothing was changed.");
     return lines;
   }
 
-  public static List<String> imported(Screen screen, JsonNode answer) {
+  public static List<String> imported(Screen screen, Answer given) {
+    MenuFile answer = given.as(MenuFile.class);
     List<String> lines = new ArrayList<>();
     lines.add(
         screen.good(
             "Dishes added: %d, changed: %d, removed: %d, unchanged: %d"
                 .formatted(
-                    answer.path("added").asInt(),
-                    answer.path("changed").asInt(),
-                    answer.path("removed").asInt(),
-                    answer.path("unchanged").asInt())));
+                    answer.added(), answer.changed(), answer.removed(), answer.unchanged())));
     addLeft(lines, screen, answer);
-    lines.addAll(FileReadingText.of(screen, answer.path("reading")));
+    lines.addAll(FileReadingText.of(screen, answer.reading()));
     return lines;
   }
 
-  private static String claims(JsonNode dish) {
-    List<String> claims = new ArrayList<>();
-    dish.path("diet").forEach(diet -> claims.add(diet.asText()));
-    List<String> allergens = new ArrayList<>();
-    dish.path("allergens").forEach(allergen -> allergens.add(allergen.asText()));
-    if (dish.path("allergens").isArray()) {
+  private static String claims(FileDish dish) {
+    List<String> claims = new ArrayList<>(dish.diet());
+    List<String> allergens = dish.allergens();
+    if (allergens != null) {
       claims.add(allergens.isEmpty() ? "no allergens" : "contains " + String.join(", ", allergens));
     }
-    return Printable.clean(String.join(", ", claims));
+    return String.join(", ", claims);
   }
 
-  private static String choices(Screen screen, JsonNode dish) {
+  private static String choices(Screen screen, FileDish dish) {
     List<String> choices = new ArrayList<>();
-    for (JsonNode option : dish.path("options")) {
-      for (JsonNode choice : option.path("choices")) {
-        choices.add((Printable.of(choice, "name") + " " + MenuText.extra(screen, choice)).strip());
+    for (Dish.Option option : dish.options()) {
+      for (Dish.Choice choice : option.choices()) {
+        choices.add((choice.name() + " " + MenuText.extra(screen, choice)).strip());
       }
     }
     return String.join(", ", choices);
   }
 
-  private static void addLeft(List<String> lines, Screen screen, JsonNode answer) {
-    if (answer.path("left").isEmpty()) {
+  private static void addLeft(List<String> lines, Screen screen, MenuFile answer) {
+    if (answer.left().isEmpty()) {
       return;
     }
     lines.add("");
     lines.add(screen.bold("Left out:"));
-    for (JsonNode left : answer.path("left")) {
-      String name = Printable.of(left, "name");
-      String reason = Printable.of(left, "reason");
-      String row = left.path("row").isInt() ? "Row " + left.path("row").asInt() + ", " : "";
+    for (LeftOut left : answer.left()) {
+      String name = left.name();
+      String reason = left.reason();
+      String row = left.row() != null ? "Row " + left.row() + ", " : "";
       lines.addAll(
           screen.wrap(
               row
                   + (name.isEmpty() ? "no name" : name)
                   + ": "
-                  + (left.has("currency")
-                      ? "the price is in " + Printable.of(left, "currency") + ", not in pounds"
+                  + (!left.currency().isEmpty()
+                      ? "the price is in " + left.currency() + ", not in pounds"
                       : REASONS.getOrDefault(reason, reason))));
     }
   }

@@ -1,44 +1,45 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Answer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Formats the location of a postcode. */
 public final class PostcodeText {
+  private record Place(
+      String postcode,
+      double latitude,
+      double longitude,
+      String precision,
+      String source,
+      boolean retired,
+      boolean degraded,
+      List<String> addresses,
+      List<String> attributions) {}
+
   private PostcodeText() {}
 
-  public static List<String> lines(Screen screen, JsonNode place) {
+  public static List<String> lines(Screen screen, Answer answer) {
+    Place place = answer.as(Place.class);
     List<String> lines = new ArrayList<>();
-    lines.add(screen.bold(Printable.of(place, "postcode")));
-    String around = place.path("precision").asText().equals("outcode") ? "somewhere around " : "";
+    lines.add(screen.bold(place.postcode()));
+    String around = place.precision().equals("outcode") ? "somewhere around " : "";
     lines.add(
-        "%s%.4f, %.4f (%s)"
-            .formatted(
-                around,
-                place.path("latitude").asDouble(),
-                place.path("longitude").asDouble(),
-                Printable.of(place, "source")));
-    if (place.path("retired").asBoolean()) {
+        "%s%.4f, %.4f (%s)".formatted(around, place.latitude(), place.longitude(), place.source()));
+    if (place.retired()) {
       lines.add(screen.bad("This postcode is not in use any more. Please check it."));
     }
-    if (place.path("degraded").asBoolean()) {
+    if (place.degraded()) {
       lines.add("The latest data could not be fetched, so this may be out of date.");
     }
-    place.path("addresses").forEach(line -> lines.add("  " + Printable.clean(line.asText())));
-    lines.addAll(attributions(place));
+    place.addresses().forEach(line -> lines.add("  " + line));
+    lines.addAll(attributions(place.attributions()));
     return lines;
   }
 
   /** The credits that providers of open data ask for; empty for built-in data. */
-  public static List<String> attributions(JsonNode body) {
-    List<String> lines = new ArrayList<>();
-    for (JsonNode text : body.path("attributions")) {
-      if (lines.isEmpty()) {
-        lines.add("");
-      }
-      lines.add(Printable.clean(text.asText()));
-    }
-    return lines;
+  public static List<String> attributions(List<String> credits) {
+    return credits.isEmpty() ? credits : Stream.concat(Stream.of(""), credits.stream()).toList();
   }
 }

@@ -1,9 +1,10 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.api.internal.Problem;
-import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.ReplicaAdmin;
+import grapevine.api.GrapevineException;
+import grapevine.client.admin.ReplicaAdmin;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Printable;
+import grapevine.client.json.Quote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,17 +56,35 @@ public final class ProblemText {
           Map.entry("TOO_MANY_ATTEMPTS", "Wait a quarter of an hour, then log in again."),
           Map.entry("ACCOUNT_UNKNOWN", "Check the name. Operators can use: grapevine account list"),
           Map.entry(
-              Problem.UNREACHABLE,
+              "UNREACHABLE",
               "Check that Grapevine runs (./launch.sh --status), or give another --front-end."),
           Map.entry(
               ReplicaAdmin.UNREACHABLE,
               "Check that it runs, or give another replica manager with --url."),
-          Map.entry(Problem.NOT_AN_ANSWER, "Check the address in --front-end."));
+          Map.entry("NOT_AN_ANSWER", "Check the address in --front-end."));
+
+  /**
+   * The fields that only some problems have. {@code quote} is null unless the price has changed.
+   */
+  record Details(
+      List<Quote.Issue> issues,
+      List<SlotText.Slot> slots,
+      Quote quote,
+      String suggestion,
+      String reason) {
+    static Details of(GrapevineException problem) {
+      try {
+        return Codec.read(problem.json(), Details.class);
+      } catch (GrapevineException e) {
+        return Codec.read("{}", Details.class); // a proxy may answer with any JSON
+      }
+    }
+  }
 
   private ProblemText() {}
 
-  public static List<String> lines(Screen screen, RequestFailed failure) {
-    Problem problem = failure.problem();
+  public static List<String> lines(Screen screen, GrapevineException problem) {
+    Details details = Details.of(problem);
     List<String> lines = new ArrayList<>();
     lines.add(
         screen.bad(
@@ -73,19 +92,19 @@ public final class ProblemText {
     if (!problem.detail().isBlank()) {
       lines.addAll(screen.wrap(Printable.clean(problem.detail())));
     }
-    for (JsonNode issue : problem.json().path("issues")) {
-      lines.add("- " + Printable.of(issue, "detail") + " (" + Printable.of(issue, "code") + ")");
+    for (Quote.Issue issue : details.issues()) {
+      lines.add("- " + issue.detail() + " (" + issue.code() + ")");
     }
-    if (!problem.json().path("slots").isEmpty()) {
-      lines.addAll(screen.wrap("Free: " + SlotText.times(problem.json().path("slots"))));
+    if (!details.slots().isEmpty()) {
+      lines.addAll(screen.wrap("Free: " + SlotText.times(details.slots())));
     }
-    if (problem.json().path("quote").isObject()) {
-      lines.addAll(QuoteText.lines(screen, problem.json().path("quote")));
+    if (details.quote() != null) {
+      lines.addAll(QuoteText.lines(screen, details.quote()));
     }
-    if (problem.code().equals(Problem.OUTCOME_UNKNOWN)) {
+    if (problem.code().equals("OUTCOME_UNKNOWN")) {
       lines.addAll(screen.wrap("Repeat it with the same key. It will not be done twice:"));
-      lines.add("  --key " + failure.idempotencyKey());
-    } else if (ADVICE.containsKey(problem.code()) && !problem.json().has("suggestion")) {
+      lines.add("  --key " + problem.key().orElse(null));
+    } else if (ADVICE.containsKey(problem.code()) && details.suggestion().isEmpty()) {
       lines.addAll(screen.wrap(ADVICE.get(problem.code())));
     }
     return lines;

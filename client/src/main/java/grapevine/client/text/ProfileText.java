@@ -1,41 +1,51 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Formats what a restaurant says of itself. */
 public final class ProfileText {
+  public record Profile(
+      String restaurantId,
+      String name,
+      List<String> cuisines,
+      String description,
+      String address,
+      String postcode,
+      double latitude,
+      double longitude,
+      String phone,
+      boolean delivery,
+      boolean collection,
+      Long radiusMetres,
+      List<String> outcodes,
+      int preparationMinutes) {}
+
   private ProfileText() {}
 
-  public static List<String> lines(Screen screen, JsonNode profile) {
+  public static List<String> lines(Screen screen, Profile profile) {
     List<String> lines = new ArrayList<>();
-    screen.wrap(Printable.of(profile, "name")).forEach(line -> lines.add(screen.bold(line)));
-    add(lines, screen, "Id", Printable.of(profile, "restaurantId"));
-    add(lines, screen, "Cuisines", RestaurantsText.cuisines(profile));
-    add(lines, screen, "About", Printable.of(profile, "description"));
-    add(lines, screen, "Address", Printable.of(profile, "address"));
-    add(lines, screen, "Postcode", Printable.of(profile, "postcode"));
-    add(
-        lines,
-        screen,
-        "Position",
-        "%.4f, %.4f"
-            .formatted(profile.path("latitude").asDouble(), profile.path("longitude").asDouble()));
-    add(lines, screen, "Phone", Printable.of(profile, "phone"));
+    screen.wrap(profile.name()).forEach(line -> lines.add(screen.bold(line)));
+    add(lines, screen, "Id", profile.restaurantId());
+    add(lines, screen, "Cuisines", RestaurantsText.cuisines(profile.cuisines()));
+    add(lines, screen, "About", profile.description());
+    add(lines, screen, "Address", profile.address());
+    add(lines, screen, "Postcode", profile.postcode());
+    add(lines, screen, "Position", "%.4f, %.4f".formatted(profile.latitude(), profile.longitude()));
+    add(lines, screen, "Phone", profile.phone());
     add(lines, screen, "Delivery", delivery(profile));
-    add(lines, screen, "Collection", profile.path("collection").asBoolean() ? "yes" : "no");
-    add(lines, screen, "Preparation", profile.path("preparationMinutes").asInt() + " minutes");
+    add(lines, screen, "Collection", profile.collection() ? "yes" : "no");
+    add(lines, screen, "Preparation", profile.preparationMinutes() + " minutes");
     return lines;
   }
 
-  private static String delivery(JsonNode profile) {
-    if (!profile.path("delivery").asBoolean()) {
+  private static String delivery(Profile profile) {
+    if (!profile.delivery()) {
       return "no";
     }
-    String districts = list(profile.path("outcodes"));
+    String districts = String.join(", ", profile.outcodes());
     return districts.isEmpty()
-        ? "up to " + RestaurantsText.distance(profile.path("radiusMetres")) + " away"
+        ? "up to " + RestaurantsText.distance(profile.radiusMetres()) + " away"
         : "to " + districts;
   }
 
@@ -43,11 +53,5 @@ public final class ProfileText {
     if (!text.isEmpty()) {
       lines.addAll(screen.wrap(label + ": " + text));
     }
-  }
-
-  private static String list(JsonNode words) {
-    List<String> all = new ArrayList<>();
-    words.forEach(word -> all.add(Printable.clean(word.asText())));
-    return String.join(", ", all);
   }
 }

@@ -1,18 +1,30 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Answer;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Formats the state of the external APIs as one replica manager sees them, and the credits that
  * they ask for.
  */
 public final class ProvidersText {
+  private record Providers(List<Provider> providers) {}
+
+  private record Provider(
+      String provider,
+      String state,
+      String callsToday,
+      Long sinceSuccessMillis,
+      String lastError,
+      String lastErrorAt,
+      String attribution) {}
+
   private ProvidersText() {}
 
-  public static List<String> lines(Screen screen, JsonNode page) {
+  public static List<String> lines(Screen screen, Answer answer) {
     Table table =
         new Table(
             Column.left("Provider"),
@@ -21,20 +33,17 @@ public final class ProvidersText {
             Column.right("Success ms ago"),
             Column.flexible("Last error"));
     List<String> attributions = new ArrayList<>();
-    for (JsonNode each : page.path("providers")) {
-      JsonNode since = each.path("sinceSuccessMillis");
+    for (Provider each : answer.as(Providers.class).providers()) {
+
       table.row(
-          Printable.of(each, "provider"),
-          Printable.of(each, "state"),
-          each.path("callsToday").asText(),
-          since.isNumber() ? since.asText() : "-",
-          each.path("lastError").isTextual()
-              ? Printable.of(each, "lastError") + " at " + Printable.of(each, "lastErrorAt")
-              : "-");
-      attributions.add(Printable.of(each, "attribution"));
+          each.provider(),
+          each.state(),
+          each.callsToday(),
+          Objects.toString(each.sinceSuccessMillis(), "-"),
+          !each.lastError().isEmpty() ? each.lastError() + " at " + each.lastErrorAt() : "-");
+      attributions.add(each.attribution());
     }
-    List<String> lines = new ArrayList<>(table.lines(screen.width()));
-    lines.set(0, screen.bold(lines.get(0)));
+    List<String> lines = table.lines(screen);
     lines.add("");
     lines.addAll(attributions);
     return lines;

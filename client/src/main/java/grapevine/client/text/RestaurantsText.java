@@ -1,11 +1,12 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Restaurant;
 import grapevine.client.text.Table.Column;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Formats restaurants as a table. The dialogue accepts the numbers in its first column. */
 public final class RestaurantsText {
@@ -16,10 +17,19 @@ public final class RestaurantsText {
 
   private RestaurantsText() {}
 
-  public static List<String> lines(Screen screen, Iterable<JsonNode> items, boolean withIds) {
+  public static List<String> lines(Screen screen, List<Restaurant> items, boolean withIds) {
+    return lines(screen, items, withIds, Set.of());
+  }
+
+  /**
+   * The same for an owner, who also sees the restaurants with these ids, although they are hidden.
+   */
+  public static List<String> lines(
+      Screen screen, List<Restaurant> items, boolean withIds, Set<String> hidden) {
+    int longestId = items.stream().mapToInt(item -> item.id().length()).max().orElse(0);
     boolean wide = screen.width() >= WIDTH_FOR_RATING;
     // An id is never cut: commands need all of it. In a narrow window it stands below its row.
-    boolean isIdBelow = withIds && longestId(items) + WIDTH_WITHOUT_ID > screen.width();
+    boolean isIdBelow = withIds && longestId + WIDTH_WITHOUT_ID > screen.width();
     boolean hasIds = withIds && !isIdBelow;
     List<Column> columns =
         new ArrayList<>(
@@ -37,81 +47,63 @@ public final class RestaurantsText {
     }
     Table table = new Table(columns.toArray(Column[]::new));
     int number = 0;
-    for (JsonNode item : items) {
-      List<String> cells = cells(screen, item, ++number, hasIds);
+    for (Restaurant item : items) {
+      List<String> cells = cells(screen, item, ++number, hasIds, hidden);
       if (wide) {
-        cells.add(item.path("rating").isNumber() ? item.path("rating").asText() : "-");
+        cells.add(item.rating().isEmpty() ? "-" : item.rating());
       }
       table.row(cells.toArray(String[]::new));
     }
-    List<String> rows = table.lines(screen.width());
+    List<String> rows = table.lines(screen);
     List<String> lines = new ArrayList<>();
-    lines.add(screen.bold(rows.get(0)));
+    lines.add(rows.get(0));
     Instant now = Instant.now();
     number = 0;
-    for (JsonNode item : items) {
+    for (Restaurant item : items) {
       lines.add(rows.get(++number));
       if (isIdBelow) {
-        lines.add("   " + Printable.of(item, "id"));
+        lines.add("   " + item.id());
       }
       opening(item, now).ifPresent(text -> lines.add("   " + text));
     }
     return lines;
   }
 
-  private static int longestId(Iterable<JsonNode> items) {
-    int longest = 0;
-    for (JsonNode item : items) {
-      longest = Math.max(longest, Printable.of(item, "id").length());
-    }
-    return longest;
-  }
-
   /** As in "Opens tomorrow 12:00". Empty while it is open, and if the time is not known. */
-  public static Optional<String> opening(JsonNode restaurant, Instant now) {
-    String opensAt = Printable.of(restaurant, "opensAt");
-    return opensAt.isEmpty() || restaurant.path("openNow").asBoolean()
+  public static Optional<String> opening(Restaurant restaurant, Instant now) {
+    String opensAt = restaurant.opensAt();
+    return opensAt.isEmpty() || restaurant.openNow()
         ? Optional.empty()
         : Optional.of("Opens " + LondonTime.of(opensAt, now));
   }
 
-  private static List<String> cells(Screen screen, JsonNode item, int number, boolean withIds) {
+  private static List<String> cells(
+      Screen screen, Restaurant item, int number, boolean withIds, Set<String> hidden) {
     return new ArrayList<>(
         List.of(
             Integer.toString(number),
-            Printable.of(item, "name"),
-            withIds ? Printable.of(item, "id") : cuisines(item),
-            now(item),
-            distance(item.path("distanceMetres")),
-            screen.money(item.path("deliveryFeePence").asLong()),
-            screen.money(item.path("minimumOrderPence").asLong()),
-            minutes(item.path("etaMinutes"))));
+            item.name(),
+            withIds ? item.id() : cuisines(item.cuisines()),
+            hidden.contains(item.id()) ? "hidden" : item.openNow() ? "open" : "closed",
+            distance(item.distanceMetres()),
+            screen.money(item.deliveryFeePence()),
+            screen.money(item.minimumOrderPence()),
+            minutes(item.etaMinutes())));
   }
 
   /** As in "pies, fish and chips". The API joins the words of a cuisine by _ or -. */
-  static String cuisines(JsonNode restaurant) {
-    List<String> cuisines = new ArrayList<>();
-    restaurant.path("cuisines").forEach(cuisine -> cuisines.add(Printable.clean(cuisine.asText())));
+  static String cuisines(List<String> cuisines) {
     return String.join(", ", cuisines).replaceAll("[_-]", " ");
   }
 
-  private static String now(JsonNode item) {
-    if (item.path("hidden").asBoolean()) {
-      return "hidden";
-    }
-    return item.path("openNow").asBoolean() ? "open" : "closed";
-  }
-
-  static String distance(JsonNode metres) {
-    if (!metres.isNumber()) {
+  static String distance(Long metres) {
+    if (metres == null) {
       return "-";
     }
-    return metres.asLong() < 1_000
-        ? metres.asLong() + " m"
-        : "%.1f km".formatted(metres.asLong() / 1_000.0);
+    return metres < 1_000 ? metres + " m" : "%.1f km".formatted(metres / 1_000.0);
   }
 
-  private static String minutes(JsonNode range) {
-    return range.size() == 2 ? range.path(0).asInt() + "-" + range.path(1).asInt() : "-";
+  private static String minutes(List<Integer> range) {
+    return range.size() == 2 ? range.get(0) + "-" + range.get(1) : "-";
   }
 }

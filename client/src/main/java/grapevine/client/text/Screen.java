@@ -1,5 +1,6 @@
 package grapevine.client.text;
 
+import grapevine.client.json.Printable;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;

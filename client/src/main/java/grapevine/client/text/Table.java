@@ -1,5 +1,6 @@
 package grapevine.client.text;
 
+import grapevine.client.json.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -76,6 +77,13 @@ public final class Table {
     List<String> lines = new ArrayList<>();
     lines.add(line(columns.stream().map(Column::heading).toList(), shown, widths));
     rows.forEach(row -> lines.add(line(row, shown, widths)));
+    return lines;
+  }
+
+  /** The lines for this screen, with the heading in bold. */
+  public List<String> lines(Screen screen) {
+    List<String> lines = lines(screen.width());
+    lines.set(0, screen.bold(lines.get(0)));
     return lines;
   }
 

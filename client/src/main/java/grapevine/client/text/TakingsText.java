@@ -1,6 +1,6 @@
 package grapevine.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Answer;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,37 +8,57 @@ import java.util.Locale;
 
 /** Formats the takings of some days. */
 public final class TakingsText {
+  /** {@code serviceFeePence} is null in the answers of earlier releases. */
+  private record Takings(
+      String from,
+      String to,
+      int orders,
+      long totalPence,
+      long tipPence,
+      long deliveryFeePence,
+      Long serviceFeePence,
+      long discountPence,
+      int open,
+      int lost,
+      List<ByService> services,
+      List<Sold> dishes) {}
+
+  private record ByService(String service, int orders, long totalPence) {}
+
+  private record Sold(String name, String heading, String quantity, long totalPence) {}
+
   private TakingsText() {}
 
-  public static List<String> lines(Screen screen, JsonNode takings) {
+  public static List<String> lines(Screen screen, Answer answer) {
+    Takings takings = answer.as(Takings.class);
     List<String> lines = new ArrayList<>();
-    String from = Printable.of(takings, "from");
-    String to = Printable.of(takings, "to");
+    String from = takings.from();
+    String to = takings.to();
     lines.add(screen.bold(from.equals(to) ? from : from + " to " + to));
-    lines.add(row(screen, takings, "completed orders"));
-    for (JsonNode service : takings.path("services")) {
-      String name = Printable.of(service, "service").toLowerCase(Locale.ROOT);
-      lines.add(row(screen, service, "by " + name));
+    lines.add(
+        screen.bill(takings.orders() + " completed orders", screen.money(takings.totalPence())));
+    for (ByService service : takings.services()) {
+      String name = service.service().toLowerCase(Locale.ROOT);
+      lines.add(screen.bill(service.orders() + " by " + name, screen.money(service.totalPence())));
     }
     lines.addAll(parts(screen, takings));
-    lines.add(
-        "%d not finished, %d lost"
-            .formatted(takings.path("open").asInt(), takings.path("lost").asInt()));
-    if (!takings.path("dishes").isEmpty()) {
+    lines.add("%d not finished, %d lost".formatted(takings.open(), takings.lost()));
+    if (!takings.dishes().isEmpty()) {
       lines.add("");
-      lines.addAll(dishes(screen, takings.path("dishes")));
+      lines.addAll(dishes(screen, takings.dishes()));
     }
     return lines;
   }
 
   /** They give the total. The table of dishes cannot: it has only those that were sold most. */
-  private static List<String> parts(Screen screen, JsonNode takings) {
-    long delivery = takings.path("deliveryFeePence").asLong();
-    long service = takings.path("serviceFeePence").asLong();
-    long tips = takings.path("tipPence").asLong();
-    long vouchers = takings.path("discountPence").asLong();
-    long dishes = takings.path("totalPence").asLong() + vouchers - delivery - service - tips;
-    boolean hasFees = takings.has("serviceFeePence");
+  private static List<String> parts(Screen screen, Takings takings) {
+    long delivery = takings.deliveryFeePence();
+    boolean hasFees = takings.serviceFeePence() != null;
+    long service = hasFees ? takings.serviceFeePence() : 0;
+    long tips = takings.tipPence();
+    long vouchers = takings.discountPence();
+    long dishes = takings.totalPence() + vouchers - delivery - service - tips;
+
     List<String> lines = new ArrayList<>();
     lines.add(
         screen.bill(hasFees ? "Dishes in it" : "Dishes and service fees", screen.money(dishes)));
@@ -51,18 +71,13 @@ public final class TakingsText {
     return lines;
   }
 
-  private static String row(Screen screen, JsonNode sum, String label) {
-    return screen.bill(
-        sum.path("orders").asInt() + " " + label, screen.money(sum.path("totalPence").asLong()));
-  }
-
-  private static List<String> dishes(Screen screen, JsonNode dishes) {
+  private static List<String> dishes(Screen screen, List<Sold> dishes) {
     Table table = new Table(Column.flexible("Dish"), Column.right("Sold"), Column.right("Sum"));
-    for (JsonNode dish : dishes) {
+    for (Sold dish : dishes) {
       table.row(
-          OrderText.dish(dish),
-          dish.path("quantity").asText(),
-          screen.money(dish.path("totalPence").asLong()));
+          OrderText.dish(dish.name(), dish.heading()),
+          dish.quantity(),
+          screen.money(dish.totalPence()));
     }
     return table.lines(screen.width());
   }

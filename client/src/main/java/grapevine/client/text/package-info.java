@@ -1,2 +1,2 @@
-/** Formats answers for a terminal. All text from a server is cleaned before it is printed. */
+/** Formats answers for a terminal. */
 package grapevine.client.text;

@@ -1,8 +1,9 @@
 package grapevine.client.ticket;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.json.Bill;
+import grapevine.client.json.Dish;
+import grapevine.client.json.Order;
 import grapevine.client.text.OrderText;
-import grapevine.client.text.Printable;
 import grapevine.client.ticket.EscPos.Size;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,15 +23,15 @@ public final class Ticket {
   }
 
   /** Takes the restaurant's dishes, to know which ones look alike on paper. */
-  public void learnMenu(Iterable<JsonNode> dishes) {
+  public void learnMenu(List<Dish> dishes) {
     labels.learnMenu(dishes);
   }
 
   /** The dishes that the order's ticket has by number, with the letters that a screen can show. */
-  public List<String> numbered(JsonNode order) {
+  public List<String> numbered(Order order) {
     labels.learnOrder(order);
     List<String> numbered = new ArrayList<>();
-    for (JsonNode line : order.path("lines")) {
+    for (Bill.Line line : order.lines()) {
       if (labels.isNumbered(line)) {
         numbered.add(labels.of(line));
       }
@@ -44,18 +45,18 @@ public final class Ticket {
    * @param before the order as it was printed last; null for its first ticket. What has changed
    *     since is marked
    */
-  public byte[] forKitchen(JsonNode order, JsonNode before) {
+  public byte[] forKitchen(Order order, Order before) {
     EscPos paper = begin(order);
-    if (OrderText.isCalledOff(order)) {
+    if (order.isCalledOff()) {
       return calledOff(paper, order);
     }
     if (before != null) {
       String again = isSame(order, before) ? "AGAIN" : "CHANGED";
-      paper.line(Size.LARGE, true, OrderText.isCalledOff(before) ? "COOK AFTER ALL" : again);
+      paper.line(Size.LARGE, true, before.isCalledOff() ? "COOK AFTER ALL" : again);
     }
     head(paper, order);
-    paper.line(Size.TALL, Printable.of(order.path("deliverTo"), "name"));
-    if (order.path("mentionsAllergy").asBoolean()) {
+    paper.line(Size.TALL, order.recipient().name().toString());
+    if (order.mentionsAllergy()) {
       paper.line(Size.LARGE, true, "ALLERGY");
     }
     notes(paper, order, before);
@@ -69,14 +70,14 @@ public final class Ticket {
         (dish, quantity) ->
             dish(paper, dish, now.getOrDefault(dish, 0), now.containsKey(dish) ? -1 : quantity));
     paper.rule();
-    paper.line(Size.NORMAL, "Placed " + OrderText.clock(Printable.of(order, "placedAt")));
+    paper.line(Size.NORMAL, "Placed " + OrderText.clock(order.placedAt()));
     return end(paper, order);
   }
 
   /** The ticket that leaves the house with the food. */
-  public byte[] forBag(JsonNode order) {
+  public byte[] forBag(Order order) {
     EscPos paper = begin(order);
-    if (OrderText.isCalledOff(order)) {
+    if (order.isCalledOff()) {
       return calledOff(paper, order);
     }
     head(paper, order);
@@ -84,36 +85,36 @@ public final class Ticket {
       paper.line(Size.TALL, line);
     }
     paper.rule();
-    for (JsonNode line : order.path("lines")) {
-      paper.line(Size.NORMAL, bill(label(line), line.path("linePence").asLong()));
+    for (Bill.Line line : order.lines()) {
+      paper.line(Size.NORMAL, bill(label(line), line.linePence()));
     }
     paper.rule();
-    amount(paper, "Voucher", -order.path("discountPence").asLong());
-    amount(paper, "Delivery", order.path("deliveryFeePence").asLong());
-    amount(paper, "Service", order.path("serviceFeePence").asLong());
-    amount(paper, "Tip", order.path("tipPence").asLong());
-    paper.line(Size.TALL, bill("Total", order.path("totalPence").asLong()));
+    amount(paper, "Voucher", -order.discountPence());
+    amount(paper, "Delivery", order.deliveryFeePence());
+    amount(paper, "Service", order.serviceFeePence());
+    amount(paper, "Tip", order.tipPence());
+    paper.line(Size.TALL, bill("Total", order.totalPence()));
     return end(paper, order);
   }
 
-  private EscPos begin(JsonNode order) {
+  private EscPos begin(Order order) {
     labels.learnOrder(order);
     return new EscPos(roll);
   }
 
   /** Its dishes are small and have no quantities, so that nobody takes it for an order. */
-  private byte[] calledOff(EscPos paper, JsonNode order) {
+  private byte[] calledOff(EscPos paper, Order order) {
     paper.line(Size.LARGE, true, "CANCELLED");
-    paper.line(Size.LARGE, Printable.of(order, "number"));
-    paper.line(Size.TALL, Printable.of(order.path("deliverTo"), "name"));
+    paper.line(Size.LARGE, order.number());
+    paper.line(Size.TALL, order.recipient().name().toString());
     paper.line(Size.TALL, "Do not cook or hand over.");
     paper.line(Size.NORMAL, OrderText.ending(order));
     paper.rule();
-    order.path("lines").forEach(line -> paper.line(Size.NORMAL, "Stop: " + labels.of(line)));
+    order.lines().forEach(line -> paper.line(Size.NORMAL, "Stop: " + labels.of(line)));
     return end(paper, order);
   }
 
-  private static byte[] end(EscPos paper, JsonNode order) {
+  private static byte[] end(EscPos paper, Order order) {
     if (paper.hasLostLetters()) {
       paper.line(
           Size.NORMAL,
@@ -123,23 +124,23 @@ public final class Ticket {
     return paper.cut();
   }
 
-  private static void head(EscPos paper, JsonNode order) {
-    boolean isDelivery = Printable.of(order, "service").equals("DELIVERY");
-    paper.line(Size.LARGE, Printable.of(order, "number"));
-    String ready = Printable.of(order, "readyAt");
+  private static void head(EscPos paper, Order order) {
+
+    paper.line(Size.LARGE, order.number());
+    String ready = order.readyAt();
     paper.line(
         Size.TALL,
-        (isDelivery ? "Delivery" : "Collection")
+        (order.isDelivery() ? "Delivery" : "Collection")
             + (ready.isEmpty() ? "" : ", ready at " + OrderText.clock(ready)));
-    String wanted = Printable.of(order, "wantedAt");
+    String wanted = order.wantedAt();
     if (!wanted.isEmpty()) {
       paper.line(Size.TALL, true, "For " + OrderText.dated(wanted));
     }
   }
 
-  private static void notes(EscPos paper, JsonNode order, JsonNode before) {
-    List<String> note = Printable.lines(order, "note");
-    boolean isNew = before != null && !note.equals(Printable.lines(before, "note"));
+  private static void notes(EscPos paper, Order order, Order before) {
+    List<String> note = order.note().lines();
+    boolean isNew = before != null && !note.equals(before.note().lines());
     for (String line : note) {
       paper.line(Size.TALL, isNew, line);
     }
@@ -158,25 +159,25 @@ public final class Ticket {
     }
   }
 
-  private boolean isSame(JsonNode order, JsonNode before) {
+  private boolean isSame(Order order, Order before) {
     return dishes(order).equals(dishes(before))
-        && Printable.lines(order, "note").equals(Printable.lines(before, "note"));
+        && order.note().lines().equals(before.note().lines());
   }
 
   /** The quantity of each dish with its choices and its own note. */
-  private Map<String, Integer> dishes(JsonNode order) {
+  private Map<String, Integer> dishes(Order order) {
     labels.learnOrder(order);
     Map<String, Integer> dishes = new LinkedHashMap<>();
-    for (JsonNode line : order.path("lines")) {
-      String note = Printable.of(line, "note");
+    for (Bill.Line line : order.lines()) {
+      String note = line.note().toString();
       String dish = labels.of(line) + (note.isEmpty() ? "" : ": " + note);
-      dishes.merge(dish, line.path("quantity").asInt(), Integer::sum);
+      dishes.merge(dish, line.quantity(), Integer::sum);
     }
     return dishes;
   }
 
-  private String label(JsonNode line) {
-    return line.path("quantity").asInt() + " x " + labels.of(line);
+  private String label(Bill.Line line) {
+    return line.quantity() + " x " + labels.of(line);
   }
 
   private static void amount(EscPos paper, String label, long pence) {

@@ -3,7 +3,7 @@ package grapevine.client.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.dialogue.Chosen;
-import grapevine.client.text.Printable;
+import grapevine.client.json.Printable;
 import grapevine.client.text.TimeAhead;
 import grapevine.client.text.WantedTime;
 import grapevine.common.FieldRefused;
@@ -13,9 +13,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /** What people write behind commands is understood, or refused with a message for them. */
 class GeneratedArgumentsTest {
@@ -28,13 +25,13 @@ class GeneratedArgumentsTest {
 
   @Test
   void items() {
-    CommandLine command = new CommandLine(CommandSpec.create());
+
     Fuzz.texts(ROUNDS, random -> pick(random, "chana", "chana:2", "vine:chana:12:mild,large"))
         .drive(
             text -> {
               try {
-                return ItemArgument.parse(text, command);
-              } catch (ParameterException | FieldRefused e) {
+                return ItemArgument.parse(text);
+              } catch (UsageException | FieldRefused e) {
                 throw new Fuzz.Refused(); // The caller shows either to the customer.
               }
             },
@@ -44,20 +41,19 @@ class GeneratedArgumentsTest {
 
   @Test
   void options_of_dishes() {
-    DishOptionArgument argument =
-        new DishOptionArgument(new CommandLine(CommandSpec.create()).getCommandSpec());
+
     Fuzz.texts(
             ROUNDS,
             random ->
                 pick(
                     random, "Size: Small, Large +1.50", "Dip: Mayo +0.80 (eggs, vegetarian), None"))
         .drive(
-            text -> argument.parse(List.of(text), null),
-            ParameterException.class,
+            text -> DishOptionArgument.parse(List.of(text), null),
+            UsageException.class,
             (text, options) -> {
               if (!text.equals("none")) {
-                assertThat(options.path(0).path("name").asText()).isNotBlank();
-                assertThat(options.path(0).path("choices")).isNotEmpty();
+                assertThat(options.get(0).name()).isNotBlank();
+                assertThat(options.get(0).choices()).isNotEmpty();
               }
             });
   }

@@ -2,9 +2,11 @@ package grapevine.client.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
 import grapevine.client.text.Screen;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -27,7 +29,7 @@ class BoardTest {
     board.update(SCREEN, "yours", page(false));
     assertThat(board.update(SCREEN, "offered", page(false, 2)))
         .containsExactly("1 is no longer here: Saffron House");
-    assertThat(board.order("1").orElseThrow().path("id").asText()).isEqualTo("o-1");
+    assertThat(board.order("1").orElseThrow().id()).isEqualTo("o-1");
     assertThat(board.numbers()).containsExactly("2");
     assertThat(board.update(SCREEN, "yours", page(false, 1)))
         .singleElement()
@@ -69,14 +71,14 @@ class BoardTest {
 
   @Test
   void a_new_order_is_told_with_its_choices_and_single_full_stops() {
-    JsonNode page = page(false, 1);
+    ObjectNode page = json(false, 1);
     ObjectNode order = (ObjectNode) page.path("items").get(0);
     order.put("mentionsAllergy", true).put("note", "No sesame");
     ObjectNode line = order.withArray("lines").addObject();
     line.put("name", "Bigos").put("quantity", 1).put("note", "no mustard");
     line.withArray("choices").add("Large").add("Rye bread");
     board.update(SCREEN, "orders", page(false));
-    assertThat(board.update(SCREEN, "orders", page))
+    assertThat(board.update(SCREEN, "orders", read(page)))
         .singleElement()
         .asString()
         .endsWith(
@@ -91,7 +93,7 @@ class BoardTest {
         .noneMatch(news -> news.contains("no longer"))
         .anyMatch(news -> news.startsWith("NEW 3: "))
         .anyMatch(news -> news.startsWith("There are older orders"));
-    assertThat(board.order("1").orElseThrow().path("id").asText()).isEqualTo("o-1");
+    assertThat(board.order("1").orElseThrow().id()).isEqualTo("o-1");
     assertThat(String.join(" ", board.lines(SCREEN))).contains("There are older orders");
     // The page has room for it, so an order that is missing there is gone.
     assertThat(board.update(SCREEN, "orders", page(true, 4, 2)))
@@ -151,16 +153,24 @@ class BoardTest {
   }
 
   /** A list as a stream gives it, with one order for each distance. */
-  private static JsonNode area(boolean hasMore, int... metres) {
-    ObjectNode page = (ObjectNode) page(false, metres);
+  private static Page<Order> area(boolean hasMore, int... metres) {
+    ObjectNode page = json(false, metres);
     for (int i = 0; i < metres.length; i++) {
       ((ObjectNode) page.path("items").get(i)).put("distanceMetres", metres[i]);
     }
-    return page.put("more", hasMore);
+    return read(page.put("more", hasMore));
   }
 
   /** A page with one order for each minute. */
-  private static JsonNode page(boolean hasMore, int... minutes) {
+  private static Page<Order> page(boolean hasMore, int... minutes) {
+    return read(json(hasMore, minutes));
+  }
+
+  private static Page<Order> read(ObjectNode page) {
+    return new Answer(page.toString(), false).asPageOf(Order.class);
+  }
+
+  private static ObjectNode json(boolean hasMore, int... minutes) {
     ObjectNode page = JsonNodeFactory.instance.objectNode();
     page.put("nextCursor", hasMore ? "c" : null);
     for (int minute : minutes) {

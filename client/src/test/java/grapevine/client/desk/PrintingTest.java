@@ -2,13 +2,13 @@ package grapevine.client.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.client.text.OrderText;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
 import grapevine.client.ticket.Paper;
 import grapevine.client.ticket.PrinterPort;
 import grapevine.client.ticket.Ticket;
 import grapevine.client.ticket.TicketPrinter;
-import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,23 +20,25 @@ import org.junit.jupiter.api.io.TempDir;
 class PrintingTest {
   @TempDir Path folder;
 
-  private static JsonNode page(String status, int quantity) {
-    return Json.read(
-        """
+  private static Page<Order> page(String status, int quantity) {
+    return new Answer(
+            """
         {"items":[{"id":"o-1","number":"KD 471","status":"%s",\
         "lines":[{"name":"Pie","quantity":%d}]}]}"""
-            .formatted(status, quantity),
-        JsonNode.class);
+                .formatted(status, quantity),
+            false)
+        .asPageOf(Order.class);
   }
 
-  private String printed(JsonNode... pages) throws IOException {
+  @SafeVarargs
+  private String printed(Page<Order>... pages) throws IOException {
     Path file = folder.resolve("tickets");
     Files.deleteIfExists(file);
     try (TicketPrinter printer = new TicketPrinter(new PrinterPort.Local(file), problem -> {})) {
       Printing printing = new Printing(printer, new Ticket(Paper.MM_80), news -> {});
-      for (JsonNode page : pages) {
-        JsonNode order = page.path("items").get(0);
-        if (OrderText.isFinal(order)) {
+      for (Page<Order> page : pages) {
+        Order order = page.items().get(0);
+        if (order.isFinal()) {
           printing.ended(order);
         } else {
           printing.see(page);

@@ -15,6 +15,7 @@ import grapevine.ordering.orders.QuoteRequest;
 import java.nio.file.Path;
 import java.util.List;
 import okhttp3.HttpUrl;
+import okhttp3.RequestBody;
 
 /**
  * The calls that a {@link Customer} makes at one front end. They use the library's internals,
@@ -106,7 +107,8 @@ record Calls(FrontEnds frontEnds) {
 
   Answer importMenu(String restaurantId, Path file, String key) {
     String path = restaurant(restaurantId) + "/menu/import";
-    return frontEnds.send(new Call("POST", path, null, key, null, file, false));
+    RequestBody menu = RequestBody.create(file.toFile(), null);
+    return frontEnds.send(new Call("POST", path, null, key, null, menu, false));
   }
 
   Answer setStock(String restaurantId, String itemId, int portions, String key, String credential) {
@@ -131,7 +133,7 @@ record Calls(FrontEnds frontEnds) {
   }
 
   LiveStream watch(Watch... watches) {
-    return frontEnds.watchWithReason(List.of(watches), reason -> {});
+    return frontEnds.watch(List.of(watches), reason -> {});
   }
 
   private Answer post(String path, JsonNode body, String key) {

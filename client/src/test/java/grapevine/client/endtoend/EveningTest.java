@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import okhttp3.HttpUrl;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,8 +34,8 @@ class EveningTest {
 
   private record InThisJvm(RunningCluster cluster, Path folder) implements Stage {
     @Override
-    public List<HttpUrl> frontEnds() {
-      return List.of(HttpUrl.get(cluster.frontEnd(1)), HttpUrl.get(cluster.frontEnd(2)));
+    public List<String> frontEnds() {
+      return List.of(cluster.frontEnd(1), cluster.frontEnd(2));
     }
 
     @Override

@@ -4,11 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import grapevine.api.internal.FrontEnds;
-import grapevine.api.internal.WaitListener;
-import grapevine.client.ClientMain;
+import grapevine.client.command.RootCommand;
 import grapevine.client.command.UserTerminal;
 import grapevine.client.dialogue.LineSource;
+import grapevine.client.request.WaitDisplay;
 import grapevine.client.text.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -37,18 +36,18 @@ final class PipedClient implements AutoCloseable {
     PrintStream out = new PrintStream(shown, true, UTF_8);
     UserTerminal terminal =
         new UserTerminal(
+            input,
             () -> LineSource.of(input),
             true,
             new Screen(out, out, 160, false, "\u00a3"),
             Map.of("GRAPEVINE_FRONT_ENDS", frontEnd),
-            FrontEnds.Pause.SLEEPING,
-            WaitListener.NONE);
+            new WaitDisplay(out, false));
     String[] words =
         Stream.concat(Stream.of(command), Stream.of("--session", session.toString()))
             .toArray(String[]::new);
     exitCode =
         CompletableFuture.supplyAsync(
-            () -> ClientMain.run(terminal, words), work -> new Thread(work, "client").start());
+            () -> RootCommand.run(terminal, words), work -> new Thread(work, "client").start());
   }
 
   /** Waits for this text, and returns all that was shown. */

@@ -74,7 +74,7 @@ final class Resident {
     if (role != null) {
       body.put("role", role);
     }
-    frontEnds.send(Call.write("/v1/accounts", body, key()).as(credential));
+    frontEnds.send(new Call("POST", "/v1/accounts", body, key(), credential, null, false));
     logIn();
   }
 
@@ -103,11 +103,11 @@ final class Resident {
   }
 
   void put(String path, String json) {
-    frontEnds.send(Call.put(path, tree(json), key()));
+    frontEnds.send(new Call("PUT", path, tree(json), key(), null, null, false));
   }
 
   void delete(String path) {
-    frontEnds.send(Call.delete(path, key()));
+    frontEnds.send(new Call("DELETE", path, null, key(), null, null, false));
   }
 
   private static JsonNode tree(String json) {

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.RequestFailed;
-import grapevine.client.api.BackupFile;
+import grapevine.client.admin.BackupFile;
 import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.tls.ClusterTls;
 import grapevine.database.NewCluster;

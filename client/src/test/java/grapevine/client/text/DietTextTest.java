@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.client.json.Bill;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Dish;
 import grapevine.ordering.restaurants.DishDetails;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,7 +25,7 @@ class DietTextTest {
   void a_choice_says_only_what_was_stated_of_both_it_and_its_dish() {
     for (ObjectNode dish : all()) {
       for (ObjectNode choice : all()) {
-        String text = DietText.ofChoice(dish, choice);
+        String text = DietText.ofChoice(as(dish, Dish.class), as(choice, Dish.Choice.class));
         assertThat(text).doesNotContain("none");
         if (choice.isEmpty()) {
           assertThat(text).isEmpty();
@@ -41,9 +44,13 @@ class DietTextTest {
   void only_stated_allergens_can_be_none() {
     for (ObjectNode food : all()) {
       boolean isNone = food.has("allergens") && food.path("allergens").isEmpty();
-      assertThat(DietText.ofLine(food).endsWith("none")).isEqualTo(isNone);
-      assertThat(DietText.ofDish(food)).doesNotContain("none");
+      assertThat(DietText.ofLine(as(food, Bill.Line.class)).endsWith("none")).isEqualTo(isNone);
+      assertThat(DietText.ofDish(as(food, Dish.class))).doesNotContain("none");
     }
+  }
+
+  private static <T> T as(ObjectNode food, Class<T> type) {
+    return Codec.read(food.toString(), type);
   }
 
   private static List<ObjectNode> all() {

@@ -2,11 +2,13 @@ package grapevine.client.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.Json;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.json.Restaurant;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What the terminal says of orders and restaurants is true, and in a person's words. */
@@ -15,14 +17,14 @@ class OrderWordsTest {
       new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
   private static final Screen SCREEN = new Screen(NOWHERE, NOWHERE, 120, false, "\u00a3");
 
-  private static JsonNode json(String text) {
-    return Json.read(text.replace('\'', '"'), JsonNode.class);
+  private static Answer json(String text) {
+    return new Answer(text.replace('\'', '"'), false);
   }
 
-  private static JsonNode order(String status) {
-    return json(
-        "{'status':'%s','durability':2,'placedAt':'2026-07-01T18:00:00Z','readyAt':'2026-07-01T18:25:00Z'}"
-            .formatted(status));
+  private static Order order(String status) {
+    return json("{'status':'%s','durability':2,'placedAt':'2026-07-01T18:00:00Z','readyAt':'2026-07-01T18:25:00Z'}"
+            .formatted(status))
+        .as(Order.class);
   }
 
   @Test
@@ -46,7 +48,9 @@ class OrderWordsTest {
   @Test
   void a_dish_has_its_heading_if_another_has_its_name() {
     assertThat(
-            OrderText.dishes(json("{'lines':[{'quantity':1,'name':'Tikka','heading':'Mains'}]}")))
+            OrderText.dishes(
+                json("{'lines':[{'quantity':1,'name':'Tikka','heading':'Mains'}]}")
+                    .as(Order.class)))
         .isEqualTo("1 x Tikka (Mains)");
   }
 
@@ -58,7 +62,9 @@ class OrderWordsTest {
 
   @Test
   void cuisines_are_words() {
-    JsonNode found = json("[{'name':'Bells','cuisines':['fish_and_chips','hot-dogs']}]");
+    List<Restaurant> found =
+        List.of(
+            json("{'name':'Bells','cuisines':['fish_and_chips','hot-dogs']}").as(Restaurant.class));
     assertThat(RestaurantsText.lines(SCREEN, found, false).get(1))
         .contains("fish and chips, hot dogs");
   }

@@ -3,7 +3,6 @@ package grapevine.client.ticket;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.common.HostPort;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +27,8 @@ class TicketPrinterTest {
   private static final int ACCEPT_MILLIS_MAX = 30_000;
 
   private final List<String> news = new CopyOnWriteArrayList<>();
+  private final Semaphore told = new Semaphore(0);
+  private final Semaphore done = new Semaphore(0);
   private final List<String> printed = new CopyOnWriteArrayList<>();
 
   private interface Obstacle {
@@ -36,7 +38,7 @@ class TicketPrinterTest {
   @Test
   void a_file_gets_one_ticket_after_the_other(@TempDir Path folder) {
     Path file = folder.resolve("at 19:00");
-    try (TicketPrinter printer = new TicketPrinter(PrinterPort.of(file.toString()), news::add)) {
+    try (TicketPrinter printer = new TicketPrinter(PrinterPort.of(file.toString()), this::tell)) {
       print(printer, "KD 471", "KD 472");
     }
     assertThat(file).hasContent("KD 471KD 472");
@@ -72,7 +74,7 @@ class TicketPrinterTest {
   }
 
   @Test
-  void tickets_wait_for_a_printer_that_is_away_and_the_cook_is_told() {
+  void tickets_wait_for_a_printer_that_is_away_and_the_cook_is_told() throws InterruptedException {
     AtomicBoolean isOn = new AtomicBoolean();
     PrinterPort port =
         port(
@@ -81,12 +83,12 @@ class TicketPrinterTest {
                 throw new IOException("Connection refused");
               }
             });
-    try (TicketPrinter printer = new TicketPrinter(port, news::add, SOON, NEVER)) {
+    try (TicketPrinter printer = new TicketPrinter(port, this::tell, SOON, NEVER)) {
       print(printer, "KD 471");
-      await().until(() -> !news.isEmpty());
+      await(told, 1);
       print(printer, "KD 472");
       isOn.set(true);
-      await().until(() -> printed.size() == 2);
+      await(done, 2);
     }
     assertThat(printed).containsExactly("KD 471", "KD 472");
     assertThat(news)
@@ -97,12 +99,13 @@ class TicketPrinterTest {
   }
 
   @Test
-  void a_printer_that_takes_nothing_is_reported_and_so_is_what_waits_at_the_end() {
+  void a_printer_that_takes_nothing_is_reported_and_so_is_what_waits_at_the_end()
+      throws InterruptedException {
     Semaphore paper = new Semaphore(0);
     try (TicketPrinter printer =
-        new TicketPrinter(port(paper::acquireUninterruptibly), news::add, SOON, SOON)) {
+        new TicketPrinter(port(paper::acquireUninterruptibly), this::tell, SOON, SOON)) {
       print(printer, "KD 471", "KD 472");
-      await().until(() -> !news.isEmpty());
+      await(told, 1);
     }
     assertThat(news).first().asString().contains("KD 471", "it takes nothing");
     assertThat(news).last().asString().startsWith("NOT PRINTED: KD 471, KD 472.");
@@ -134,6 +137,15 @@ class TicketPrinterTest {
         .withMessageContaining(":9100");
   }
 
+  private void tell(String line) {
+    news.add(line);
+    told.release();
+  }
+
+  private static void await(Semaphore events, int count) throws InterruptedException {
+    assertThat(events.tryAcquire(count, ACCEPT_MILLIS_MAX, TimeUnit.MILLISECONDS)).isTrue();
+  }
+
   private static void print(TicketPrinter printer, String... names) {
     for (String name : names) {
       printer.print(name, name.getBytes(US_ASCII));
@@ -149,7 +161,7 @@ class TicketPrinterTest {
   private TicketPrinter printerAt(ServerSocket server) {
     PrinterPort port =
         new PrinterPort.Network(new HostPort("127.0.0.1", server.getLocalPort()), NEVER);
-    return new TicketPrinter(port, news::add, SOON, NEVER);
+    return new TicketPrinter(port, this::tell, SOON, NEVER);
   }
 
   private static String take(ServerSocket server, boolean resets) throws IOException {
@@ -165,6 +177,7 @@ class TicketPrinterTest {
       public void send(byte[] ticket) throws IOException {
         obstacle.meet();
         printed.add(new String(ticket, US_ASCII));
+        done.release();
       }
 
       @Override

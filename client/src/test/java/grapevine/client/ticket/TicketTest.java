@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Dish;
+import grapevine.client.json.Order;
 import grapevine.common.Json;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,7 +47,7 @@ class TicketTest {
 
   @Test
   void a_kitchen_reads_number_allergy_and_dishes_and_no_prices() {
-    List<String> text = text(tickets.forKitchen(order("Ada", "Nut free", line(2, "Pie")), null));
+    List<String> text = text(forKitchen(tickets, order("Ada", "Nut free", line(2, "Pie")), null));
     assertThat(text)
         .contains("KD 471", "Delivery, ready at 19:25", "Ada", "ALLERGY", "Nut free")
         .contains("2 x Pie (Hot)", "Placed 19:00")
@@ -52,7 +56,7 @@ class TicketTest {
 
   @Test
   void a_bag_has_the_address_and_the_prices() {
-    assertThat(text(tickets.forBag(order("Ada", "Ring", line(2, "Pie")))))
+    assertThat(text(forBag(tickets, order("Ada", "Ring", line(2, "Pie")))))
         .contains("For Ada, 1 North Road, DH1 3LE, 0191 496", "0000", "Note: Ring")
         .contains("2 x Pie (Hot): \u00a38.50", "Total: \u00a317.50");
   }
@@ -61,7 +65,7 @@ class TicketTest {
   void an_order_for_later_has_its_date() {
     JsonNode order = order("Ada", "", line(1, "Pie"));
     ((ObjectNode) order).put("wantedAt", "2026-12-24T12:30:00Z");
-    assertThat(text(tickets.forKitchen(order, null))).contains("For Thu 24 Dec 12:30");
+    assertThat(text(forKitchen(tickets, order, null))).contains("For Thu 24 Dec 12:30");
   }
 
   @Test
@@ -69,11 +73,11 @@ class TicketTest {
     JsonNode before = order("Ada", "Ring", line(2, "Pie") + "," + line(1, "Tea"));
     JsonNode now =
         order("Ada", "Ring", line(1, "Pie") + "," + line(1, "Tea") + "," + line(3, "Bun"));
-    assertThat(text(tickets.forKitchen(now, before)))
+    assertThat(text(forKitchen(tickets, now, before)))
         .contains("CHANGED", "NOW 1 x Pie (Hot) (was 2)", "1 x Tea (Hot)", "ADDED: 3 x Bun (Hot)");
-    assertThat(text(tickets.forKitchen(before, now)))
+    assertThat(text(forKitchen(tickets, before, now)))
         .contains("NOW 0 x Bun (Hot) (was 3)", "NOW 2 x Pie (Hot) (was 1)");
-    assertThat(text(tickets.forKitchen(now, now))).contains("AGAIN").doesNotContain("CHANGED");
+    assertThat(text(forKitchen(tickets, now, now))).contains("AGAIN").doesNotContain("CHANGED");
   }
 
   /** The printer's code page has pounds, accents and euros, but no other scripts. */
@@ -90,9 +94,9 @@ class TicketTest {
   @Test
   void a_customers_text_never_reaches_the_printer_as_a_command() {
     String evil = "\\u001b@\\u001dV\\u0000\\u0007\\u0010\\u007f\\u009b\\u202eA\\u2302\\u263a";
-    byte[] ticket = tickets.forKitchen(order(evil, evil, line(1, evil)), null);
+    byte[] ticket = forKitchen(tickets, order(evil, evil, line(1, evil)), null);
     String lost = "@VA\u5bab\u4fdd";
-    byte[] plain = tickets.forKitchen(order(lost, lost, line(1, lost)), null);
+    byte[] plain = forKitchen(tickets, order(lost, lost, line(1, lost)), null);
     assertThat(controls(ticket)).isEqualTo(controls(plain));
   }
 
@@ -108,7 +112,7 @@ class TicketTest {
 
   @Test
   void a_printer_leaves_its_chinese_mode_before_it_gets_a_pound_sign() {
-    assertThat(tickets.forBag(order("Ada", "", line(1, "Pie"))))
+    assertThat(forBag(tickets, order("Ada", "", line(1, "Pie"))))
         .startsWith(new byte[] {0x1b, '@', 0x1c, '.', 0x1b, 't', 19});
   }
 
@@ -143,9 +147,9 @@ class TicketTest {
     JsonNode order = order(name, name, line(12, name));
     for (byte[] ticket :
         List.of(
-            sized.forKitchen(order, order),
-            sized.forBag(order),
-            sized.forKitchen(cancelled(order), order))) {
+            forKitchen(sized, order, order),
+            forBag(sized, order),
+            forKitchen(sized, cancelled(order), order))) {
       assertThat(text(ticket))
           .contains("-".repeat(paper == Paper.MM_58 ? 32 : 42))
           .allMatch(line -> line.length() <= paper.columns)
@@ -159,9 +163,9 @@ class TicketTest {
         orderOf(
             dish("a", "Lamb tikka").put("heading", "Mains"),
             dish("b", "Lamb tikka").put("heading", "Starters"));
-    assertThat(text(tickets.forKitchen(order, null)))
+    assertThat(text(forKitchen(tickets, order, null)))
         .contains("1 x Lamb tikka (Mains)", "1 x Lamb tikka (Starters)");
-    assertThat(text(tickets.forBag(order))).contains("1 x Lamb tikka (Starters): \u00a30.00");
+    assertThat(text(forBag(tickets, order))).contains("1 x Lamb tikka (Starters): \u00a30.00");
   }
 
   @ParameterizedTest
@@ -175,12 +179,15 @@ class TicketTest {
     "Set \u4e00,Set \u4e8c"
   })
   void dishes_that_print_alike_have_their_numbers_on_the_menu(String one, String other) {
-    tickets.learnMenu(List.of(dish("pie", "Soup"), dish("a", one), dish("b", other)));
-    assertThat(text(tickets.forKitchen(orderOf(dish("b", other)), null)))
+    tickets.learnMenu(
+        Stream.of(dish("pie", "Soup"), dish("a", one), dish("b", other))
+            .map(dish -> Codec.read(dish.toString(), Dish.class))
+            .toList());
+    assertThat(text(forKitchen(tickets, orderOf(dish("b", other)), null)))
         .contains("1 x [dish 3] " + Letters.printable(other));
-    assertThat(text(tickets.forKitchen(orderOf(dish("a", one), dish("pie", "Soup")), null)))
+    assertThat(text(forKitchen(tickets, orderOf(dish("a", one), dish("pie", "Soup")), null)))
         .contains("1 x [dish 2] " + Letters.printable(one), "1 x Soup");
-    assertThat(tickets.numbered(orderOf(dish("a", one), dish("pie", "Soup"))))
+    assertThat(tickets.numbered(read(orderOf(dish("a", one), dish("pie", "Soup")))))
         .containsExactly("[dish 2] " + one);
   }
 
@@ -192,7 +199,8 @@ class TicketTest {
     large.putArray("choices").add("\u5927");
     assertThat(
             text(
-                tickets.forKitchen(
+                forKitchen(
+                    tickets,
                     orderOf(dish("a", "\u7092\u996d"), dish("b", "\u7092\u9762"), small, large),
                     null)))
         .contains(
@@ -208,12 +216,12 @@ class TicketTest {
             String.join(
                 " ",
                 text(
-                    tickets.forKitchen(
-                        order("Ada", "\u4e0d\u8981\u82b1\u751f", line(1, "Pie")), null))))
+                    forKitchen(
+                        tickets, order("Ada", "\u4e0d\u8981\u82b1\u751f", line(1, "Pie")), null))))
         .contains("lacks some letters. Read KD 471 on the screen.");
     assertThat(
             String.join(
-                " ", text(tickets.forKitchen(order("Micha\u0142", "Hot?", line(1, "Pie")), null))))
+                " ", text(forKitchen(tickets, order("Micha\u0142", "Hot?", line(1, "Pie")), null))))
         .doesNotContain("lacks");
   }
 
@@ -222,9 +230,9 @@ class TicketTest {
     JsonNode order = order("Ada", "", line(2, "Pie"));
     for (byte[] ticket :
         List.of(
-            tickets.forKitchen(cancelled(order), order),
-            tickets.forKitchen(cancelled(order), null),
-            tickets.forBag(cancelled(order)))) {
+            forKitchen(tickets, cancelled(order), order),
+            forKitchen(tickets, cancelled(order), null),
+            forBag(tickets, cancelled(order)))) {
       assertThat(text(ticket))
           .startsWith("CANCELLED", "KD 471")
           .contains("Cancelled by the customer: Too late", "Stop: Pie (Hot)")
@@ -255,5 +263,17 @@ class TicketTest {
     ObjectNode order = (ObjectNode) order("Ada", "", "");
     order.putArray("lines").addAll(List.of(lines));
     return order;
+  }
+
+  private static byte[] forKitchen(Ticket ticket, JsonNode order, JsonNode before) {
+    return ticket.forKitchen(read(order), before == null ? null : read(before));
+  }
+
+  private static byte[] forBag(Ticket ticket, JsonNode order) {
+    return ticket.forBag(read(order));
+  }
+
+  private static Order read(JsonNode order) {
+    return Codec.read(order.toString(), Order.class);
   }
 }

@@ -1,4 +1,4 @@
-package grapevine.client;
+package grapevine.client.command;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;

@@ -1,6 +1,7 @@
-package grapevine.client.api;
+package grapevine.client.request;
 
-import grapevine.api.internal.Problem;
+import grapevine.api.GrapevineException;
+import grapevine.client.admin.ReplicaAdmin;
 
 /** The exit codes of the client. Scripts rely on the numbers, so they must not change. */
 public enum ExitCode {
@@ -21,10 +22,10 @@ public enum ExitCode {
   }
 
   /** The exit code of a command that ended with this problem. */
-  public static ExitCode of(Problem problem) {
+  public static ExitCode of(GrapevineException problem) {
     return switch (problem.code()) {
-      case Problem.OUTCOME_UNKNOWN -> OUTCOME_UNKNOWN;
-      case Problem.UNREACHABLE, ReplicaAdmin.UNREACHABLE -> UNREACHABLE;
+      case "OUTCOME_UNKNOWN" -> OUTCOME_UNKNOWN;
+      case "UNREACHABLE", ReplicaAdmin.UNREACHABLE -> UNREACHABLE;
       default -> ofStatus(problem.status());
     };
   }

@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A stream of watches and two fake front ends. The test decides when each pause ends. */
-class WatchStreamTest {
+class LiveStreamTest {
   private static final Duration PATIENCE =
       Duration.ofSeconds(20); // less than the silence that ends a stream
   private static final String BOTH = "/v1/events?watch=offers&watch=claimed";
@@ -148,6 +150,58 @@ class WatchStreamTest {
     atFirst.put(BOTH, events("n".repeat((int) ServerEvent.LINE_BYTES_MAX + 2)).build());
     watchBoth();
     assertThat(next(ends)).hasMessageContaining("An event is longer than");
+  }
+
+  @Test
+  void a_stream_that_ends_goes_on_at_the_next_front_end_after_the_last_event() throws Exception {
+    atFirst.put(BOTH, events("id: t-1\n" + list("offers", "a")).build());
+    second.enqueue(staysOpen(": still here\n\nid: t-2\n" + list("offers", "b")));
+    goOn.release();
+
+    watchBoth();
+
+    assertThat(firstId(offers)).isEqualTo("a");
+    assertThat(firstId(offers)).isEqualTo("b");
+    assertThat(stream.isOver()).isFalse();
+    RecordedRequest asked = first.takeRequest();
+    assertThat(asked.getHeaders().get("Accept")).isEqualTo("text/event-stream");
+    assertThat(asked.getHeaders().get("Last-Event-ID")).isNull();
+    assertThat(second.takeRequest().getHeaders().get("Last-Event-ID")).isEqualTo("t-1");
+  }
+
+  @Test
+  void a_refused_stream_ends_and_is_not_tried_again() throws Exception {
+    atFirst.put(BOTH, problem(403, "NOT_ALLOWED").build());
+
+    watchBoth();
+
+    assertThat(next(ends)).hasMessageStartingWith("NOT_ALLOWED");
+    assertThat(pauses).isEmpty();
+    assertThat(first.getRequestCount()).isEqualTo(1);
+    assertThat(second.getRequestCount()).isZero();
+  }
+
+  @Test
+  void no_events_arrive_after_the_stream_was_closed() throws Exception {
+    // One small write, so that all events are in the client's buffer when the first is read.
+    atFirst.put(BOTH, staysOpen(list("offers", "a") + list("offers", "late").repeat(10)));
+    BlockingQueue<Thread> callers = new LinkedBlockingQueue<>();
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    Consumer<JsonNode> watcher =
+        page -> {
+          callers.add(Thread.currentThread());
+          closed.join();
+        };
+    watch(Watch.offers(watcher), Watch.claimed(claimed::add));
+    Thread reader = next(callers);
+
+    stream.close();
+    closed.complete(null);
+    reader.join(PATIENCE.toMillis());
+
+    assertThat(stream.isOver()).isTrue();
+    assertThat(callers).as("late events").isEmpty();
+    assertThat(ends).as("closing is no end to report").isEmpty();
   }
 
   private void watchBoth() {

@@ -1,11 +1,12 @@
-package grapevine.client.command;
+package grapevine.client.request;
 
-import grapevine.api.internal.Call;
-import grapevine.api.internal.WaitListener;
+import grapevine.api.Request;
+import grapevine.client.json.Codec;
 import java.io.PrintStream;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,21 +14,25 @@ import java.util.regex.Pattern;
  * Shows on a terminal that the client waits for an answer, once that takes longer than a second. On
  * Ctrl-C, prints how to repeat a write that has no answer yet.
  */
-final class WaitDisplay implements WaitListener {
+public final class WaitDisplay {
   private static final String CLEAR = "\r\u001b[K";
   private static final String[] TURNS = {"|", "/", "-", "\\"};
-  private static final Pattern MOVE = Pattern.compile("/v1/orders/([\\w.-]+)/([a-z-]+)");
+  private static final Pattern MOVE = Pattern.compile("POST /v1/orders/([\\w.-]+)/([a-z-]+)");
   private static final long FIRST_MILLIS = 1_000;
   private static final long TURN_MILLIS = 250;
 
   private final PrintStream err;
   private final boolean isTerminal;
   private final ScheduledThreadPoolExecutor clock;
-  private Call waitedFor;
+  private boolean isWaiting;
+
+  /** The write that waits for its answer, else null. */
+  private Request write;
+
   private ScheduledFuture<?> turns;
   private int turn;
 
-  WaitDisplay(PrintStream err, boolean isTerminal) {
+  public WaitDisplay(PrintStream err, boolean isTerminal) {
     this.err = err;
     this.isTerminal = isTerminal;
     this.clock =
@@ -42,16 +47,30 @@ final class WaitDisplay implements WaitListener {
   }
 
   /** On Ctrl-C, reports a write without an answer. The JVM itself sets the exit code 130. */
-  void reportOnInterrupt() {
+  public void reportOnInterrupt() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::reportPending, "interrupted"));
   }
 
-  @Override
-  public synchronized void waitStarted(Call call) {
+  /** Waits for a call that changes nothing. */
+  <T> T during(Supplier<T> call) {
+    return during(null, call);
+  }
+
+  <T> T during(Request request, Supplier<T> call) {
     if (isInBackground()) {
-      return;
+      return call.get();
     }
-    waitedFor = call;
+    waitStarted(request);
+    try {
+      return call.get();
+    } finally {
+      waitEnded();
+    }
+  }
+
+  private synchronized void waitStarted(Request request) {
+    isWaiting = true;
+    write = request != null && request.key().isPresent() ? request : null;
     turn = 0;
     if (isTerminal) {
       turns =
@@ -59,7 +78,7 @@ final class WaitDisplay implements WaitListener {
     }
   }
 
-  @Override
+  /** Clears the line, because something else is about to be printed. */
   public synchronized void outputFollows() {
     if (turn > 0) {
       err.print(CLEAR);
@@ -67,18 +86,14 @@ final class WaitDisplay implements WaitListener {
     }
   }
 
-  @Override
-  public synchronized void waitEnded() {
-    if (isInBackground()) {
-      return;
-    }
+  private synchronized void waitEnded() {
     if (turns != null) {
       turns.cancel(false);
       turns = null;
     }
     outputFollows();
     turn = 0;
-    waitedFor = null;
+    isWaiting = false;
   }
 
   /**
@@ -90,7 +105,7 @@ final class WaitDisplay implements WaitListener {
   }
 
   private synchronized void show() {
-    if (waitedFor != null) {
+    if (isWaiting) {
       long seconds = (FIRST_MILLIS + turn * TURN_MILLIS) / 1_000;
       err.print(CLEAR + TURNS[turn % TURNS.length] + " waiting for an answer, " + seconds + " s");
       err.flush();
@@ -99,26 +114,28 @@ final class WaitDisplay implements WaitListener {
   }
 
   /** The shell command for a status change, perhaps typed in {@code kitchen} or {@code courier}. */
-  private static String command(Call call) {
-    Matcher move = MOVE.matcher(call.relative());
+  private static String command(Request request) {
+    Matcher move = MOVE.matcher(request.toString());
     if (!move.matches()) {
       return " ";
     }
-    String options = call.body().path("readyAt").isTextual() ? " --ready-in TIME" : "";
-    options += call.body().path("reason").isTextual() ? " --reason REASON" : "";
+    Requests.Move body = Codec.read(request.json().orElse("{}"), Requests.Move.class);
+    String options =
+        (body.readyAt().isEmpty() ? "" : " --ready-in TIME")
+            + (body.reason().isEmpty() ? "" : " --reason REASON");
     return "  grapevine " + move.group(2) + " " + move.group(1) + options;
   }
 
   private synchronized void reportPending() {
-    if (waitedFor == null) {
+    if (!isWaiting) {
       return;
     }
     outputFollows();
-    if (waitedFor.writes()) {
+    if (write != null) {
       err.println();
       err.println("Interrupted. We do not know whether this was done. To make sure,");
       err.println("repeat it with the same key; it will not be done twice:");
-      err.println(command(waitedFor) + " --key " + waitedFor.idempotencyKey());
+      err.println(command(write) + " --key " + write.key().orElseThrow());
     } else {
       err.println("Interrupted. The last request changed nothing.");
     }

@@ -1,4 +1,4 @@
-package grapevine.client.api;
+package grapevine.client.admin;
 
 import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.tls.ClusterTls;

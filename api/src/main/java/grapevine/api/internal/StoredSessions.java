@@ -13,43 +13,43 @@ import java.util.Set;
  * The sessions of one person, at most one for each cluster. The one used last comes first, and is
  * where earlier releases look for the only one.
  */
-record KeptSessions(List<Kept> all) {
-  static final KeptSessions NONE = new KeptSessions(List.of());
+record StoredSessions(List<Stored> all) {
+  static final StoredSessions NONE = new StoredSessions(List.of());
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final int CLUSTERS_MAX = 16;
 
   /**
    * @param frontEnds those that have accepted the session; none if an earlier release wrote it
    */
-  record Kept(Session session, Set<String> frontEnds) {
+  record Stored(Session session, Set<String> frontEnds) {
     private boolean isAtAny(Set<String> asked) {
       return frontEnds.stream().anyMatch(asked::contains);
     }
   }
 
   /** The session for these front ends. */
-  Optional<Kept> at(Set<String> frontEnds) {
+  Optional<Stored> at(Set<String> frontEnds) {
     return all.stream().filter(kept -> kept.isAtAny(frontEnds)).findFirst();
   }
 
   /** Puts a session first, in place of the one that it was made from. */
-  KeptSessions with(Kept newest, Optional<Kept> replaced) {
-    List<Kept> next = new ArrayList<>(all);
+  StoredSessions with(Stored newest, Optional<Stored> replaced) {
+    List<Stored> next = new ArrayList<>(all);
     replaced.ifPresent(next::remove);
     next.add(0, newest);
-    return new KeptSessions(List.copyOf(next.subList(0, Math.min(CLUSTERS_MAX, next.size()))));
+    return new StoredSessions(List.copyOf(next.subList(0, Math.min(CLUSTERS_MAX, next.size()))));
   }
 
-  static KeptSessions of(JsonNode file) {
-    List<Kept> kept = new ArrayList<>(List.of(kept(file)));
+  static StoredSessions of(JsonNode file) {
+    List<Stored> kept = new ArrayList<>(List.of(kept(file)));
     file.path("others").forEach(other -> kept.add(kept(other)));
-    return new KeptSessions(List.copyOf(kept));
+    return new StoredSessions(List.copyOf(kept));
   }
 
-  private static Kept kept(JsonNode json) {
+  private static Stored kept(JsonNode json) {
     Set<String> frontEnds = new LinkedHashSet<>();
     json.path("frontEnds").forEach(url -> frontEnds.add(url.asText()));
-    return new Kept(
+    return new Stored(
         new Session(
             headerSafe(json, "guest"), headerSafe(json, "causalToken"), headerSafe(json, "login")),
         frontEnds);
@@ -69,7 +69,7 @@ record KeptSessions(List<Kept> all) {
     return file;
   }
 
-  private static void write(Kept kept, ObjectNode json) {
+  private static void write(Stored kept, ObjectNode json) {
     Session session = kept.session;
     json.put("guest", session.guest()).put("causalToken", session.causalToken());
     json.put("login", session.login());

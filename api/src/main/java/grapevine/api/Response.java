@@ -1,0 +1,27 @@
+package grapevine.api;
+
+import grapevine.api.internal.Answer;
+
+/** A successful answer of the HTTP API. A refusal is a {@link GrapevineException}. */
+public final class Response {
+  private final Answer answer;
+
+  Response(Answer answer) {
+    this.answer = answer;
+  }
+
+  /** The HTTP status, from 200 to 299. */
+  public int status() {
+    return answer.status();
+  }
+
+  /** The JSON, exactly as it was sent. */
+  public String json() {
+    return answer.text();
+  }
+
+  /** Whether an earlier request with the same key had carried out the write already. */
+  public boolean isReplayed() {
+    return answer.replayed();
+  }
+}

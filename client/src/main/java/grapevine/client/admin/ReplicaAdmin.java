@@ -1,0 +1,110 @@
+package grapevine.client.admin;
+
+import grapevine.api.GrapevineException;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Codec;
+import grapevine.common.Json;
+import grapevine.common.JsonRefused;
+import grapevine.common.tls.ClusterTls;
+import grapevine.common.tls.ReplicaConnections;
+import grapevine.common.tls.StrangerException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import okhttp3.HttpUrl;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+
+/** An operator's calls to a replica manager, authorised by the cluster key. */
+public final class ReplicaAdmin {
+  /** The code of the problem that a replica manager does not answer. */
+  public static final String UNREACHABLE = "REPLICA_UNREACHABLE";
+
+  private static final MediaType JSON = MediaType.get("application/json");
+
+  private final ClusterTls tls;
+  private final ReplicaConnections connections;
+  private final OkHttpClient http;
+
+  public ReplicaAdmin(ClusterTls tls, Duration timeout) {
+    this.tls = tls;
+    this.connections = new ReplicaConnections(tls);
+    this.http =
+        new OkHttpClient.Builder()
+            .connectTimeout(Duration.ofSeconds(3))
+            .readTimeout(timeout)
+            .followRedirects(false)
+            // A certificate names a replica manager, not its host.
+            .sslSocketFactory(tls.context().getSocketFactory(), tls.trustManager())
+            .hostnameVerifier((host, session) -> true)
+            .build();
+  }
+
+  /** Reads an address such as http://127.0.0.1:8180; empty if the text is none. */
+  public static Optional<URI> url(String text) {
+    return Optional.ofNullable(HttpUrl.parse(text.strip()))
+        .filter(url -> url.encodedPath().equals("/"))
+        .map(HttpUrl::uri);
+  }
+
+  public Answer members(URI replicaManager) {
+    return send(request(replicaManager, "/members").build());
+  }
+
+  /** The state of the external APIs. */
+  public Answer providers(URI replicaManager) {
+    return send(request(replicaManager, "/providers").build());
+  }
+
+  /** Retires a replica manager, or shuts out a front end that was invited. */
+  public Answer retire(URI replicaManager, String name, boolean isFrontEnd) {
+    record Retire(String name, Boolean frontEnd) {}
+    String json = Codec.write(new Retire(name, isFrontEnd ? true : null));
+    return send(request(replicaManager, "/admin/retire").post(body(json)).build());
+  }
+
+  public Answer leave(URI replicaManager) {
+    return send(request(replicaManager, "/admin/leave").post(body("")).build());
+  }
+
+  /** Sets the status OFFLINE, or AUTO to let the replica manager set its own. */
+  public Answer status(URI replicaManager, String status) {
+    return send(
+        request(replicaManager, "/admin/status").put(body(Codec.write("status", status))).build());
+  }
+
+  private Request.Builder request(URI replicaManager, String path) {
+    HttpUrl plain = HttpUrl.get(replicaManager).newBuilder().encodedPath(path).build();
+    HttpUrl target = HttpUrl.get(connections.encrypted(plain.uri()));
+    Request.Builder request = new Request.Builder().url(target);
+    return target.isHttps() ? request : request.header("Authorization", tls.authorization());
+  }
+
+  private static RequestBody body(String json) {
+    return RequestBody.create(json.getBytes(StandardCharsets.UTF_8), JSON);
+  }
+
+  private Answer send(Request request) {
+    try (Response response = http.newCall(request).execute()) {
+      String text = response.body().string();
+      Json.read(text, Object.class); // refuses what is not JSON
+      if (response.code() != 200) {
+        throw GrapevineException.fromJson(response.code(), text);
+      }
+      return new Answer(text, false);
+    } catch (IOException e) {
+      String detail = request.url().host() + ":" + request.url().port() + ": " + e.getMessage();
+      throw StrangerException.isIn(e)
+          ? new GrapevineException(401, "UNAUTHORIZED", "This is not the cluster's key", detail)
+          : new GrapevineException(0, UNREACHABLE, "The replica manager does not answer", detail);
+    } catch (JsonRefused e) {
+      throw new GrapevineException(
+          0, "NOT_AN_ANSWER", "This answer is not from a replica manager", e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package grapevine.client.json;
+
+import java.util.List;
+import java.util.Map;
+
+/** The cluster as a front end sees it. A number is null while a process has not reported it. */
+public record Cluster(
+    boolean converged, int level, List<FrontEnd> frontEnds, List<Replica> replicaManagers) {
+  public record FrontEnd(
+      String name, String url, String release, Integer level, Map<String, Long> timestamp) {}
+
+  public record Replica(
+      String name,
+      String url,
+      String status,
+      String release,
+      Integer level,
+      Map<String, Long> valueTimestamp,
+      Map<String, Long> replicaTimestamp,
+      Long logLength,
+      long heldUpdates,
+      long heldQueries,
+      Long lastHeardMillis,
+      String stateDigest) {}
+}

@@ -1,0 +1,48 @@
+package grapevine.client.json;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.List;
+
+/**
+ * A dish as customers or its owner see it. Each of them gets only some of the fields.
+ *
+ * @param portionsLeft null if they are not counted
+ */
+public record Dish(
+    String id,
+    String name,
+    String category,
+    String description,
+    long pricePence,
+    List<String> diet,
+    List<String> allergens,
+    boolean allergensStated,
+    Boolean inStock,
+    Boolean onMenu,
+    Integer portionsLeft,
+    String backAt,
+    List<Option> options) {
+  public record Option(String name, int min, int max, List<Choice> choices) {}
+
+  /** {@code diet} and {@code allergens} are null if the restaurant has not stated them. */
+  public record Choice(
+      String id,
+      String name,
+      long pricePence,
+      @JsonSetter(nulls = Nulls.SET) List<String> diet,
+      @JsonSetter(nulls = Nulls.SET) List<String> allergens,
+      Boolean onMenu) {
+    public boolean isOnMenu() {
+      return onMenu == null || onMenu;
+    }
+  }
+
+  public boolean isInStock() {
+    return inStock == null || inStock;
+  }
+
+  public boolean isOnMenu() {
+    return onMenu == null || onMenu;
+  }
+}

@@ -1,0 +1,20 @@
+package grapevine.client.json;
+
+import java.util.List;
+
+/**
+ * Text that a person has written. It can have several lines, and may have to be sent back
+ * unchanged. Never print {@code raw}.
+ */
+public record FreeText(String raw) {
+  /** The printable lines; none if there is no text. */
+  public List<String> lines() {
+    return raw.isBlank() ? List.of() : raw.lines().map(Printable::clean).toList();
+  }
+
+  /** All of it as one printable line. */
+  @Override
+  public String toString() {
+    return Printable.clean(raw);
+  }
+}

@@ -1,0 +1,80 @@
+package grapevine.client.json;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * An order. Its status is a string, so that one of a later release can be shown.
+ *
+ * @param deliverTo null if the user may not see it
+ * @param distanceMetres null except among the offers of an area
+ */
+public record Order(
+    String id,
+    String number,
+    String status,
+    int durability,
+    String restaurantName,
+    String service,
+    String postcode,
+    List<Line> lines,
+    long subtotalPence,
+    long discountPence,
+    long deliveryFeePence,
+    long serviceFeePence,
+    long tipPence,
+    long totalPence,
+    Bill.Arrival arrival,
+    Recipient deliverTo,
+    FreeText note,
+    boolean mentionsAllergy,
+    String placedAt,
+    String readyAt,
+    String wantedAt,
+    List<Event> events,
+    String courier,
+    String courierName,
+    Long distanceMetres)
+    implements Bill {
+  private static final Set<String> CALLED_OFF = Set.of("REJECTED", "EXPIRED", "CANCELLED");
+  private static final FreeText NONE = new FreeText("");
+
+  public record Recipient(FreeText name, FreeText line1, FreeText line2, FreeText phone) {}
+
+  /** A change of the status. */
+  public record Event(String status, String at, String by, FreeText reason) {}
+
+  /** Who gets the order; all fields are empty if that is not known. */
+  public Recipient recipient() {
+    return deliverTo == null ? new Recipient(NONE, NONE, NONE, NONE) : deliverTo;
+  }
+
+  /** The newest event with the order's status; its fields are empty if there is none. */
+  public Event lastEvent() {
+    return events.stream()
+        .filter(event -> event.status.equals(status))
+        .reduce(new Event(status, "", "", NONE), (older, newer) -> newer);
+  }
+
+  public boolean isDelivery() {
+    return service.equals("DELIVERY");
+  }
+
+  public boolean isForLater() {
+    return !wantedAt.isEmpty();
+  }
+
+  /** Whether the kitchen has accepted it, and not finished it. */
+  public boolean isToBeCooked() {
+    return status.equals("ACCEPTED") || status.equals("PREPARING");
+  }
+
+  /** Whether it has come to nothing before it left the kitchen. */
+  public boolean isCalledOff() {
+    return CALLED_OFF.contains(status);
+  }
+
+  public boolean isFinal() {
+    return isCalledOff() || status.equals("COMPLETED") || status.equals("DELIVERY_FAILED");
+  }
+}

@@ -1,0 +1,19 @@
+package grapevine.client.json;
+
+import java.util.List;
+
+/** The price of a basket, and what keeps it from being ordered. */
+public record Quote(
+    List<Line> lines,
+    long subtotalPence,
+    long discountPence,
+    long deliveryFeePence,
+    long serviceFeePence,
+    long tipPence,
+    long totalPence,
+    Bill.Arrival arrival,
+    boolean orderable,
+    List<Issue> issues)
+    implements Bill {
+  public record Issue(String code, String detail) {}
+}

@@ -1,0 +1,36 @@
+package grapevine.client.json;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.api.GrapevineException;
+import grapevine.common.Json;
+import grapevine.ordering.orders.QuoteRequest;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The basket that repeats an earlier order with the menu of today.
+ *
+ * @param request the body of a quote, with any fields that a later release has added
+ */
+public record Reorder(JsonNode request, List<Missing> missing) {
+  /** A dish, or a dish with a choice, that is no longer on the menu. */
+  public record Missing(String name, String choice) {}
+
+  public String requestJson() {
+    return String.valueOf(request);
+  }
+
+  /** Not read by {@link Codec}, because the notes must be sent back as they are. */
+  public QuoteRequest basket() {
+    try {
+      return Json.mapper()
+          .readerFor(QuoteRequest.class)
+          .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .readValue(request);
+    } catch (IOException e) {
+      throw new GrapevineException(
+          0, "NOT_AN_ANSWER", "The basket in the answer is not readable", "");
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package grapevine.client.json;
+
+import java.util.List;
+
+/**
+ * A restaurant as lists show it.
+ *
+ * @param distanceMetres null unless it was searched by postcode
+ */
+public record Restaurant(
+    String id,
+    String name,
+    List<String> cuisines,
+    Long distanceMetres,
+    boolean openNow,
+    String opensAt,
+    String rating,
+    long deliveryFeePence,
+    long minimumOrderPence,
+    List<Integer> etaMinutes,
+    boolean degraded) {
+  /** A page of a search, with the credits that the providers of its data ask for. */
+  public record Found(
+      List<Restaurant> items, String nextCursor, boolean degraded, List<String> attributions) {}
+
+  /** A restaurant of which only the id is known. */
+  public static Restaurant unknown(String id) {
+    return Codec.read(Codec.write("id", id), Restaurant.class);
+  }
+}

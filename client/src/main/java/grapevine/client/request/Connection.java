@@ -1,0 +1,146 @@
+package grapevine.client.request;
+
+import grapevine.api.ConnectionSettings;
+import grapevine.api.Grapevine;
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.api.Response;
+import grapevine.api.Subscription;
+import grapevine.api.Watcher;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The library as the terminal uses it: it shows that it waits, and hands out the client's records.
+ * Thread-safe.
+ */
+public final class Connection implements AutoCloseable {
+  private final Grapevine grapevine;
+  private final WaitDisplay display;
+
+  public Connection(ConnectionSettings settings, WaitDisplay display) {
+    this.grapevine = Grapevine.connect(settings);
+    this.display = display;
+  }
+
+  public Answer send(Request request) {
+    return answer(display.during(request, () -> grapevine.exchange(request)));
+  }
+
+  public byte[] download(Request request) {
+    return display.during(request, () -> grapevine.download(request));
+  }
+
+  /** Asks once and prints nothing; empty without an answer. */
+  public Optional<Answer> tryOnce(Request request) {
+    return grapevine.tryOnce(request).map(Connection::answer);
+  }
+
+  public Answer logIn(String name, String password) {
+    return answer(display.during(() -> grapevine.openSession(name, password)));
+  }
+
+  public Answer logOut() {
+    return answer(display.during(grapevine::closeSession));
+  }
+
+  public Subscription follow(Request request, Watcher<String> watcher) {
+    return grapevine.follow(request, watcher);
+  }
+
+  public Subscription followOrder(String orderId, Consumer<Order> watcher) {
+    return grapevine.follow(
+        orderId, new Listener<>((order, isCut) -> watcher.accept(read(order)), () -> {}));
+  }
+
+  /** Runs {@code onEnd} if a front end refuses to go on. */
+  public Subscription followKitchen(
+      String restaurantId,
+      Consumer<Page<Order>> open,
+      Consumer<Page<Order>> later,
+      Runnable onEnd) {
+    return grapevine.kitchen(restaurantId).follow(pages(open, onEnd), pages(later, onEnd));
+  }
+
+  /** Without an area, it follows the offers of all places. */
+  public Subscription followDeliveries(
+      Optional<Area> area,
+      Consumer<Page<Order>> offers,
+      Consumer<Page<Order>> claimed,
+      Runnable onEnd) {
+    var offered = pages(offers, onEnd);
+    var own = pages(claimed, onEnd);
+    return area.map(
+            near -> grapevine.followDeliveries(near.postcode(), near.withinMetres(), offered, own))
+        .orElseGet(() -> grapevine.followDeliveries(offered, own));
+  }
+
+  @Override
+  public void close() {
+    grapevine.close();
+  }
+
+  private static Answer answer(Response response) {
+    return new Answer(response.json(), response.isReplayed());
+  }
+
+  private static Order read(grapevine.api.Order order) {
+    return Codec.read(order.json(), Order.class);
+  }
+
+  private static Watcher<List<grapevine.api.Order>> pages(
+      Consumer<Page<Order>> watcher, Runnable onEnd) {
+    // An event changes one order of up to 1,000, so the others are not read again.
+    Map<grapevine.api.Order, Order> known = new HashMap<>();
+    return new Listener<>(
+        (orders, isCut) -> {
+          known.keySet().retainAll(new HashSet<>(orders));
+          watcher.accept(
+              Page.of(
+                  orders.stream()
+                      .map(order -> known.computeIfAbsent(order, Connection::read))
+                      .toList(),
+                  isCut));
+        },
+        onEnd);
+  }
+
+  /** Passes on each state, and whether it is a list without its end. */
+  private static final class Listener<T> implements Watcher<T> {
+    private final BiConsumer<T, Boolean> onChange;
+    private final Runnable onEnd;
+    private boolean isCut;
+
+    Listener(BiConsumer<T, Boolean> onChange, Runnable onEnd) {
+      this.onChange = onChange;
+      this.onEnd = onEnd;
+    }
+
+    @Override
+    public void changed(T now) {
+      onChange.accept(now, isCut);
+    }
+
+    @Override
+    public void cut(boolean isNowCut) {
+      isCut = isNowCut;
+    }
+
+    @Override
+    public void ended(RuntimeException reason) {
+      onEnd.run();
+      if (!(reason instanceof GrapevineException)) {
+        throw reason;
+      }
+    }
+  }
+}

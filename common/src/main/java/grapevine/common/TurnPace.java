@@ -1,6 +1,8 @@
 package grapevine.common;
 
+import grapevine.common.time.HostClock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 
 /**
  * Slows down a busy loop, so that it handles its inputs in batches. After a turn with several
@@ -14,20 +16,31 @@ public final class TurnPace {
   private static final long CROWDED_TURN_NANOS_MIN = 1_000_000;
   private static final int BUSY_INPUTS = 4;
 
+  private final HostClock clock;
+  private final LongConsumer park;
   private long beganNanos;
   private long turnNanosMin;
+
+  public TurnPace() {
+    this(HostClock.SYSTEM, LockSupport::parkNanos);
+  }
+
+  TurnPace(HostClock clock, LongConsumer park) {
+    this.clock = clock;
+    this.park = park;
+  }
 
   /** Call this before taking the inputs of a turn. */
   public void await() {
     if (isBusy()) {
       // Returns at once if the turn took longer than that.
-      LockSupport.parkNanos(beganNanos + turnNanosMin - System.nanoTime());
+      park.accept(beganNanos + turnNanosMin - clock.nanos());
     }
   }
 
   /** A turn with this many inputs begins. */
   public void begin(int inputs) {
-    beganNanos = System.nanoTime();
+    beganNanos = clock.nanos();
     turnNanosMin = inputs >= BUSY_INPUTS ? BUSY_TURN_NANOS_MIN : 0;
   }
 

@@ -2,45 +2,44 @@ package grapevine.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.time.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TurnPaceTest {
-  private final TurnPace pace = new TurnPace();
+  private final VirtualTime time = new VirtualTime();
+  private final List<Long> parkedNanos = new ArrayList<>();
+  private final TurnPace pace = new TurnPace(time, parkedNanos::add);
 
   @Test
   void a_busy_loop_begins_its_next_turn_half_a_millisecond_after_the_last() {
-    assertTurnsLast(500_000, () -> pace.begin(4));
+    pace.begin(4);
+    time.advance(Duration.ofNanos(200_000));
+
+    pace.await();
+
+    assertThat(parkedNanos).containsExactly(300_000L);
   }
 
   @Test
   void a_loop_that_expects_many_inputs_waits_a_millisecond() {
-    assertTurnsLast(
-        1_000_000,
-        () -> {
-          pace.begin(1);
-          pace.expectMany();
-        });
-  }
+    pace.begin(1);
+    pace.expectMany();
 
-  private void assertTurnsLast(long nanos, Runnable turn) {
-    long beganNanos = System.nanoTime();
-    int turns = 20;
-    for (int i = 0; i < turns; i++) {
-      pace.await();
-      turn.run();
-    }
     pace.await();
-    // Parking may end early, once in a while.
-    assertThat(System.nanoTime() - beganNanos).isGreaterThan((turns - 4) * nanos);
+
+    assertThat(parkedNanos).containsExactly(1_000_000L);
   }
 
   @Test
   void few_inputs_cause_no_delay() {
-    long beganNanos = System.nanoTime();
-    for (int i = 0; i < 10_000; i++) {
-      pace.await();
-      pace.begin(3);
-    }
-    assertThat(System.nanoTime() - beganNanos).isLessThan(5_000_000_000L);
+    pace.begin(4);
+    pace.begin(3);
+
+    pace.await();
+
+    assertThat(parkedNanos).isEmpty();
   }
 }

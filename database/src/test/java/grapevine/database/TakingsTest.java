@@ -2,6 +2,7 @@ package grapevine.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Service;
 import grapevine.ordering.accounts.Role;
@@ -11,8 +12,8 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.takings.BusinessDay;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.Takings;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -26,9 +27,7 @@ class TakingsTest {
   private static final long MORNING = DAY.startMillis();
   private static final long NOW = DAY.plus(30).startMillis();
 
-  /** {@code -Dgrapevine.orders=300000} makes a year of a very busy restaurant. */
-  private static final int ORDERS = Integer.getInteger("grapevine.orders", 7_300);
-
+  private static final int ORDERS = 7_300;
   private static final int YEAR = 365;
   private static final int COMMIT = 5_000;
 
@@ -80,7 +79,7 @@ class TakingsTest {
   }
 
   @Test
-  void a_year_is_added_up_within_a_second_once_its_days_are_known() {
+  void a_year_reads_no_orders_again_once_its_days_are_known() {
     rows.giveRestaurant("a-owner");
     BusinessDay first = DAY.plus(-YEAR);
     long step = TimeUnit.DAYS.toMillis(YEAR) / ORDERS;
@@ -91,12 +90,11 @@ class TakingsTest {
       }
     }
     rows.commit();
-    long cold = year(first);
-    long day = timed(() -> assertThat(takings(first.plus(100), 1).orders()).isPositive());
-    long warm = year(first);
-    System.out.printf(
-        "%,d orders: a year %d ms at first, %d ms again, a day %d ms%n", ORDERS, cold, warm, day);
-    assertThat(Duration.ofMillis(warm)).isLessThan(Duration.ofSeconds(1));
+
+    long cold = bytesForYear(first);
+    long warm = bytesForYear(first);
+
+    assertThat(warm).isLessThan(cold / 10);
   }
 
   /** Kitchens forget to say that an order was collected, and press it weeks later. */
@@ -149,22 +147,18 @@ class TakingsTest {
     return days;
   }
 
-  private long year(BusinessDay first) {
-    return timed(
-        () -> {
-          int orders = 0;
-          for (int day = 0; day < YEAR; day += GetTakings.DAYS_MAX) {
-            int days = Math.min(GetTakings.DAYS_MAX, YEAR - day);
-            orders += takings(first.plus(day), days).orders();
-          }
-          assertThat(orders).isEqualTo(ORDERS);
-        });
-  }
-
-  private static long timed(Runnable work) {
-    long start = System.nanoTime();
-    work.run();
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+  /** The memory that adding up allocates. It grows with the rows read, on any machine alike. */
+  private long bytesForYear(BusinessDay first) {
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+    int orders = 0;
+    for (int day = 0; day < YEAR; day += GetTakings.DAYS_MAX) {
+      int days = Math.min(GetTakings.DAYS_MAX, YEAR - day);
+      orders += takings(first.plus(day), days).orders();
+    }
+    long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+    assertThat(orders).isEqualTo(ORDERS);
+    return bytes;
   }
 
   private void sell(String key, Service service, long atMillis) {

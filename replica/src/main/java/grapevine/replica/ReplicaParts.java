@@ -364,8 +364,7 @@ final class ReplicaParts {
    */
   void openParts() {
     opened.push(peers);
-    opened.push(
-        new CertificateRenewal(configuration.clusterKey(), tls, () -> peers.targets().values()));
+
     opened.push(scheduler);
     opened.push(forced);
     opened.push(connections::close);
@@ -379,6 +378,8 @@ final class ReplicaParts {
     readers.start();
     loop.start();
     peers.start();
+    CertificateRenewal.start(
+        scheduler, configuration.clusterKey(), tls, () -> peers.targets().values());
     if (configuration.diskReserveBytes() > 0) {
       scheduler.repeat("disk-space", Duration.ZERO, DiskSpace.PAUSE, space::look);
     }

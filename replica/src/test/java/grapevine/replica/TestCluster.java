@@ -213,7 +213,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   public TestFrontEnd link(String name) {
-    TestFrontEnd link = new TestFrontEnd(address(name), KEY);
+    TestFrontEnd link = new TestFrontEnd(address(name));
     links.add(link);
     return link;
   }

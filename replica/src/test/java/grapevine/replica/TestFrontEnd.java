@@ -53,6 +53,10 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   /** Every try of an update has another lamport, as real front ends give it. */
   private static final AtomicLong TRIES = new AtomicLong();
 
+  /** For all links with the usual key and level: a certificate and a client each would be slow. */
+  private static final LinkDialler SHARED =
+      new LinkDialler(tls(TestCluster.KEY, FeatureLevel.KNOWN));
+
   private final LinkDialler dialler;
   private final LinkClient link;
   private final AtomicLong calls = new AtomicLong();
@@ -63,19 +67,23 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   private volatile boolean isOpen;
   private volatile int levelWhenOpenForCalls;
 
-  TestFrontEnd(HostPort target, ClusterKey key) {
-    this(target, key, FeatureLevel.KNOWN);
+  TestFrontEnd(HostPort target) {
+    this(target, SHARED);
   }
 
   /**
    * @param level the highest feature level that it knows
    */
   TestFrontEnd(HostPort target, ClusterKey key, int level) {
-    this(target, new ClusterTls(key, ProcessIdentity.frontEnd("test"), new ClusterLevel(level)));
+    this(target, tls(key, level));
   }
 
   TestFrontEnd(HostPort target, ClusterTls tls) {
-    dialler = new LinkDialler(tls);
+    this(target, new LinkDialler(tls));
+  }
+
+  private TestFrontEnd(HostPort target, LinkDialler dialler) {
+    this.dialler = dialler;
     link = new LinkClient(dialler, "test", target, this);
     link.start();
     await(() -> isOpen && status != null);
@@ -253,7 +261,13 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   @Override
   public void close() {
     link.close();
-    dialler.close();
+    if (dialler != SHARED) {
+      dialler.close();
+    }
+  }
+
+  private static ClusterTls tls(ClusterKey key, int level) {
+    return new ClusterTls(key, ProcessIdentity.frontEnd("test"), new ClusterLevel(level));
   }
 
   private static Operation order(CallId callId, long placedAtMillis) {

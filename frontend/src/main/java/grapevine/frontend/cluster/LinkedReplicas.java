@@ -8,6 +8,8 @@ import grapevine.common.link.LinkMessage;
 import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.time.Scheduler;
+import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.CertificateRenewal;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
@@ -24,7 +26,7 @@ public final class LinkedReplicas implements ReplicaCluster {
   private final TreeMap<String, HostPort> named;
   private final ClusterTls tls;
   private final LinkDialler dialler;
-  private final CertificateRenewal renewal;
+  private final Scheduler renewal;
   private final Map<String, Link> links = new TreeMap<>();
   private Map<String, HostPort> learnt = Map.of();
   private Listener listener;
@@ -40,7 +42,8 @@ public final class LinkedReplicas implements ReplicaCluster {
     this.tls =
         new ClusterTls(key, ProcessIdentity.frontEnd(name), new ClusterLevel(FeatureLevel.KNOWN));
     this.dialler = new LinkDialler(tls);
-    this.renewal = new CertificateRenewal(key, tls, this::addresses);
+    this.renewal = new ThreadScheduler(name);
+    CertificateRenewal.start(renewal, key, tls, this::addresses);
   }
 
   @Override

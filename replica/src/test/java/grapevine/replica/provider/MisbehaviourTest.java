@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.replica.provider.ProviderResult.Failed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +19,7 @@ import okio.BufferedSink;
 import okio.GzipSink;
 import okio.Okio;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,9 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MisbehaviourTest {
   private static final int FIVE_MEBIBYTES = 5 << 20;
   private static final String HTML = "<html><body>Out of order</body></html>";
-
-  /** Two limits of 600 ms at most for a call that takes several, and a busy machine. */
-  private static final Duration TIME_MAX = Duration.ofSeconds(4);
 
   private record Misbehaviour(
       String name, FailureReason reason, Supplier<MockResponse.Builder> response) {
@@ -99,12 +96,17 @@ class MisbehaviourTest {
 
   @ParameterizedTest
   @MethodSource("all")
-  void it_ends_in_time_with_its_reason(ProviderId provider, Misbehaviour misbehaviour) {
-    try (TestProviders test = new TestProviders(TestProviders::hasty)) {
+  @Timeout(120)
+  void it_ends_with_its_reason(ProviderId provider, Misbehaviour misbehaviour) {
+    // These hosts never finish, so only the time limit can end the call. All others must not reach
+    // it.
+    boolean isEndless = misbehaviour.reason() == FailureReason.TIMEOUT;
+    try (TestProviders test =
+        new TestProviders(isEndless ? TestProviders::hasty : TestProviders::patient)) {
       test.server.setDispatcher(always(misbehaviour.response()));
-      long start = System.nanoTime();
+
       ProviderResult<?> result = test.ask(provider);
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(TIME_MAX);
+
       assertThat(result).isInstanceOf(Failed.class);
       assertThat(((Failed<?>) result).reason()).isEqualTo(misbehaviour.reason());
       assertThat(test.health(provider).lastError()).isEqualTo(misbehaviour.reason());

@@ -31,7 +31,7 @@ final class TestProviders implements AutoCloseable {
   final Providers providers;
 
   TestProviders() {
-    this(limits -> limits);
+    this(TestProviders::patient);
   }
 
   TestProviders(UnaryOperator<Limits> adjustment) {
@@ -46,10 +46,22 @@ final class TestProviders implements AutoCloseable {
   /** Time limits for tests of those that are kept to the end; the rest as in production. */
   static Limits hasty(Limits limits) {
     return new Limits(
-        Duration.ofMillis(400),
-        Duration.ofMillis(600),
+        Duration.ofMillis(300),
+        Duration.ofMillis(300),
         limits.bodyBytes(),
         limits.retry().isWanted() ? new Limits.Retry(true, 10, 20) : Limits.Retry.NEVER,
+        limits.pace(),
+        limits.breaking(),
+        limits.stopsWhenRefused());
+  }
+
+  /** Time limits that a busy machine does not reach; the rest as in production. */
+  static Limits patient(Limits limits) {
+    return new Limits(
+        Duration.ofMinutes(1),
+        Duration.ofMinutes(1),
+        limits.bodyBytes(),
+        limits.retry(),
         limits.pace(),
         limits.breaking(),
         limits.stopsWhenRefused());

@@ -19,7 +19,8 @@ final class Schema {
   private static final List<SchemaStep> STEPS =
       List.of(
           // The tables stay as they are. The new version keeps programs of the first release away
-          // from rows that they would misread.
+          // from rows that they would misread. The second release took this step at any level above
+          // 1.
           new SchemaStep(2, file -> {}));
 
   /** The schema of this release. */

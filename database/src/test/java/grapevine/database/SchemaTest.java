@@ -14,6 +14,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How files of older releases become files of newer ones; the steps are this test's own. */
 class SchemaTest {
@@ -81,6 +83,26 @@ class SchemaTest {
         .isInstanceOf(DatabaseRefusedException.class)
         .hasMessageContaining("schema version 6")
         .hasMessageContaining("use the newer program");
+    assertTwoOrders(Schema.CURRENT);
+  }
+
+  /** The second release could be held at a level that was never released. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4})
+  void a_file_at_an_unreleased_level_opens_and_rises(int level) {
+    storeTwoOrders(Schema.CURRENT);
+    try (ReplicaDatabase database = open(Schema.CURRENT)) {
+      Samples.execute(database, forced(1, "rise", 1, new RaiseLevel(level)));
+      database.commit();
+    }
+    assertThat(number("PRAGMA user_version")).isEqualTo(RELEASED + 1);
+
+    try (ReplicaDatabase database = open(Schema.CURRENT)) {
+      assertThat(database.level()).isEqualTo(level);
+      Samples.execute(database, forced(2, "again", 2, new RaiseLevel(FeatureLevel.KNOWN)));
+      database.commit();
+      assertThat(database.level()).isEqualTo(FeatureLevel.KNOWN);
+    }
     assertTwoOrders(Schema.CURRENT);
   }
 

@@ -1,5 +1,6 @@
 package grapevine.common.link;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.protocol.Gossip;
 import grapevine.protocol.MemberId;
@@ -65,7 +66,7 @@ public sealed interface LinkMessage {
    */
   record Releases(ProcessRelease sender, int agreed, List<ProcessRelease> frontEnds)
       implements LinkMessage {
-    public static final int LEVEL = 2;
+    public static final int LEVEL = FeatureLevel.FIFTH;
 
     public Releases {
       frontEnds = List.copyOf(frontEnds);

@@ -7,16 +7,11 @@ package grapevine.common.release;
  *
  * <ul>
  *   <li>1: the first release. Its processes do not report their level.
- *   <li>2: processes report their release and level to each other; vouchers may be limited for each
- *       customer, and the built-in ones are counted; restaurants have profiles, whole menus, dates
- *       that differ from the week, and fees by distance; dishes say whether their allergens are
- *       stated; names that differ only by accents have one owner, and texts are measured in
- *       characters as people count them.
- *   <li>3: places on the map may offer only one service; orders have times, and may be for later;
- *       restaurants limit their orders for each quarter of an hour; dishes in an order have notes;
- *       kitchens shorten orders, customers decline them, and operators cancel any.
- *   <li>4: processes have certificates, and encrypt all connections between them.
- *   <li>5: processes can be invited instead of having the cluster key, and be shut out again.
+ *   <li>5: the second release. Processes report their release and level, encrypt all connections,
+ *       and can be invited and shut out. Restaurants have profiles, whole menus, special dates,
+ *       fees by distance and limits for each quarter of an hour. Orders have times and notes, may
+ *       be for later, and can be shortened. Vouchers may be limited for each customer. Texts are
+ *       measured in characters as people count them.
  *   <li>6: deliveries say where they are picked up; front ends read all that is watched in batches;
  *       lines of orders have headings; orders give back what they took; vouchers are found wherever
  *       their dashes are.
@@ -25,7 +20,10 @@ package grapevine.common.release;
 public final class FeatureLevel {
   public static final int FIRST = 1;
 
-  /** The level of the second release. Levels 2 to 4 were never released. */
+  /**
+   * The level of the second release. Levels 2 to 4 were never released, and allow no more than
+   * level 1.
+   */
   public static final int FIFTH = 5;
 
   /** The highest that this release knows. */
@@ -40,22 +38,15 @@ public final class FeatureLevel {
   public interface First {}
 
   /** Marks the fields of an answer that processes of level 1 would refuse. */
-  public interface Second extends First {}
-
-  /** Marks the fields of an answer that processes of level 2 would refuse. */
-  public interface Third extends Second {}
+  public interface Fifth extends First {}
 
   /** Marks the fields of an answer that processes of level 5 would refuse. */
-  public interface Sixth extends Third {}
+  public interface Sixth extends Fifth {}
 
   /** The fields that processes of this level read. Every higher level reads more. */
   public static Class<?> viewOf(int level) {
-    return switch (level) {
-      case FIRST -> First.class;
-      case 2 -> Second.class;
-      case 3, 4, 5 -> Third.class;
-      default -> Sixth.class;
-    };
+    // Every release that can be at level 2, 3 or 4 reads the fields of level 5.
+    return level <= FIRST ? First.class : level <= FIFTH ? Fifth.class : Sixth.class;
   }
 
   /**

@@ -17,7 +17,7 @@ public record BasketLine(
     String itemId,
     int quantity,
     List<String> choices,
-    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL) String note) {
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String note) {
   public BasketLine {
     Bounds.required("itemId", itemId, Bounds.ID_CHARS);
     choices = Bounds.list("choices", choices, Bounds.CHOICES);

@@ -23,7 +23,7 @@ public record Quote(
     long totalPence,
     boolean orderable,
     List<QuoteIssue> issues,
-    @JsonView(FeatureLevel.Third.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         Arrival arrival) {
   public Quote {
     lines = List.copyOf(lines);

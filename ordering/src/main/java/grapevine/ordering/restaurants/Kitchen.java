@@ -24,7 +24,7 @@ public record Kitchen(
     OpeningHours hours,
     Long pausedUntilMillis,
     DeliveryTerms terms,
-    @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         RestaurantProfile profile,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean listed) {
   public Kitchen {

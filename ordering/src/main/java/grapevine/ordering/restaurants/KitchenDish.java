@@ -24,7 +24,7 @@ public record KitchenDish(
     boolean inStock,
     List<Menu.Option> options,
     @JsonInclude(JsonInclude.Include.NON_NULL) String description,
-    @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         Boolean allergensStated,
     @JsonInclude(JsonInclude.Include.NON_NULL) String backAt) {
   public KitchenDish {

@@ -59,7 +59,7 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       @JsonInclude(JsonInclude.Include.NON_NULL) Integer portionsLeft,
       List<Option> options,
       @JsonInclude(JsonInclude.Include.NON_NULL) String description,
-      @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+      @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           Boolean allergensStated,
       @JsonInclude(JsonInclude.Include.NON_NULL) String backAt) {
     public Item {
@@ -142,9 +142,9 @@ public record Menu(String restaurantId, boolean demo, List<Category> categories)
       String id,
       String name,
       long pricePence,
-      @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+      @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           List<String> diet,
-      @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+      @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           List<String> allergens,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onMenu) {
     public Choice {

@@ -48,7 +48,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
    */
   record FoundRestaurant(
       RestaurantSummary restaurant,
-      @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+      @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           RestaurantProfile profile)
       implements Answer {}
 

@@ -35,8 +35,8 @@ public record RestaurantSummary(
     boolean degraded,
     @JsonInclude(JsonInclude.Include.NON_NULL) String fetchedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) HygieneRating hygiene,
-    @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL) String opensAt,
-    @JsonView(FeatureLevel.Second.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String opensAt,
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         List<Service> services) {
   public RestaurantSummary {
     cuisines = List.copyOf(cuisines);

@@ -4,7 +4,7 @@ import grapevine.common.HostPort;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
-import grapevine.common.tls.CertificateDesk;
+import grapevine.common.tls.CertificateIssuer;
 import grapevine.common.tls.CertificateRenewal;
 import grapevine.common.tls.ClusterTls;
 import grapevine.database.ReplicaDatabase;
@@ -39,13 +39,13 @@ import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.link.PeerTargets;
-import grapevine.replica.loop.CallTrail;
+import grapevine.replica.loop.CallTracer;
 import grapevine.replica.loop.CoveredQueries;
 import grapevine.replica.loop.EventLoop;
 import grapevine.replica.loop.QueryReaders;
 import grapevine.replica.member.FenceWatch;
+import grapevine.replica.member.MemberAdmin;
 import grapevine.replica.member.MemberChanges;
-import grapevine.replica.member.MemberDesk;
 import grapevine.replica.member.ReleaseWatch;
 import grapevine.replica.member.Resubmission;
 import grapevine.replica.member.Retirement;
@@ -99,7 +99,7 @@ final class ReplicaParts {
   private final Resubmission resubmission;
   private final StatusBroadcast status;
   private final ForcedHost forced;
-  private final MemberDesk desk;
+  private final MemberAdmin admin;
   private final Retirement retirement;
   private final ReleaseWatch releases;
   private final LinkTraffic traffic;
@@ -113,7 +113,7 @@ final class ReplicaParts {
   private final Adjuster adjuster;
   private final Map<String, ProviderWorker> workers = new TreeMap<>();
   private final Chaos chaos;
-  private final CallTrail trail;
+  private final CallTracer tracer;
   private final EventLoop loop;
 
   /**
@@ -140,8 +140,9 @@ final class ReplicaParts {
     clock = scheduler.clock();
     queue = new InputQueue(INPUTS_MAX, INPUT_BYTES_MAX, clock);
     metrics = new ReplicaMetrics(process, clock);
-    trail =
-        new CallTrail(() -> ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()), queue::wake);
+    tracer =
+        new CallTracer(
+            () -> ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()), queue::wake);
     String name = configuration.name();
     database.askProviders(providers.mode());
     if (!configuration.showsDemo()) {
@@ -152,7 +153,7 @@ final class ReplicaParts {
         new ReplicaManager(
             settings(peerTargets, advertised),
             recovered,
-            trail.watch(database.value()),
+            tracer.watch(database.value()),
             database.executedOperations());
     me = recovered.me();
     ReplicaReport report = core.report();
@@ -170,7 +171,7 @@ final class ReplicaParts {
     opened.push(process);
     connections = new IncomingLinks(peers.counters());
     database.observe(metrics);
-    database.observeChanges(new ChangeFeed(connections));
+    database.observeChanges(new ChangeFeed(connections, scheduler.executor("changes")));
     readers = new QueryReaders(name, database::newReader, metrics, clock);
     snapshots =
         new SnapshotStore(
@@ -222,11 +223,11 @@ final class ReplicaParts {
             frontEnds,
             connections,
             clock);
-    desk = new MemberDesk(scheduler, view, queue, forced, peers, status.board(), retirement);
+    admin = new MemberAdmin(scheduler, view, queue, forced, peers, status.reported(), retirement);
     traffic =
         new LinkTraffic(
             queue,
-            new CoveredQueries(database::committedValue, view, trail, readers),
+            new CoveredQueries(database::committedValue, view, tracer, readers),
             view,
             frontEnds,
             releases,
@@ -319,7 +320,7 @@ final class ReplicaParts {
         database,
         queue,
         new EventLoop.Targets(peers, members, forced, readers),
-        new EventLoop.Instruments(gauge, view, metrics, trail),
+        new EventLoop.Instruments(gauge, view, metrics, tracer),
         space,
         clock,
         onFailure);
@@ -329,7 +330,7 @@ final class ReplicaParts {
     ReplicaGauges gauges = new ReplicaGauges(process);
     gauges.core(view);
     gauges.queues(queue, readers);
-    gauges.links(status.board(), connections, peers, view);
+    gauges.links(status.reported(), connections, peers, view);
     gauges.database(database);
     gauges.disk(space);
     gauges.forced(forced);
@@ -342,21 +343,22 @@ final class ReplicaParts {
         container,
         connections,
         traffic,
-        status.board(),
+        status.reported(),
         this::statusPage,
         () -> ProvidersPage.of(configuration.name(), providers.health().get()),
         process,
         new SnapshotEndpoint(snapshots),
         operations,
-        new MemberEndpoint(desk),
+        new MemberEndpoint(admin),
         new CertificateEndpoint(
-            new CertificateDesk(configuration.clusterKey(), tls, clock::millis), tls),
-        new LiveViewEndpoint(configuration.name(), chaos, trail));
+            new CertificateIssuer(configuration.clusterKey(), tls, clock::millis), tls),
+        new LiveViewEndpoint(configuration.name(), chaos, tracer));
   }
 
   private StatusPage statusPage() {
 
-    return StatusPage.of(view, status.board(), queue, metrics, connections, peers.states(), chaos);
+    return StatusPage.of(
+        view, status.reported(), queue, metrics, connections, peers.states(), chaos);
   }
 
   /**
@@ -414,7 +416,7 @@ final class ReplicaParts {
    * retirement. Returns whether an operator asked it to leave.
    */
   boolean letGo() {
-    traffic.closeDoor();
+    traffic.refuseCalls();
     readers.stop();
     try {
       forced.awaitAbandoned(FAREWELL_MAX);
@@ -422,6 +424,6 @@ final class ReplicaParts {
       Thread.currentThread().interrupt();
     }
     connections.cut();
-    return desk.isLeaving();
+    return admin.isLeaving();
   }
 }

@@ -57,14 +57,18 @@ class ArchitectureTest {
                 "ProvidersMain",
                 "Joining",
                 "Recovery",
+                "SnapshotInstall",
                 // Ratis and TLS read the system clock themselves.
                 "RatisForcedLog",
-                "Doorway",
+                "RpcDispatcher",
                 "ClusterTls",
                 "CertificateClient",
-                // They time a real socket or disk.
+                // They time a real socket or disk, or wait for one.
+                "SnapshotDownload",
+                "QueryReader",
+                "LiveViewEndpoint",
                 "Providers",
-                "ProviderLine",
+                "ProviderClient",
                 "DiskWriter",
                 "TableWriter"))
         .should()
@@ -86,8 +90,8 @@ class ArchitectureTest {
                 "LinkClient",
                 "LinkThreads",
                 "RatisForcedLog",
-                "Doorway",
-                "OwnThreads"))
+                "RpcDispatcher",
+                "RatisThreads"))
         .should()
         .accessTargetWhere(
             DescribedPredicate.describe("it makes threads", ArchitectureTest::isMakingThreads))

@@ -9,7 +9,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.ProcessKey;
 import grapevine.common.tls.CertificateClient;
-import grapevine.common.tls.CertificateDesk;
+import grapevine.common.tls.CertificateIssuer;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.Invitation;
 import grapevine.common.tls.ProcessIdentity;
@@ -102,7 +102,7 @@ class InvitationsTest {
   void nobody_gets_a_certificate_without_encryption_or_invitation() {
     try (TestCluster cluster = new TestCluster(directory, "rm1")) {
       String asked = "{\"code\":null,\"publicKey\":\"\"}";
-      assertThat(cluster.post("rm1", CertificateDesk.PATH, asked).body())
+      assertThat(cluster.post("rm1", CertificateIssuer.PATH, asked).body())
           .contains("ENCRYPTION_REQUIRED");
     }
   }

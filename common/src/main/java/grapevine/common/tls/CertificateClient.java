@@ -54,7 +54,7 @@ public final class CertificateClient {
     HttpsURLConnection connection =
         (HttpsURLConnection)
             replicaManager
-                .uri("https", CertificateDesk.PATH)
+                .uri("https", CertificateIssuer.PATH)
                 .toURL()
                 .openConnection(Proxy.NO_PROXY);
     try {
@@ -64,7 +64,7 @@ public final class CertificateClient {
       connection.setRequestProperty("Content-Type", "application/json");
       connection.setDoOutput(true);
       try (OutputStream out = connection.getOutputStream()) {
-        out.write(Json.bytes(new CertificateDesk.Request(code, publicKey)));
+        out.write(Json.bytes(new CertificateIssuer.Request(code, publicKey)));
       }
       int status = connection.getResponseCode();
       try (InputStream in =

@@ -22,8 +22,8 @@ class InvitationTest {
   private static final long NOW = 1_800_000_000_000L;
 
   private final AtomicLong now = new AtomicLong(NOW);
-  private final CertificateDesk desk =
-      new CertificateDesk(KEY, ClusterTls.ofOperator(KEY), now::get);
+  private final CertificateIssuer desk =
+      new CertificateIssuer(KEY, ClusterTls.ofOperator(KEY), now::get);
   private final String publicKey =
       Base64.getEncoder()
           .encodeToString(
@@ -84,11 +84,12 @@ class InvitationTest {
   }
 
   private ProcessKey answer(String code) throws CertificateException {
-    return desk.answer(new CertificateDesk.Request(code, publicKey), new X509Certificate[0]);
+    return desk.answer(new CertificateIssuer.Request(code, publicKey), new X509Certificate[0]);
   }
 
   private ProcessKey renewed(X509Certificate shown) throws CertificateException {
-    return desk.answer(new CertificateDesk.Request(null, publicKey), new X509Certificate[] {shown});
+    return desk.answer(
+        new CertificateIssuer.Request(null, publicKey), new X509Certificate[] {shown});
   }
 
   private static X509Certificate certificate(ProcessKey key) {

@@ -3,7 +3,7 @@ package grapevine.replica.endpoint;
 import grapevine.common.link.LinkClient;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.security.ClusterKey;
-import grapevine.common.tls.CertificateDesk;
+import grapevine.common.tls.CertificateIssuer;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.common.tls.ProcessIdentity.Role;
@@ -23,7 +23,7 @@ import org.eclipse.jetty.server.Request;
  * operators send it, and so do processes of older releases.
  */
 public final class CallerRights {
-  private static final Set<String> OF_EVERYBODY = Set.of("/healthz", CertificateDesk.PATH);
+  private static final Set<String> OF_EVERYBODY = Set.of("/healthz", CertificateIssuer.PATH);
   private static final Set<String> OF_REPLICA_MANAGERS =
       Set.of(LinkClient.PATH, SnapshotEndpoint.PATH, MemberClient.MEMBERS, MemberClient.JOIN);
   private static final Set<String> OF_FRONT_ENDS =

@@ -2,7 +2,7 @@ package grapevine.replica.endpoint;
 
 import grapevine.common.Json;
 import grapevine.common.JsonRefused;
-import grapevine.common.tls.CertificateDesk;
+import grapevine.common.tls.CertificateIssuer;
 import grapevine.common.tls.ClusterTls;
 import grapevine.replica.process.Problem;
 import java.nio.ByteBuffer;
@@ -17,11 +17,11 @@ import org.eclipse.jetty.util.Callback;
  * certificate before, shows who it is.
  */
 public final class CertificateEndpoint {
-  private final CertificateDesk desk;
+  private final CertificateIssuer admin;
   private final ClusterTls tls;
 
-  public CertificateEndpoint(CertificateDesk desk, ClusterTls tls) {
-    this.desk = desk;
+  public CertificateEndpoint(CertificateIssuer admin, ClusterTls tls) {
+    this.admin = admin;
     this.tls = tls;
   }
 
@@ -36,7 +36,7 @@ public final class CertificateEndpoint {
           "ask with https, or others read the answer",
           response,
           callback);
-    } else if (!desk.canSign()) {
+    } else if (!admin.canSign()) {
       refuse(
           409,
           "ASK_ANOTHER",
@@ -57,8 +57,8 @@ public final class CertificateEndpoint {
 
   private void answer(byte[] body, X509Certificate[] shown, Response response, Callback callback) {
     try {
-      CertificateDesk.Request asked = Json.read(body, CertificateDesk.Request.class);
-      byte[] answer = Json.bytes(desk.answer(asked, shown));
+      CertificateIssuer.Request asked = Json.read(body, CertificateIssuer.Request.class);
+      byte[] answer = Json.bytes(admin.answer(asked, shown));
       response.setStatus(200);
       response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json");
       response.write(true, ByteBuffer.wrap(answer), callback);

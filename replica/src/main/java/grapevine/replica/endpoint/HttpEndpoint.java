@@ -5,7 +5,7 @@ import grapevine.common.JsonRefused;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.FeatureLevel;
-import grapevine.common.tls.CertificateDesk;
+import grapevine.common.tls.CertificateIssuer;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.link.IncomingLink;
@@ -13,7 +13,7 @@ import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.member.MemberClient;
 import grapevine.replica.process.Problem;
 import grapevine.replica.repair.OperationSource;
-import grapevine.replica.status.StatusBoard;
+import grapevine.replica.status.ReportedStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class HttpEndpoint extends Handler.Abstract {
           Map.entry(LiveViewEndpoint.CHAOS, "PUT"),
           Map.entry("/internal/link", "GET"),
           Map.entry(SnapshotEndpoint.PATH, "GET"),
-          Map.entry(CertificateDesk.PATH, "POST"),
+          Map.entry(CertificateIssuer.PATH, "POST"),
           Map.entry(LiveViewEndpoint.STEPS, "GET"));
 
   private enum OrderedStatus {
@@ -65,7 +65,7 @@ public final class HttpEndpoint extends Handler.Abstract {
   private final ServerWebSocketContainer container;
   private final IncomingLinks connections;
   private final LinkTraffic traffic;
-  private final StatusBoard board;
+  private final ReportedStatus reported;
   private final Supplier<StatusPage> statusPage;
   private final Supplier<ProvidersPage> providersPage;
   private final ProcessMetrics metrics;
@@ -81,7 +81,7 @@ public final class HttpEndpoint extends Handler.Abstract {
       ServerWebSocketContainer container,
       IncomingLinks connections,
       LinkTraffic traffic,
-      StatusBoard board,
+      ReportedStatus reported,
       Supplier<StatusPage> statusPage,
       Supplier<ProvidersPage> providersPage,
       ProcessMetrics metrics,
@@ -95,7 +95,7 @@ public final class HttpEndpoint extends Handler.Abstract {
     this.container = container;
     this.connections = connections;
     this.traffic = traffic;
-    this.board = board;
+    this.reported = reported;
     this.statusPage = statusPage;
     this.providersPage = providersPage;
     this.metrics = metrics;
@@ -165,7 +165,7 @@ public final class HttpEndpoint extends Handler.Abstract {
       }
       return;
     }
-    if (path.equals(CertificateDesk.PATH)) {
+    if (path.equals(CertificateIssuer.PATH)) {
       byte[] body = jsonBody(request, response, callback);
       if (body != null) {
         certificates.serve(body, CallerRights.certificates(request), response, callback);
@@ -278,7 +278,7 @@ public final class HttpEndpoint extends Handler.Abstract {
             callback);
         return;
       }
-      board.order(
+      reported.order(
           ordered == OrderedStatus.AUTO
               ? Optional.empty()
               : Optional.of(ReplicaStatus.valueOf(ordered.name())));

@@ -12,10 +12,10 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.chaos.Chaos;
 import grapevine.replica.forced.ForcedHost;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.DiskSpace;
 import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.QueuedInput;
 import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLink;
 import grapevine.replica.link.PeerLinks;
@@ -92,7 +92,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
    * Called when the others have retired this member. From now on, it handles only the messages that
    * they need to agree on that.
    */
-  public void closeDoor() {
+  public void refuseCalls() {
     isOut = true;
   }
 
@@ -115,10 +115,10 @@ public final class LinkTraffic implements IncomingLink.Listener {
 
   private void take(IncomingLink connection, List<LinkMessage> messages) {
     boolean isOffline =
-        status.board().current() == ReplicaStatus.OFFLINE || resubmission.isPending() || isOut;
+        status.reported().current() == ReplicaStatus.OFFLINE || resubmission.isPending() || isOut;
     long nowNanos = clock.nanos();
     boolean isShortOfSpace = space.isShort();
-    List<Arrival> arrivals = new ArrayList<>(messages.size());
+    List<QueuedInput> arrivals = new ArrayList<>(messages.size());
     List<LinkMessage> replies = new ArrayList<>(0);
     Optional<ProcessIdentity> sender = connection.identity();
     for (LinkMessage message : messages) {
@@ -133,7 +133,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
         } else if (isShortOfSpace && !(call.call() instanceof ReplicaCall.QueryCall)) {
           replies.add(refused(call.call(), Outcome.DISK_FULL));
         } else {
-          Arrival arrival = Arrival.call(call.call(), connection, nowNanos);
+          QueuedInput arrival = QueuedInput.call(call.call(), connection, nowNanos);
           if (!covered.take(arrival, replies)) {
             arrivals.add(arrival);
           }
@@ -146,7 +146,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
         connection.markPeer();
         peers.heard(gossip.gossip());
         metrics.gossipReceived(gossip.gossip());
-        arrivals.add(Arrival.gossip(gossip.gossip(), nowNanos));
+        arrivals.add(QueuedInput.gossip(gossip.gossip(), nowNanos));
       } else if (message instanceof LinkMessage.FrontEndReport report) {
         frontEnds.hear(report, connection.level(), nowNanos);
         connection.isOf(report.name());
@@ -157,7 +157,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
       }
       // Only replica managers send replies, statuses and changes. They are ignored here.
     }
-    for (Arrival arrival : queue.offerAll(arrivals)) {
+    for (QueuedInput arrival : queue.offerAll(arrivals)) {
       // Gossip that finds the queue full is lost; its sender repeats it.
       if (arrival.input() instanceof Input.Call call) {
         metrics.countBusy();

@@ -6,7 +6,7 @@ import grapevine.protocol.CallId;
 import grapevine.replica.chaos.Chaos;
 import grapevine.replica.chaos.ChaosOrder;
 import grapevine.replica.loop.CallPage;
-import grapevine.replica.loop.CallTrail;
+import grapevine.replica.loop.CallTracer;
 import grapevine.replica.process.Problem;
 import grapevine.replica.repair.OperationSource;
 import java.nio.ByteBuffer;
@@ -29,12 +29,12 @@ public final class LiveViewEndpoint {
 
   private final String name;
   private final Chaos chaos;
-  private final CallTrail trail;
+  private final CallTracer tracer;
 
-  public LiveViewEndpoint(String name, Chaos chaos, CallTrail trail) {
+  public LiveViewEndpoint(String name, Chaos chaos, CallTracer tracer) {
     this.name = name;
     this.chaos = chaos;
-    this.trail = trail;
+    this.tracer = tracer;
   }
 
   public void find(String path, Response response, Callback callback) {
@@ -44,7 +44,7 @@ public final class LiveViewEndpoint {
           .write(response, callback);
       return;
     }
-    Optional<CompletableFuture<CallPage>> found = trail.find(callId.get());
+    Optional<CompletableFuture<CallPage>> found = tracer.find(callId.get());
     if (found.isEmpty()) {
       busy(response, callback);
       return;
@@ -64,7 +64,7 @@ public final class LiveViewEndpoint {
   }
 
   void steps(Response response, Callback callback) {
-    give(trail.steps(name), response, callback);
+    give(tracer.steps(name), response, callback);
   }
 
   private static void busy(Response response, Callback callback) {
@@ -119,6 +119,6 @@ public final class LiveViewEndpoint {
 
   /** Somebody looks, so calls are traced for a while. */
   void watch() {
-    trail.watch();
+    tracer.watch();
   }
 }

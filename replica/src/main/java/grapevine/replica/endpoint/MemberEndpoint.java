@@ -6,8 +6,8 @@ import grapevine.common.JsonRefused;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.protocol.MemberId;
 import grapevine.replica.link.PeerTargets;
+import grapevine.replica.member.MemberAdmin;
 import grapevine.replica.member.MemberClient;
-import grapevine.replica.member.MemberDesk;
 import grapevine.replica.process.Problem;
 import grapevine.replica.process.ReplicaConfiguration;
 import java.nio.ByteBuffer;
@@ -33,10 +33,10 @@ public final class MemberEndpoint {
    */
   private record Retire(String name, Boolean frontEnd) {}
 
-  private final MemberDesk desk;
+  private final MemberAdmin admin;
 
-  public MemberEndpoint(MemberDesk desk) {
-    this.desk = desk;
+  public MemberEndpoint(MemberAdmin admin) {
+    this.admin = admin;
   }
 
   /**
@@ -49,20 +49,20 @@ public final class MemberEndpoint {
       Optional<ProcessIdentity> caller,
       Response response,
       Callback callback) {
-    MemberDesk.Answer answer = new HttpAnswer(response, callback);
+    MemberAdmin.Answer answer = new HttpAnswer(response, callback);
     try {
       switch (path) {
         case MemberClient.JOIN -> join(Json.read(body, Join.class), caller, answer);
         case RETIRE -> retire(Json.read(body, Retire.class), answer);
-        case LEAVE -> desk.leave(answer);
-        default -> answer.give(desk.page());
+        case LEAVE -> admin.leave(answer);
+        default -> answer.give(admin.page());
       }
     } catch (JsonRefused e) {
       answer.refuse(400, e.code(), e.pointer() + " " + e.getMessage());
     }
   }
 
-  private void join(Join asked, Optional<ProcessIdentity> caller, MemberDesk.Answer answer) {
+  private void join(Join asked, Optional<ProcessIdentity> caller, MemberAdmin.Answer answer) {
     if (caller.filter(one -> isOther(one, asked.name)).isPresent()) {
       answer.refuse(403, "NOT_ALLOWED", caller.get() + " cannot join as " + asked.name);
       return;
@@ -84,24 +84,24 @@ public final class MemberEndpoint {
           "name, incarnation (hex) and address are needed: " + e.getMessage());
       return;
     }
-    desk.join(member, asked.address, answer);
+    admin.join(member, asked.address, answer);
   }
 
   private static boolean isOther(ProcessIdentity caller, String name) {
     return caller.role() == ProcessIdentity.Role.REPLICA_MANAGER && !caller.name().equals(name);
   }
 
-  private void retire(Retire asked, MemberDesk.Answer answer) {
+  private void retire(Retire asked, MemberAdmin.Answer answer) {
     if (asked.name == null) {
       answer.refuse(400, "FIELD_INVALID", "name whom to retire: {\"name\":\"rm3\"}");
     } else if (Boolean.TRUE.equals(asked.frontEnd)) {
-      desk.retireFrontEnd(asked.name, answer);
+      admin.retireFrontEnd(asked.name, answer);
     } else {
-      desk.retire(asked.name, answer);
+      admin.retire(asked.name, answer);
     }
   }
 
-  private record HttpAnswer(Response response, Callback callback) implements MemberDesk.Answer {
+  private record HttpAnswer(Response response, Callback callback) implements MemberAdmin.Answer {
     @Override
     public void give(Object page) {
       response.setStatus(200);

@@ -12,7 +12,7 @@ import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.loop.QueryReaders;
-import grapevine.replica.status.StatusBoard;
+import grapevine.replica.status.ReportedStatus;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -70,11 +70,12 @@ public final class ReplicaGauges {
     metrics.gauge("grapevine.reader.queue.length", "queries waiting for a reader", readers::length);
   }
 
-  public void links(StatusBoard board, IncomingLinks connections, PeerLinks peers, CoreView view) {
+  public void links(
+      ReportedStatus reported, IncomingLinks connections, PeerLinks peers, CoreView view) {
     metrics.gauge(
         "grapevine.status",
         "what front ends are told: 0 ACTIVE, 1 OVERLOADED, 2 OFFLINE",
-        () -> ProcessMetrics.number(board.current()));
+        () -> ProcessMetrics.number(reported.current()));
     metrics.gauge("grapevine.links", "links that others have dialled to here", connections::size);
     metrics.links(connections.counters());
     peers.onNew(name -> peer(name, peers, view));

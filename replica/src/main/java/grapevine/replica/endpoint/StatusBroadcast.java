@@ -10,7 +10,7 @@ import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.loop.QueryReaders;
 import grapevine.replica.process.ReplicaConfiguration;
-import grapevine.replica.status.StatusBoard;
+import grapevine.replica.status.ReportedStatus;
 import grapevine.replica.status.StatusGauge;
 import java.time.Duration;
 import java.util.Collections;
@@ -35,7 +35,7 @@ public final class StatusBroadcast {
   private final BooleanSupplier isPreparing;
   private final FrontEndDirectory frontEnds;
   private final IncomingLinks connections;
-  private final StatusBoard board;
+  private final ReportedStatus reported;
   private final HostClock clock;
   private long tickedMillis;
 
@@ -65,21 +65,21 @@ public final class StatusBroadcast {
     // Seeded with the name, so that a lesson can be repeated, and the replica managers do not all
     // fail at the same time.
     Random random = new Random(configuration.name().hashCode());
-    this.board =
-        new StatusBoard(configuration.simulatedStatusProbability(), random, status -> push());
-    board.measured(measure(clock.nanos()));
+    this.reported =
+        new ReportedStatus(configuration.simulatedStatusProbability(), random, status -> push());
+    reported.measured(measure(clock.nanos()));
   }
 
-  public StatusBoard board() {
-    return board;
+  public ReportedStatus reported() {
+    return reported;
   }
 
   // One job does all, because waking a thread costs more than the work.
   public void tick() {
     tickedMillis += PAUSE.toMillis();
-    board.measured(measure(clock.nanos()));
+    reported.measured(measure(clock.nanos()));
     if (tickedMillis % SIMULATE_MILLIS == 0) {
-      board.simulate();
+      reported.simulate();
     }
     if (tickedMillis % PUSH_MILLIS == 0) {
       push();
@@ -87,7 +87,8 @@ public final class StatusBroadcast {
   }
 
   public LinkMessage message() {
-    return new LinkMessage.Status(board.current(), view.report(), frontEnds.current(clock.nanos()));
+    return new LinkMessage.Status(
+        reported.current(), view.report(), frontEnds.current(clock.nanos()));
   }
 
   // Updates wait for the event loop, and queries also wait for the readers. The worst status

@@ -7,13 +7,13 @@ import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.chaos.Chaos;
 import grapevine.replica.chaos.ChaosOrder;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.QueuedInput;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.status.ReplicaMetrics;
-import grapevine.replica.status.StatusBoard;
+import grapevine.replica.status.ReportedStatus;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +95,7 @@ public record StatusPage(
 
   public static StatusPage of(
       CoreView view,
-      StatusBoard board,
+      ReportedStatus reported,
       InputQueue queue,
       ReplicaMetrics metrics,
       IncomingLinks links,
@@ -105,8 +105,8 @@ public record StatusPage(
     return new StatusPage(
         report.member().name(),
         Long.toHexString(report.member().incarnation()),
-        board.current(),
-        board.ordered().map(Enum::name).orElse("AUTO"),
+        reported.current(),
+        reported.ordered().map(Enum::name).orElse("AUTO"),
         byName(report.valueTimestamp()),
         byName(report.replicaTimestamp()),
         report.logLength(),
@@ -143,7 +143,7 @@ public record StatusPage(
   private static HeldEntry entry(HeldCall held) {
     return new HeldEntry(
         held.kind(),
-        held.ticksLeft() * Arrival.TICK_NANOS / 1_000_000,
+        held.ticksLeft() * QueuedInput.TICK_NANOS / 1_000_000,
         held.awaited().stream()
             .map(
                 each ->

@@ -65,7 +65,7 @@ final class ForcedStateMachine extends BaseStateMachine {
   /** For each applied term since the marker: its first index and the term. Guarded by itself. */
   private final TreeMap<Long, Long> terms = new TreeMap<>();
 
-  private volatile Marker marker;
+  private volatile SnapshotMarker marker;
   private volatile RaftServer.Division division;
   private volatile boolean isMute;
   private volatile boolean isDismissed;
@@ -99,7 +99,7 @@ final class ForcedStateMachine extends BaseStateMachine {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
-    marker = new Marker(directory, storage.getStorageDir().getCurrentDir().toPath());
+    marker = new SnapshotMarker(directory, storage.getStorageDir().getCurrentDir().toPath());
     getLifeCycle().startAndTransition(this::goToMarker);
   }
 
@@ -126,7 +126,7 @@ final class ForcedStateMachine extends BaseStateMachine {
 
   @Override
   public SnapshotInfo getLatestSnapshot() {
-    Marker current = marker;
+    SnapshotMarker current = marker;
     TermIndex held = current == null ? null : current.held();
     return held == null ? null : new MarkerInfo(held);
   }

@@ -19,14 +19,14 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** Sends the library's requests to peers through our {@link Exchange}. Opens no port. */
+/** Sends the library's requests to peers through our {@link RpcClient}. Opens no port. */
 final class LinkRpc implements RaftServerRpc {
   private final RpcType type;
-  private final Exchange exchange;
+  private final RpcClient rpcClient;
 
-  LinkRpc(RpcType type, Exchange exchange) {
+  LinkRpc(RpcType type, RpcClient rpcClient) {
     this.type = type;
-    this.exchange = exchange;
+    this.rpcClient = rpcClient;
   }
 
   @Override
@@ -59,7 +59,7 @@ final class LinkRpc implements RaftServerRpc {
   private ByteBuffer ask(ForcedMessage.Kind kind, RaftRpcRequestProto header, MessageLite request)
       throws IOException {
     RaftPeerId peer = RaftPeerId.valueOf(header.getReplyId());
-    return exchange.ask(Peers.member(peer), kind, request.toByteArray());
+    return rpcClient.ask(Peers.member(peer), kind, request.toByteArray());
   }
 
   @Override

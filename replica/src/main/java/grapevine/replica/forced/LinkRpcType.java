@@ -14,7 +14,7 @@ import org.apache.ratis.server.leader.LogAppender;
  * Connects the library to our transport. The library creates an object of this class by its name.
  */
 public final class LinkRpcType implements RpcType {
-  static final String EXCHANGE = "grapevine.exchange";
+  static final String RPC_CLIENT = "grapevine.exchange";
 
   @Override
   public String name() {
@@ -23,10 +23,10 @@ public final class LinkRpcType implements RpcType {
 
   @Override
   public RpcFactory newFactory(Parameters parameters) {
-    return new Factory(this, parameters.getNonNull(EXCHANGE, Exchange.class));
+    return new Factory(this, parameters.getNonNull(RPC_CLIENT, RpcClient.class));
   }
 
-  private record Factory(LinkRpcType type, Exchange exchange) implements ServerFactory {
+  private record Factory(LinkRpcType type, RpcClient rpcClient) implements ServerFactory {
     @Override
     public RpcType getRpcType() {
       return type;
@@ -34,7 +34,7 @@ public final class LinkRpcType implements RpcType {
 
     @Override
     public RaftServerRpc newRaftServerRpc(RaftServer server) {
-      return new LinkRpc(type, exchange);
+      return new LinkRpc(type, rpcClient);
     }
 
     @Override

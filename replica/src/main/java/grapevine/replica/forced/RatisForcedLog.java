@@ -41,11 +41,11 @@ public final class RatisForcedLog implements ForcedLog {
   private final ForcedTransport transport;
   private final Listener listener;
   private final Proposals proposals;
-  private final Exchange exchange;
+  private final RpcClient rpcClient;
   private final ForcedStateMachine machine;
   private final MajorityWatch watch;
-  private final Doorway doorway;
-  private final OwnThreads threads;
+  private final RpcDispatcher dispatcher;
+  private final RatisThreads threads;
   private final RaftServer server;
   private final RaftServer.Division division;
   private final VoterChanges voters;
@@ -55,7 +55,7 @@ public final class RatisForcedLog implements ForcedLog {
   private volatile MemberId leader;
   private long aliveNanos = System.nanoTime();
   private volatile boolean isFailed;
-  private final Happenings happenings = new Happenings();
+  private final MachineEvents machineEvents = new MachineEvents();
 
   private RatisForcedLog(
       Path directory,
@@ -65,7 +65,7 @@ public final class RatisForcedLog implements ForcedLog {
       ForcedTransport transport,
       Listener listener,
       ForcedSettings settings,
-      OwnThreads threads)
+      RatisThreads threads)
       throws IOException {
     this.me = me;
     this.threads = threads;
@@ -73,11 +73,12 @@ public final class RatisForcedLog implements ForcedLog {
     this.listener = listener;
     group = RaftGroupId.valueOf(settings.group());
     proposals = new Proposals(proposer, settings);
-    exchange = new Exchange(transport, settings.answerWait(), files(directory, settings));
-    machine = new ForcedStateMachine(directory, settings.markerEvery(), appliedIndex, happenings);
+    rpcClient = new RpcClient(transport, settings.answerWait(), files(directory, settings));
+    machine =
+        new ForcedStateMachine(directory, settings.markerEvery(), appliedIndex, machineEvents);
     watch = new MajorityWatch(settings.grace(), this::tellMajority);
     Parameters parameters = new Parameters();
-    parameters.put(LinkRpcType.EXCHANGE, exchange, Exchange.class);
+    parameters.put(LinkRpcType.RPC_CLIENT, rpcClient, RpcClient.class);
     server =
         RaftServer.newBuilder()
             .setServerId(Peers.id(me))
@@ -91,7 +92,8 @@ public final class RatisForcedLog implements ForcedLog {
     try {
       division = server.getDivision(group);
       machine.attach(division);
-      doorway = new Doorway(me, server, exchange, transport, proposals, watch, this::wake);
+      dispatcher =
+          new RpcDispatcher(me, server, rpcClient, transport, proposals, watch, this::wake);
       voters = new VoterChanges(server, division, proposer, settings.electionMin());
       server.start();
     } catch (IOException | RuntimeException e) {
@@ -128,10 +130,10 @@ public final class RatisForcedLog implements ForcedLog {
       throw new IllegalArgumentException(me + " is none of those that found the log");
     }
     boolean isLogNeeded = isFounding && appliedIndex >= 0;
-    Owner.take(directory, me, isLogNeeded);
+    LogOwner.take(directory, me, isLogNeeded);
     mend(directory, settings, appliedIndex, isLogNeeded);
     List<MemberId> founders = isFounding ? initialVoters : List.of();
-    OwnThreads threads = new OwnThreads(me.name() + "-forced");
+    RatisThreads threads = new RatisThreads(me.name() + "-forced");
     try {
       RatisForcedLog log =
           threads.call(
@@ -158,7 +160,7 @@ public final class RatisForcedLog implements ForcedLog {
       Path directory, ForcedSettings settings, long appliedIndex, boolean isNeeded)
       throws IOException {
     try {
-      LogMending.mend(directory, files(directory, settings), appliedIndex, isNeeded);
+      LogRepair.mend(directory, files(directory, settings), appliedIndex, isNeeded);
     } catch (DamagedLogException e) {
       throw new DamagedLogException(
           "cannot open the forced log in " + directory + ": " + e.getMessage(), e);
@@ -196,7 +198,7 @@ public final class RatisForcedLog implements ForcedLog {
   @Override
   public void received(MemberId from, byte[] message) {
     if (!isClosed) {
-      doorway.received(from, message);
+      dispatcher.received(from, message);
     }
   }
 
@@ -220,8 +222,8 @@ public final class RatisForcedLog implements ForcedLog {
     isClosed = true;
     machine.mute();
     wake();
-    exchange.close();
-    doorway.close();
+    rpcClient.close();
+    dispatcher.close();
     try {
       keeper.join();
       server.close();
@@ -325,11 +327,11 @@ public final class RatisForcedLog implements ForcedLog {
         division.getRaftConf().getCurrentPeers().stream()
             .anyMatch(peer -> peer.getId().equals(division.getId()));
     if (now - aliveNanos > SILENT_CLOSE_NANOS && isVoter && !machine.isDismissed()) {
-      happenings.failed(new IOException("the library has closed the log; see what it logged"));
+      machineEvents.failed(new IOException("the library has closed the log; see what it logged"));
     }
   }
 
-  private final class Happenings implements ForcedStateMachine.Events {
+  private final class MachineEvents implements ForcedStateMachine.Events {
     private final AtomicLong toldBehind = new AtomicLong(System.nanoTime() - BEHIND_NANOS);
     private final AtomicBoolean isTold = new AtomicBoolean();
 

@@ -11,7 +11,7 @@ import java.util.HashMap;
 public final class CallTable {
   /** Where and when a call came from, its number there, and its deadline. */
   public record Origin(Caller caller, long call, long sinceNanos, long deadlineNanos) {
-    public static Origin of(Arrival arrival) {
+    public static Origin of(QueuedInput arrival) {
       return new Origin(
           arrival.caller(), arrival.call().call(), arrival.sinceNanos(), arrival.deadlineNanos());
     }
@@ -21,11 +21,11 @@ public final class CallTable {
   private long last;
 
   /** Returns the call for the core, with a new number and the time that is left. */
-  public ReplicaCall enter(Arrival arrival, long nowNanos) {
+  public ReplicaCall enter(QueuedInput arrival, long nowNanos) {
     ReplicaCall call = arrival.call();
     long number = ++last;
     origins.put(number, Origin.of(arrival));
-    long ticksLeft = (arrival.deadlineNanos() - nowNanos) / Arrival.TICK_NANOS;
+    long ticksLeft = (arrival.deadlineNanos() - nowNanos) / QueuedInput.TICK_NANOS;
     return call.withCall(number).withDeadlineTicks((int) ticksLeft);
   }
 

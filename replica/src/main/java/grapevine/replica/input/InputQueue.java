@@ -26,8 +26,8 @@ public final class InputQueue {
   private final int entriesMax;
   private final long bytesMax;
   private final HostClock clock;
-  private final ArrayDeque<Arrival> first = new ArrayDeque<>();
-  private final ArrayDeque<Arrival> calls = new ArrayDeque<>();
+  private final ArrayDeque<QueuedInput> first = new ArrayDeque<>();
+  private final ArrayDeque<QueuedInput> calls = new ArrayDeque<>();
   private long bytes;
   private boolean isWoken;
 
@@ -41,18 +41,18 @@ public final class InputQueue {
    * Returns false if the queue is full. The sender then gets BUSY, or the message is lost, which
    * the protocol allows.
    */
-  public boolean offer(Arrival arrival) {
+  public boolean offer(QueuedInput arrival) {
     return offerAll(List.of(arrival)).isEmpty();
   }
 
   /** The same for a call that arrives now. */
   boolean offer(ReplicaCall call, Caller caller) {
-    return offer(Arrival.call(call, caller, clock.nanos()));
+    return offer(QueuedInput.call(call, caller, clock.nanos()));
   }
 
   /** Adds an input that is no call. A full queue drops it only if its sender repeats it. */
   public void add(Input input, int bytes) {
-    offer(Arrival.of(input, bytes, clock.nanos()));
+    offer(QueuedInput.of(input, bytes, clock.nanos()));
   }
 
   /**
@@ -67,10 +67,10 @@ public final class InputQueue {
    * Adds the inputs that came in one frame, and wakes the event loop once. Returns those that had
    * no room, in order.
    */
-  public synchronized List<Arrival> offerAll(List<Arrival> arrivals) {
+  public synchronized List<QueuedInput> offerAll(List<QueuedInput> arrivals) {
     boolean wasEmpty = size() == 0;
-    List<Arrival> refused = new ArrayList<>(0);
-    for (Arrival arrival : arrivals) {
+    List<QueuedInput> refused = new ArrayList<>(0);
+    for (QueuedInput arrival : arrivals) {
       if (!take(arrival)) {
         refused.add(arrival);
       }
@@ -81,7 +81,7 @@ public final class InputQueue {
     return refused;
   }
 
-  private boolean take(Arrival arrival) {
+  private boolean take(QueuedInput arrival) {
     boolean isFull =
         size() >= entriesMax
             || bytes + arrival.bytes() > bytesMax
@@ -106,7 +106,7 @@ public final class InputQueue {
    *
    * @return how long the oldest of them waited in nanoseconds, 0 when there are none
    */
-  public synchronized long takeInto(List<Arrival> target, int max, long deadlineNanos)
+  public synchronized long takeInto(List<QueuedInput> target, int max, long deadlineNanos)
       throws InterruptedException {
     while (size() == 0 && !isWoken) {
       long leftNanos = deadlineNanos - clock.nanos();
@@ -122,8 +122,8 @@ public final class InputQueue {
     return waitedNanos;
   }
 
-  private void move(ArrayDeque<Arrival> from, List<Arrival> target, int max) {
-    for (Arrival next; target.size() < max && (next = from.poll()) != null; ) {
+  private void move(ArrayDeque<QueuedInput> from, List<QueuedInput> target, int max) {
+    for (QueuedInput next; target.size() < max && (next = from.poll()) != null; ) {
       bytes -= next.bytes();
       target.add(next);
     }
@@ -137,7 +137,7 @@ public final class InputQueue {
     return first.size() + calls.size();
   }
 
-  private long waitNanos(Arrival oldest) {
+  private long waitNanos(QueuedInput oldest) {
     return oldest == null ? 0 : clock.nanos() - oldest.sinceNanos();
   }
 }

@@ -7,8 +7,8 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -28,11 +28,13 @@ public final class ChangeFeed implements ChangeListener {
   private VectorTimestamp newest;
   private boolean isPaused;
 
-  public ChangeFeed(IncomingLinks connections) {
+  public ChangeFeed(IncomingLinks connections, ScheduledExecutorService timer) {
     this(
         connections::isAnyWatching,
         connections::sendToWatchers,
-        CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+        task -> {
+          var unused = timer.schedule(task, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        });
   }
 
   ChangeFeed(BooleanSupplier isAnyWatching, Consumer<LinkMessage> watchers, Executor afterPause) {

@@ -5,9 +5,9 @@ import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.CallTable;
 import grapevine.replica.input.CoreView;
+import grapevine.replica.input.QueuedInput;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -19,17 +19,17 @@ import java.util.function.Supplier;
 public final class CoveredQueries {
   private final Supplier<VectorTimestamp> committedValue;
   private final CoreView view;
-  private final CallTrail trail;
+  private final CallTracer tracer;
   private final QueryReaders readers;
 
   public CoveredQueries(
       Supplier<VectorTimestamp> committedValue,
       CoreView view,
-      CallTrail trail,
+      CallTracer tracer,
       QueryReaders readers) {
     this.committedValue = committedValue;
     this.view = view;
-    this.trail = trail;
+    this.tracer = tracer;
     this.readers = readers;
   }
 
@@ -38,10 +38,10 @@ public final class CoveredQueries {
    *
    * @param replies gets the reply if it is known already; otherwise a reader sends it
    */
-  public boolean take(Arrival arrival, List<LinkMessage> replies) {
+  public boolean take(QueuedInput arrival, List<LinkMessage> replies) {
     // The live view draws only the calls that pass through the loop.
     if (!(arrival.call() instanceof ReplicaCall.QueryCall query)
-        || trail.isWatched()
+        || tracer.isWatched()
         || !isCovered(query.prev(), committedValue.get(), view.report())) {
       return false;
     }

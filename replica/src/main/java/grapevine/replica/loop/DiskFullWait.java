@@ -8,10 +8,10 @@ import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.CallTable;
 import grapevine.replica.input.Caller;
 import grapevine.replica.input.DiskSpace;
+import grapevine.replica.input.QueuedInput;
 import grapevine.replica.status.ReplicaMetrics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -84,9 +84,9 @@ final class DiskFullWait {
     }
   }
 
-  void take(List<Arrival> arrivals) {
+  void take(List<QueuedInput> arrivals) {
     Map<Caller, List<LinkMessage>> refusals = new LinkedHashMap<>();
-    for (Arrival arrival : arrivals) {
+    for (QueuedInput arrival : arrivals) {
       if (arrival.input() instanceof Input.Link link) {
         links.put(link.peer(), link.isUp());
       } else if (arrival.isNeverRepeated()) {
@@ -116,7 +116,7 @@ final class DiskFullWait {
     return inputs;
   }
 
-  private boolean isAnswered(Arrival arrival) {
+  private boolean isAnswered(QueuedInput arrival) {
     return arrival.call() instanceof ReplicaCall.QueryCall query
         && query.prev().isCoveredBy(committedValue.get())
         && readers.offer(CallTable.Origin.of(arrival), query.query());

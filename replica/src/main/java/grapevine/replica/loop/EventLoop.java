@@ -18,12 +18,12 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReply.QueryReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.replica.forced.ForcedHost;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.CallTable;
 import grapevine.replica.input.Caller;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.DiskSpace;
 import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.QueuedInput;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.member.MemberChanges;
 import grapevine.replica.process.ExitCode;
@@ -78,7 +78,7 @@ public final class EventLoop implements AutoCloseable {
   private final Thread thread;
   private final HostClock clock;
   private final CallTable calls = new CallTable();
-  private final CallTrail trail;
+  private final CallTracer tracer;
   private long forcedIndex;
   // Whether other threads see the core as it is now.
   private boolean isPublished;
@@ -90,7 +90,7 @@ public final class EventLoop implements AutoCloseable {
 
   /** Where the loop reports its state. */
   public record Instruments(
-      StatusGauge gauge, CoreView view, ReplicaMetrics metrics, CallTrail trail) {}
+      StatusGauge gauge, CoreView view, ReplicaMetrics metrics, CallTracer tracer) {}
 
   public EventLoop(
       String name,
@@ -105,7 +105,7 @@ public final class EventLoop implements AutoCloseable {
     this.clock = clock;
     this.core = core;
     this.database = database;
-    this.groupCommit = new GroupCommit(instruments.trail.watch(database));
+    this.groupCommit = new GroupCommit(instruments.tracer.watch(database));
     this.queue = queue;
     this.gauge = instruments.gauge;
     this.view = instruments.view;
@@ -115,7 +115,7 @@ public final class EventLoop implements AutoCloseable {
     this.readers = targets.readers;
     this.metrics = instruments.metrics;
     this.diskFull = new DiskFullWait(database::committedValue, space, readers, metrics, clock);
-    this.trail = instruments.trail;
+    this.tracer = instruments.tracer;
     this.onFailure = onFailure;
     this.thread = new Thread(this::run, name + "-loop");
   }
@@ -163,14 +163,14 @@ public final class EventLoop implements AutoCloseable {
   }
 
   private void runLoop() throws InterruptedException {
-    List<Arrival> batch = new ArrayList<>(BATCH_MAX);
-    long nextTickNanos = clock.nanos() + Arrival.TICK_NANOS;
+    List<QueuedInput> batch = new ArrayList<>(BATCH_MAX);
+    long nextTickNanos = clock.nanos() + QueuedInput.TICK_NANOS;
     long nextReportNanos = clock.nanos();
     TurnPace pace = new TurnPace();
     while (!isStopping) {
       if (diskFull.isOn()) {
         awaitRoom(batch);
-        nextTickNanos = clock.nanos() + Arrival.TICK_NANOS;
+        nextTickNanos = clock.nanos() + QueuedInput.TICK_NANOS;
         continue;
       }
       pace.await();
@@ -182,7 +182,7 @@ public final class EventLoop implements AutoCloseable {
         metrics.taken(batch.size(), waitedNanos);
       }
       pace.begin(batch.size());
-      for (Arrival arrival : batch) {
+      for (QueuedInput arrival : batch) {
         take(arrival);
       }
       // Ticks come after the waiting inputs, so that no answer that has arrived counts as late.
@@ -195,7 +195,7 @@ public final class EventLoop implements AutoCloseable {
       isPublished = !diskFull.isOn() && (isDue || core.forcedIndex() != forcedIndex);
       if (isPublished) {
         publish();
-        trail.answer(core);
+        tracer.answer(core);
         nextReportNanos = clock.nanos() + REPORT_NANOS;
       }
     }
@@ -207,12 +207,12 @@ public final class EventLoop implements AutoCloseable {
     ReplicaReport report = core.report();
     List<HeldCall> held = core.held(HELD_SHOWN_MAX);
     view.publish(report, held);
-    trail.waiting(held);
+    tracer.waiting(held);
     members.follow(report, core.knowsAllFounders(), forcedIndex);
   }
 
   /** Waits for the next try of the commit, and makes it. */
-  private void awaitRoom(List<Arrival> batch) throws InterruptedException {
+  private void awaitRoom(List<QueuedInput> batch) throws InterruptedException {
     long retryNanos = clock.nanos() + DiskFullWait.RETRY_NANOS;
     while (!isStopping && clock.nanos() - retryNanos < 0) {
       batch.clear();
@@ -227,15 +227,15 @@ public final class EventLoop implements AutoCloseable {
   }
 
   private long quietNanos() {
-    return isPublished ? Math.min(core.quietTicks(), QUIET_TICKS_MAX) * Arrival.TICK_NANOS : 0;
+    return isPublished ? Math.min(core.quietTicks(), QUIET_TICKS_MAX) * QueuedInput.TICK_NANOS : 0;
   }
 
   /** Lets the ticks pass that have had no effect since the last turn. */
   private long passQuietTicks(long dueNanos) {
-    long missed = Math.max(0, (clock.nanos() - dueNanos) / Arrival.TICK_NANOS);
+    long missed = Math.max(0, (clock.nanos() - dueNanos) / QueuedInput.TICK_NANOS);
     int quiet = (int) Math.min(missed, core.quietTicks());
     core.pass(quiet);
-    return dueNanos + quiet * Arrival.TICK_NANOS;
+    return dueNanos + quiet * QueuedInput.TICK_NANOS;
   }
 
   private long tick(long dueNanos) {
@@ -243,14 +243,14 @@ public final class EventLoop implements AutoCloseable {
     long nextNanos = dueNanos;
     for (int ticks = 0; ticks < TICKS_AT_ONCE_MAX && nowNanos - nextNanos >= 0; ticks++) {
       collect(core.step(new Input.Tick()));
-      nextNanos += Arrival.TICK_NANOS;
+      nextNanos += QueuedInput.TICK_NANOS;
     }
-    return nowNanos - nextNanos >= 0 ? nowNanos + Arrival.TICK_NANOS : nextNanos;
+    return nowNanos - nextNanos >= 0 ? nowNanos + QueuedInput.TICK_NANOS : nextNanos;
   }
 
-  private void take(Arrival arrival) {
+  private void take(QueuedInput arrival) {
     long nowNanos = clock.nanos();
-    trail.taken(arrival);
+    tracer.taken(arrival);
     if (!arrival.isCall()) {
       collect(core.step(arrival.input()));
     } else if (arrival.deadlineNanos() - nowNanos > 0) {
@@ -291,12 +291,12 @@ public final class EventLoop implements AutoCloseable {
         CallTable.Origin origin = calls.leave(reply.reply().call());
         metrics.replied(reply.reply());
         metrics.took(origin);
-        trail.answered(origin);
+        tracer.answered(origin);
         ReplicaReply renumbered = reply.reply().withCall(origin.call());
         gather(replies, origin.caller(), new LinkMessage.Reply(renumbered));
       } else if (effect instanceof Effect.Answer answer) {
         CallTable.Origin origin = calls.leave(answer.call());
-        trail.answered(origin);
+        tracer.answered(origin);
         if (!readers.offer(origin, answer.query())) {
           metrics.countBusy();
           ReplicaReply refusal = QueryReply.refused(origin.call(), Outcome.BUSY, 0);
@@ -305,7 +305,7 @@ public final class EventLoop implements AutoCloseable {
         }
       } else if (effect instanceof Effect.Send send) {
         metrics.gossipSent(send.gossip());
-        trail.sent(send);
+        tracer.sent(send);
         gather(gossip, send.peer(), new LinkMessage.PeerGossip(send.gossip()));
       } else if (effect instanceof Effect.Propose propose) {
         forced.propose(propose.command());

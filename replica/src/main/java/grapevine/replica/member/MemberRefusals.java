@@ -16,7 +16,7 @@ final class MemberRefusals {
     this.peers = peers;
   }
 
-  void nameTaken(Member holder, MemberDesk.Answer answer) {
+  void nameTaken(Member holder, MemberAdmin.Answer answer) {
     String name = holder.id().name();
     if (holder.state() == Member.State.FENCED) {
       answer.refuse(
@@ -33,13 +33,13 @@ final class MemberRefusals {
             + name);
   }
 
-  void unknown(ReplicaReport report, String name, MemberDesk.Answer answer) {
+  void unknown(ReplicaReport report, String name, MemberAdmin.Answer answer) {
     List<String> names =
         report.members().stream().filter(Member::isIn).map(member -> member.id().name()).toList();
     answer.refuse(404, "MEMBER_UNKNOWN", "no member is called " + name + "; there are " + names);
   }
 
-  void lastActive(String name, MemberDesk.Answer answer) {
+  void lastActive(String name, MemberAdmin.Answer answer) {
     answer.refuse(
         409,
         "LAST_MEMBER",
@@ -51,7 +51,7 @@ final class MemberRefusals {
    * Names the silent members. With two members, both are needed, so the advice is a new cluster if
    * one is lost for good.
    */
-  void noMajority(ReplicaReport report, MemberDesk.Answer answer) {
+  void noMajority(ReplicaReport report, MemberAdmin.Answer answer) {
     List<Member> in = report.members().stream().filter(Member::isIn).toList();
     String what =
         "more than half of the members must agree, and cannot be reached or have not met yet; orders, reading and cancelling go on. ";
@@ -69,7 +69,7 @@ final class MemberRefusals {
    * what each active member has (R17), so it would wait for the silent one. It would also be one
    * more voter, and the cluster could lose its majority.
    */
-  boolean hearsAll(ReplicaReport report, MemberDesk.Answer answer) {
+  boolean hearsAll(ReplicaReport report, MemberAdmin.Answer answer) {
     List<Member> active =
         report.members().stream().filter(member -> member.state() == Member.State.ACTIVE).toList();
     List<String> silent = silent(active, report.member());

@@ -44,7 +44,7 @@ public final class ProviderWorker {
   private final ProviderWants wants;
   private final BooleanSupplier isOpen;
   private final InstantSource clock;
-  private final WantBook book = new WantBook();
+  private final FetchSchedule schedule = new FetchSchedule();
   private long position = -1;
 
   /**
@@ -77,7 +77,7 @@ public final class ProviderWorker {
     try {
       readWants();
       List<MemberId> members = there.apply(report);
-      Optional<Want> due = book.due(report.member(), members, clock.millis());
+      Optional<Want> due = schedule.due(report.member(), members, clock.millis());
       if (due.isPresent()) {
         ask(due.get(), members.size());
       }
@@ -90,7 +90,7 @@ public final class ProviderWorker {
     long now = clock.millis();
     if (position < 0) {
       position = wants.newest();
-      note(wants.since(now - WantBook.AGE_MILLIS_MAX), now);
+      note(wants.since(now - FetchSchedule.AGE_MILLIS_MAX), now);
     }
     long upTo = Math.min(wants.newest(), position + ROWS_AT_ONCE);
     if (upTo > position) {
@@ -102,7 +102,7 @@ public final class ProviderWorker {
   private void note(List<Want> read, long now) {
     for (Want want : read) {
       if (source.takes(want)) {
-        book.add(want, now);
+        schedule.add(want, now);
       }
     }
   }
@@ -110,9 +110,9 @@ public final class ProviderWorker {
   private void ask(Want want, int members) throws InterruptedException {
     long silentUntil = wants.silencedUntil(source.provider());
     if (wants.isMet(want, clock.millis())) {
-      book.met(want);
+      schedule.met(want);
     } else if (silentUntil > clock.millis()) {
-      book.postpone(want, silentUntil);
+      schedule.postpone(want, silentUntil);
     } else {
       take(want, source.fetch(want, wants), members);
     }
@@ -124,11 +124,11 @@ public final class ProviderWorker {
       silence(fetched.silence(), now);
     }
     if (fetched.again()) {
-      book.soon(want, now);
+      schedule.soon(want, now);
     } else if (!fetched.facts().isEmpty() && makeAll(fetched.facts())) {
-      book.met(want);
+      schedule.met(want);
     } else {
-      book.tried(want, members, now);
+      schedule.tried(want, members, now);
     }
   }
 

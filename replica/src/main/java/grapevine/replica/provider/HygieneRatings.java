@@ -39,11 +39,11 @@ final class HygieneRatings implements HygieneProvider {
   private static final int VALUE_CHARS = 40;
   private static final Pattern VALUE = Pattern.compile("[0-5]|[A-Za-z][A-Za-z ]+");
 
-  private final ProviderLine line;
+  private final ProviderClient line;
   private final HttpUrl base;
   private final Clock clock;
 
-  HygieneRatings(ProviderLine line, HttpUrl base, Clock clock) {
+  HygieneRatings(ProviderClient line, HttpUrl base, Clock clock) {
     this.line = line;
     this.base = base;
     this.clock = clock;

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Turns OpenStreetMap's <a
+ * RateLimiter OpenStreetMap's <a
  * href="https://wiki.openstreetmap.org/wiki/Key:opening_hours/specification">opening_hours</a> into
  * the hours of an ordinary week. If any of them are not certain, all stay unknown.
  */

@@ -54,11 +54,11 @@ final class Overpass implements MapProvider {
 
   private static final String BRITISH_ISLES = "49.8,-8.7,60.9,1.8";
 
-  private final ProviderLine line;
+  private final ProviderClient line;
   private final HttpUrl interpreter;
   private final Clock clock;
 
-  Overpass(ProviderLine line, HttpUrl interpreter, Clock clock) {
+  Overpass(ProviderClient line, HttpUrl interpreter, Clock clock) {
     this.line = line;
     this.interpreter = interpreter;
     this.clock = clock;

@@ -18,11 +18,11 @@ import okhttp3.Request;
 final class PostcodesIo implements PostcodeProvider {
   private static final int ERROR_CHARS = 100;
 
-  private final ProviderLine line;
+  private final ProviderClient line;
   private final HttpUrl base;
   private final Clock clock;
 
-  PostcodesIo(ProviderLine line, HttpUrl base, Clock clock) {
+  PostcodesIo(ProviderClient line, HttpUrl base, Clock clock) {
     this.line = line;
     this.base = base;
     this.clock = clock;

@@ -15,7 +15,7 @@ import okhttp3.OkHttpClient;
  */
 public final class Providers implements AutoCloseable {
   private final OkHttpClient http;
-  private final EnumMap<ProviderId, ProviderLine> lines = new EnumMap<>(ProviderId.class);
+  private final EnumMap<ProviderId, ProviderClient> lines = new EnumMap<>(ProviderId.class);
   private final PostcodesIo postcodes;
   private final Overpass map;
   private final HygieneRatings hygiene;
@@ -30,10 +30,10 @@ public final class Providers implements AutoCloseable {
       Limits limits = adjustment.apply(Limits.of(provider));
       lines.put(
           provider,
-          new ProviderLine(
+          new ProviderClient(
               settings.mode() == ProviderMode.OFFLINE,
               limits,
-              new Gate(provider, limits, clock),
+              new CallLimiter(provider, limits, clock),
               new Transport(http, limits, settings.userAgent(), clock),
               pause));
     }
@@ -72,7 +72,7 @@ public final class Providers implements AutoCloseable {
 
   /** In the order of {@link ProviderId}. */
   public List<ProviderHealth> health() {
-    return lines.values().stream().map(ProviderLine::health).toList();
+    return lines.values().stream().map(ProviderClient::health).toList();
   }
 
   /** Calls under way fail at once. */

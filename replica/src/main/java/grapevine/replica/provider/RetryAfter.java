@@ -31,6 +31,6 @@ final class RetryAfter {
   }
 
   private static long bounded(Duration wait) {
-    return Math.max(0, Math.min(Gate.WAIT_MAX_MILLIS, wait.toMillis()));
+    return Math.max(0, Math.min(CallLimiter.WAIT_MAX_MILLIS, wait.toMillis()));
   }
 }

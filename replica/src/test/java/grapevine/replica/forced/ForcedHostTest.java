@@ -19,9 +19,9 @@ import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.TestCluster;
 import grapevine.replica.TestFrontEnd;
 import grapevine.replica.chaos.Chaos;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.DiskSpace;
 import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.QueuedInput;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaFailure;
@@ -188,7 +188,7 @@ class ForcedHostTest {
       host.committed(index, WireCodec.encode(JOIN));
     }
     host.majority(true);
-    List<Arrival> taken = new ArrayList<>();
+    List<QueuedInput> taken = new ArrayList<>();
     queue.takeInto(taken, 100, time.nanos());
     assertThat(taken).hasSize(11);
     assertThat(taken.get(9).input()).isEqualTo(new Input.Committed(10, JOIN));

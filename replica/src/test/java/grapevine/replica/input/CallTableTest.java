@@ -13,8 +13,8 @@ class CallTableTest {
 
   @Test
   void the_core_is_told_what_is_left_of_a_calls_time() {
-    Arrival arrival = query(7, 100, 5_000);
-    ReplicaCall entered = calls.enter(arrival, 5_000 + 30 * Arrival.TICK_NANOS);
+    QueuedInput arrival = query(7, 100, 5_000);
+    ReplicaCall entered = calls.enter(arrival, 5_000 + 30 * QueuedInput.TICK_NANOS);
     assertThat(entered.deadlineTicks()).isEqualTo(70);
     assertThat(calls.leave(entered.call()).deadlineNanos()).isEqualTo(arrival.deadlineNanos());
   }
@@ -28,9 +28,9 @@ class CallTableTest {
     assertThat(calls.leave(one.call()).call()).isEqualTo(7);
   }
 
-  private static Arrival query(long number, int deadlineTicks, long sinceNanos) {
+  private static QueuedInput query(long number, int deadlineTicks, long sinceNanos) {
     ReplicaCall query =
         new ReplicaCall.QueryCall(number, Token.EMPTY, Payload.EMPTY, deadlineTicks);
-    return new Arrival(new Input.Call(query), null, 1, sinceNanos);
+    return new QueuedInput(new Input.Call(query), null, 1, sinceNanos);
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class InputQueueTest {
   private final VirtualTime time = new VirtualTime();
-  private final List<Arrival> taken = new ArrayList<>();
+  private final List<QueuedInput> taken = new ArrayList<>();
 
   @Test
   void is_bounded_in_number_and_in_bytes() {
@@ -30,7 +30,7 @@ class InputQueueTest {
   @Test
   void what_is_taken_makes_room_and_comes_in_order() throws InterruptedException {
     InputQueue queue = new InputQueue(3, 10, time);
-    List<Arrival> sent = List.of(arrival(1), arrival(2), arrival(3));
+    List<QueuedInput> sent = List.of(arrival(1), arrival(2), arrival(3));
     sent.forEach(queue::offer);
     queue.takeInto(taken, 2, time.nanos());
     assertThat(taken).containsExactlyElementsOf(sent.subList(0, 2));
@@ -65,7 +65,7 @@ class InputQueueTest {
     queue.offer(call(0));
     queue.offer(arrival(1));
     queue.takeInto(taken, 2, time.nanos());
-    assertThat(taken).extracting(Arrival::isCall).containsExactly(false, true);
+    assertThat(taken).extracting(QueuedInput::isCall).containsExactly(false, true);
   }
 
   /** However few they are: what stands so long only makes answers late. */
@@ -79,12 +79,12 @@ class InputQueueTest {
     assertThat(queue.offer(call(0))).isTrue();
   }
 
-  private Arrival call(long waitedNanos) {
+  private QueuedInput call(long waitedNanos) {
     ReplicaCall query = new ReplicaCall.QueryCall(1, Token.EMPTY, Payload.EMPTY, 100);
-    return new Arrival(new Input.Call(query), null, 1, time.nanos() - waitedNanos);
+    return new QueuedInput(new Input.Call(query), null, 1, time.nanos() - waitedNanos);
   }
 
-  private Arrival arrival(int bytes) {
-    return new Arrival(new Input.Tick(), null, bytes, time.nanos());
+  private QueuedInput arrival(int bytes) {
+    return new QueuedInput(new Input.Tick(), null, bytes, time.nanos());
   }
 }

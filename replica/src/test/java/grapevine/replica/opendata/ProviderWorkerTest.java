@@ -84,7 +84,7 @@ class ProviderWorkerTest {
       look(cluster, 1);
       cluster.awaitEqual(3);
       // The others have their turn, and find the want met.
-      time.jump(Duration.ofMillis(NAMES.length * WantBook.GRACE_MILLIS));
+      time.jump(Duration.ofMillis(NAMES.length * FetchSchedule.GRACE_MILLIS));
 
       for (String name : NAMES) {
         assertReal(cluster.link(name));

@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import mockwebserver3.MockResponse;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -33,7 +34,7 @@ class GarbageTest {
     try (TestProviders test = new TestProviders(GarbageTest::unlimited)) {
       for (int round = 0; round < ROUNDS; round++) {
         String cut = whole.body().substring(0, random.nextInt(whole.body().length()));
-        test.server.enqueue(whole.response(cut).build());
+        test.server.enqueue(closing(whole.response(cut)));
         assertThat(test.ask(provider))
             .as(cut)
             .isEqualTo(ProviderResult.failed(FailureReason.MALFORMED));
@@ -50,7 +51,7 @@ class GarbageTest {
     try (TestProviders test = new TestProviders(GarbageTest::unlimited)) {
       for (int round = 0; round < ROUNDS; round++) {
         String changed = changed(whole.body(), random);
-        test.server.enqueue(whole.response(changed).build());
+        test.server.enqueue(closing(whole.response(changed)));
         ProviderResult<?> result = test.ask(provider);
         if (result instanceof Found<?> value) {
           found++;
@@ -63,6 +64,11 @@ class GarbageTest {
       }
     }
     assertThat(found).as("some changes do not matter").isPositive();
+  }
+
+  /** On a connection that is used again, the body would wait 40 ms for a delayed TCP ACK. */
+  private static MockResponse closing(MockResponse.Builder response) {
+    return response.setHeader("Connection", "close").build();
   }
 
   private static String changed(String body, SplittableRandom random) {
@@ -95,8 +101,8 @@ class GarbageTest {
   /** As many calls as there are rounds. */
   private static Limits unlimited(Limits limits) {
     return new Limits(
-        limits.connect(),
-        limits.total(),
+        TestProviders.PATIENCE,
+        TestProviders.PATIENCE,
         limits.bodyBytes(),
         Limits.Retry.NEVER,
         new Limits.Pace(0, 1, 0, 1, ROUNDS),

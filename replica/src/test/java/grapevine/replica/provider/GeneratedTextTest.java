@@ -53,6 +53,6 @@ class GeneratedTextTest {
               return RetryAfter.millis(headers, NOW).orElseThrow(Fuzz.Refused::new);
             },
             Fuzz.Refused.class,
-            (text, millis) -> assertThat(millis).isBetween(0L, Gate.WAIT_MAX_MILLIS));
+            (text, millis) -> assertThat(millis).isBetween(0L, CallLimiter.WAIT_MAX_MILLIS));
   }
 }

@@ -132,8 +132,8 @@ class LimitsTest {
     test.server.enqueue(
         new MockResponse.Builder().code(429).setHeader("Retry-After", "999999").build());
     assertThat(test.ask(POSTCODES_IO))
-        .isEqualTo(new Failed<>(FailureReason.RATE_LIMITED, Gate.WAIT_MAX_MILLIS));
-    test.clock.move(Gate.WAIT_MAX_MILLIS);
+        .isEqualTo(new Failed<>(FailureReason.RATE_LIMITED, CallLimiter.WAIT_MAX_MILLIS));
+    test.clock.move(CallLimiter.WAIT_MAX_MILLIS);
     test.serve(LOOKUP);
     assertThat(test.ask(POSTCODES_IO)).isInstanceOf(Found.class);
   }
@@ -212,18 +212,18 @@ class LimitsTest {
 
   @Test
   void overpass_is_asked_500_times_a_day() {
-    Gate gate = new Gate(OVERPASS, Limits.of(OVERPASS), test.clock);
+    CallLimiter limiter = new CallLimiter(OVERPASS, Limits.of(OVERPASS), test.clock);
     for (int call = 0; call < 500; call++) {
-      assertThat(gate.turn()).hasValue(0);
+      assertThat(limiter.turn()).hasValue(0);
       test.clock.move(10_000);
     }
     long toMidnight = 86_400_000 - test.clock.millis() % 86_400_000;
-    assertThat(gate.enter().refusal()).isEqualTo(FailureReason.QUOTA);
-    assertThat(gate.enter().retryAfterMillis()).isEqualTo(toMidnight);
-    assertThat(gate.health(false).callsToday()).isEqualTo(500);
+    assertThat(limiter.enter().refusal()).isEqualTo(FailureReason.QUOTA);
+    assertThat(limiter.enter().retryAfterMillis()).isEqualTo(toMidnight);
+    assertThat(limiter.health(false).callsToday()).isEqualTo(500);
     test.clock.move(toMidnight);
-    assertThat(gate.health(false).callsToday()).isZero();
-    assertThat(gate.turn()).hasValue(0);
+    assertThat(limiter.health(false).callsToday()).isZero();
+    assertThat(limiter.turn()).hasValue(0);
   }
 
   @Test

@@ -21,6 +21,7 @@ import mockwebserver3.MockWebServer;
 final class TestProviders implements AutoCloseable {
   static final Postcode DURHAM = Postcode.parse("DH1 3LE").orElseThrow();
   static final Tile TILE = Tile.at(54.767, -1.573);
+  static final Duration PATIENCE = Duration.ofMinutes(1);
   static final String CONTACT = "ops@example.org";
 
   /** An hour after the examples' map. */
@@ -58,8 +59,8 @@ final class TestProviders implements AutoCloseable {
   /** Time limits that a busy machine does not reach; the rest as in production. */
   static Limits patient(Limits limits) {
     return new Limits(
-        Duration.ofMinutes(1),
-        Duration.ofMinutes(1),
+        PATIENCE,
+        PATIENCE,
         limits.bodyBytes(),
         limits.retry(),
         limits.pace(),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class WeighedTest {
+class LastUsedTest {
   private final LastUsed.Weighed<String, String> kept = new LastUsed.Weighed<>(10, String::length);
 
   @Test

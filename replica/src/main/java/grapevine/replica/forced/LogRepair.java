@@ -30,17 +30,17 @@ import org.slf4j.LoggerFactory;
  *
  * Any other damage causes a {@link DamagedLogException}.
  */
-final class LogMending {
+final class LogRepair {
   private static final String UNFINISHED = "mended";
   private static final int MENDINGS_MAX = 8;
-  private static final Logger LOG = LoggerFactory.getLogger(LogMending.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LogRepair.class);
 
   private final Path log;
-  private final Marker marker;
+  private final SnapshotMarker marker;
   private final Ballot ballot;
   private final long applied;
 
-  private LogMending(Path log, Marker marker, long applied) throws IOException {
+  private LogRepair(Path log, SnapshotMarker marker, long applied) throws IOException {
     this.log = log;
     this.marker = marker;
     this.ballot = Ballot.read(log);
@@ -55,11 +55,11 @@ final class LogMending {
    * @throws DamagedLogException this member cannot repair the log alone
    */
   static void mend(Path directory, Path log, long applied, boolean isNeeded) throws IOException {
-    Marker marker = new Marker(directory, log);
+    SnapshotMarker marker = new SnapshotMarker(directory, log);
     if (!isNeeded && marker.held() == null && paths(log).isEmpty()) {
       return;
     }
-    LogMending mending = new LogMending(log, marker, applied);
+    LogRepair mending = new LogRepair(log, marker, applied);
     syncWhatIsThere(log);
     for (int mended = 0; mending.mendOne(); mended++) {
       if (mended == MENDINGS_MAX) {
@@ -175,7 +175,7 @@ final class LogMending {
       }
     }
     long index = before == null ? damaged.firstIndex() : before.getIndex() + 1;
-    TornEnd end = new TornEnd(damaged);
+    TornWrite end = new TornWrite(damaged);
     if (ballot.isCommitted(index) && end.isOne()) {
       write(damaged.path(), SegmentFile.entry(ballot.voters()), damaged.damage());
       LOG.warn("{} was damaged at its end, and is mended. Check the disk", damaged.path());
@@ -194,7 +194,7 @@ final class LogMending {
     }
   }
 
-  private boolean isNeverAcknowledged(long index, SegmentFile damaged, TornEnd end) {
+  private boolean isNeverAcknowledged(long index, SegmentFile damaged, TornWrite end) {
     SegmentFile.Claim claim = damaged.claimAt(damaged.damage());
     // If this member has moved on to a newer term since, it had time to sync this entry.
     boolean isOld = claim != null && claim.index() == index && claim.term() < ballot.term();

@@ -12,7 +12,7 @@ import org.apache.ratis.server.protocol.TermIndex;
  * The last entry of the Raft log whose result the database holds. Raft uses it as its snapshot
  * (R25). It is stored in a small file, which is always replaced as a whole. Thread-safe.
  */
-final class Marker {
+final class SnapshotMarker {
   private static final String NAME = "marker";
 
   private final Path directory;
@@ -22,7 +22,7 @@ final class Marker {
   /**
    * @param log the directory of the log's segments
    */
-  Marker(Path directory, Path log) throws IOException {
+  SnapshotMarker(Path directory, Path log) throws IOException {
     this.directory = directory;
     this.log = log;
     Path file = directory.resolve(NAME);

@@ -14,7 +14,7 @@ import grapevine.replica.forced.ForcedHost;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.PeerLinks;
-import grapevine.replica.status.StatusBoard;
+import grapevine.replica.status.ReportedStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * Adds and retires members on request. A proposal may be lost, so it is repeated until the member
  * list shows the change or the time is up. One thread checks all waiting requests. Thread-safe.
  */
-public final class MemberDesk {
+public final class MemberAdmin {
   /** Receives the answer to a request. Exactly one of the methods is called, once. */
   public interface Answer {
     void give(Object page);
@@ -50,7 +50,7 @@ public final class MemberDesk {
   private final InputQueue queue;
   private final ForcedHost forced;
   private final PeerLinks peers;
-  private final StatusBoard board;
+  private final ReportedStatus reported;
   private final Retirement retirement;
   private final MemberRefusals refusals;
   private final AtomicInteger waiting = new AtomicInteger();
@@ -58,19 +58,19 @@ public final class MemberDesk {
   private final HostClock clock;
   private volatile boolean isLeaving;
 
-  public MemberDesk(
+  public MemberAdmin(
       Scheduler scheduler,
       CoreView view,
       InputQueue queue,
       ForcedHost forced,
       PeerLinks peers,
-      StatusBoard board,
+      ReportedStatus reported,
       Retirement retirement) {
     this.view = view;
     this.queue = queue;
     this.forced = forced;
     this.peers = peers;
-    this.board = board;
+    this.reported = reported;
     this.retirement = retirement;
     this.refusals = new MemberRefusals(peers);
     this.executor = scheduler.executor("members");
@@ -195,12 +195,12 @@ public final class MemberDesk {
     if (mine.isEmpty() || isLastActive(report, mine.get())) {
       refusals.lastActive(report.member().name(), answer);
     } else if (isAllowed(report, answer)) {
-      board.order(Optional.of(ReplicaStatus.OFFLINE));
+      reported.order(Optional.of(ReplicaStatus.OFFLINE));
       Supplier<Optional<Object>> hasHandedOver =
           () -> laggards().isEmpty() ? Optional.of(page()) : Optional.empty();
       Supplier<Refusal> late =
           () -> {
-            board.order(Optional.empty());
+            reported.order(Optional.empty());
             return new Refusal(
                 504,
                 "NOT_DRAINED",

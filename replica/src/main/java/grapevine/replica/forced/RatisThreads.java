@@ -10,10 +10,10 @@ import java.util.concurrent.FutureTask;
  * cannot start, it forgets some of its threads. A thread belongs to the group of the thread that
  * starts it, so the first call to the library comes from a thread in this group.
  */
-final class OwnThreads {
+final class RatisThreads {
   private final ThreadGroup group;
 
-  OwnThreads(String name) {
+  RatisThreads(String name) {
     group = new ThreadGroup(name);
   }
 

@@ -33,30 +33,30 @@ import org.slf4j.LoggerFactory;
  * Receives messages from peers. The library trusts the sender that a request names, so this class
  * first compares it with the sender that the link reports.
  */
-final class Doorway {
-  private static final Logger LOG = LoggerFactory.getLogger(Doorway.class);
+final class RpcDispatcher {
+  private static final Logger LOG = LoggerFactory.getLogger(RpcDispatcher.class);
   private static final int THREADS = 4;
   private static final int WAITING_MAX = 256;
   private static final int CLIENT_ID_BYTES = 16;
 
   private final RaftServer server;
-  private final Exchange exchange;
+  private final RpcClient rpcClient;
   private final ForcedTransport transport;
   private final Proposals proposals;
   private final MajorityWatch watch;
   private final Runnable onProposal;
   private final ThreadPoolExecutor threads;
 
-  Doorway(
+  RpcDispatcher(
       MemberId me,
       RaftServer server,
-      Exchange exchange,
+      RpcClient rpcClient,
       ForcedTransport transport,
       Proposals proposals,
       MajorityWatch watch,
       Runnable onProposal) {
     this.server = server;
-    this.exchange = exchange;
+    this.rpcClient = rpcClient;
     this.transport = transport;
     this.proposals = proposals;
     this.watch = watch;
@@ -70,8 +70,7 @@ final class Doorway {
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(WAITING_MAX),
             work -> {
-              Thread thread =
-                  new Thread(work, me.name() + "-forced-door" + count.incrementAndGet());
+              Thread thread = new Thread(work, me.name() + "-forced-rpc" + count.incrementAndGet());
               thread.setDaemon(true);
               return thread;
             });
@@ -82,7 +81,7 @@ final class Doorway {
     try {
       ForcedMessage message = ForcedMessage.decode(bytes);
       switch (message.kind()) {
-        case ANSWER, FAILURE -> exchange.answered(from, message);
+        case ANSWER, FAILURE -> rpcClient.answered(from, message);
         case PROPOSAL -> adopt(message);
         default -> threads.execute(() -> serve(from, message));
       }
@@ -113,7 +112,7 @@ final class Doorway {
           RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(message.body());
           check(from, request.getServerRequest());
           RequestVoteReplyProto reply = protocol().requestVote(request);
-          exchange.keepVote();
+          rpcClient.keepVote();
           answer(from, message, reply);
         }
         case APPEND -> append(from, message);

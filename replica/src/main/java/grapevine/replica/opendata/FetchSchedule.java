@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * hashing ranks the members that are there. The first asks at once, and each further one a while
  * after the one before, if nothing has come by then. The caller gives the time.
  */
-final class WantBook {
+final class FetchSchedule {
   /**
    * As long as the slowest call that still succeeds: 30 s for the map, and 10 s for each of six
    * pages of hygiene ratings. Another member that asked sooner would repeat the same requests.

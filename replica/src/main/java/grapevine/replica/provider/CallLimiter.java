@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Decides whether a call to one provider may be made, and remembers how calls went. Thread-safe. It
  * takes the time from the given clock and never waits itself.
  */
-final class Gate {
-  private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
+final class CallLimiter {
+  private static final Logger LOG = LoggerFactory.getLogger(CallLimiter.class);
 
   /** The longest that a Retry-After can silence us. */
   static final long WAIT_MAX_MILLIS = 15 * 60_000;
@@ -29,7 +29,7 @@ final class Gate {
   private final Limits limits;
   private final Clock clock;
   private final CircuitBreaker breaker;
-  private final Turns turns;
+  private final RateLimiter rate;
   private int callsNow;
   private boolean isStopped;
   private long silentUntilMillis;
@@ -37,12 +37,12 @@ final class Gate {
   private FailureReason lastError;
   private long lastErrorAtMillis;
 
-  Gate(ProviderId provider, Limits limits, Clock clock) {
+  CallLimiter(ProviderId provider, Limits limits, Clock clock) {
     this.provider = provider;
     this.limits = limits;
     this.clock = clock;
     this.breaker = CircuitBreaker.of(provider.name(), configuration(limits.breaking(), clock));
-    this.turns = new Turns(limits.pace());
+    this.rate = new RateLimiter(limits.pace());
   }
 
   /** The permission for one call. The caller must report the call's result to it. */
@@ -80,7 +80,7 @@ final class Gate {
     if (callsNow >= limits.pace().atOnce()) {
       return refuse(FailureReason.QUOTA, 0);
     }
-    long wait = turns.waitMillis(now);
+    long wait = rate.waitMillis(now);
     if (wait > limits.pace().waitMaxMillis()) {
       return refuse(FailureReason.QUOTA, wait);
     }
@@ -96,11 +96,11 @@ final class Gate {
   /** Takes the next turn and returns how long to wait for it. Empty if that is too long. */
   synchronized OptionalLong turn() {
     long now = clock.millis();
-    long wait = turns.waitMillis(now);
+    long wait = rate.waitMillis(now);
     if (wait > limits.pace().waitMaxMillis()) {
       return OptionalLong.empty();
     }
-    turns.take(now);
+    rate.take(now);
     return OptionalLong.of(wait);
   }
 
@@ -121,7 +121,7 @@ final class Gate {
             ? OptionalLong.empty()
             : OptionalLong.of(Math.max(0, now - lastSuccessAtMillis));
     return new ProviderHealth(
-        provider, state, sinceSuccess, lastError, lastErrorAtMillis, turns.callsToday(now));
+        provider, state, sinceSuccess, lastError, lastErrorAtMillis, rate.callsToday(now));
   }
 
   private synchronized void leave(boolean isTrial, FailureReason failure, long retryAfterMillis) {

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * Messages without records are left out. The event loop writes it, and only while somebody looks;
  * {@link #page} can be called on any thread.
  */
-public final class StepTrail {
+public final class StepTracer {
   static final int STEPS_MAX = 128;
 
   /** The records that are shown of a message; under load there can be a hundred. */
@@ -31,7 +31,7 @@ public final class StepTrail {
   /**
    * @param nowMicros microseconds since 1970
    */
-  StepTrail(LongSupplier nowMicros) {
+  StepTracer(LongSupplier nowMicros) {
     this.nowMicros = nowMicros;
   }
 
@@ -111,7 +111,7 @@ public final class StepTrail {
     if (!gossip.records().isEmpty()) {
       String message = gossip.kind() + " " + gossip.sequence();
       List<Entry> records =
-          gossip.records().stream().limit(RECORDS_MAX).map(StepTrail::entry).toList();
+          gossip.records().stream().limit(RECORDS_MAX).map(StepTracer::entry).toList();
       add(kind, peer, message, null, records);
     }
   }

@@ -10,8 +10,8 @@ import grapevine.protocol.Journal;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.ReplicaManager;
 import grapevine.protocol.Value;
-import grapevine.replica.input.Arrival;
 import grapevine.replica.input.CallTable;
+import grapevine.replica.input.QueuedInput;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
  * while somebody looks at the live view. Used by the event loop, except {@link #find}, {@link
  * #watch()} and {@link #steps}.
  */
-public final class CallTrail {
+public final class CallTracer {
   static final int CALLS_MAX = 4_096;
   static final int QUESTIONS_MAX = 64;
 
@@ -49,7 +49,7 @@ public final class CallTrail {
       };
   private final List<LogRecord> logged = new ArrayList<>();
   private final List<LogRecord> applied = new ArrayList<>();
-  private final StepTrail steps;
+  private final StepTracer steps;
   private final ArrayBlockingQueue<Question> questions = new ArrayBlockingQueue<>(QUESTIONS_MAX);
 
   private volatile long watchedUntilMillis;
@@ -64,10 +64,10 @@ public final class CallTrail {
    * @param nowMicros microseconds since 1970
    * @param wake wakes the event loop, which then calls {@link #answer}
    */
-  public CallTrail(LongSupplier nowMicros, Runnable wake) {
+  public CallTracer(LongSupplier nowMicros, Runnable wake) {
     this.nowMicros = nowMicros;
     this.wake = wake;
-    this.steps = new StepTrail(nowMicros);
+    this.steps = new StepTracer(nowMicros);
   }
 
   private long nowMillis() {
@@ -75,7 +75,7 @@ public final class CallTrail {
   }
 
   /** The newest messages and records; the oldest first. */
-  public StepTrail.Page steps(String name) {
+  public StepTracer.Page steps(String name) {
     watch();
     return steps.page(name);
   }
@@ -85,7 +85,7 @@ public final class CallTrail {
     return isWatched;
   }
 
-  void taken(Arrival arrival) {
+  void taken(QueuedInput arrival) {
     if (isWatched && arrival.isCall()) {
       steps.called(arrival.caller().name(), arrival.call());
     } else if (isWatched && arrival.input() instanceof Input.Received received) {

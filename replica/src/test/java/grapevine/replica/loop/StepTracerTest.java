@@ -11,28 +11,28 @@ import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
-import grapevine.replica.loop.StepTrail.Kind;
-import grapevine.replica.loop.StepTrail.Step;
+import grapevine.replica.loop.StepTracer.Kind;
+import grapevine.replica.loop.StepTracer.Step;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** What the space-time diagram of the live view gets. */
-class StepTrailTest {
+class StepTracerTest {
   private static final MemberId RM1 = new MemberId("rm1", 1);
   private static final MemberId RM2 = new MemberId("rm2", 1);
 
-  private final StepTrail trail = new StepTrail(() -> 9);
+  private final StepTracer tracer = new StepTracer(() -> 9);
 
   private List<Step> steps() {
-    return trail.page("rm1").steps();
+    return tracer.page("rm1").steps();
   }
 
   @Test
   void both_ends_name_a_message_in_the_same_way() {
     Gossip gossip = gossip(List.of(record(5)));
-    trail.sent("rm1", gossip);
-    trail.heard(gossip);
+    tracer.sent("rm1", gossip);
+    tracer.heard(gossip);
     assertThat(steps()).extracting(Step::kind).containsExactly(Kind.SENT, Kind.HEARD);
     assertThat(steps()).extracting(Step::message).containsOnly("PUSH 4");
     assertThat(steps().get(1).with()).isEqualTo("rm2");
@@ -41,17 +41,17 @@ class StepTrailTest {
 
   @Test
   void gossip_without_records_is_left_out() {
-    trail.sent("rm1", gossip(List.of()));
+    tracer.sent("rm1", gossip(List.of()));
     assertThat(steps()).isEmpty();
   }
 
   @Test
   void only_the_newest_steps_are_kept_and_the_first_records_of_a_message() {
-    LongStream.rangeClosed(1, StepTrail.STEPS_MAX + 10).forEach(n -> trail.logged(record(n)));
-    assertThat(steps()).hasSize(StepTrail.STEPS_MAX);
+    LongStream.rangeClosed(1, StepTracer.STEPS_MAX + 10).forEach(n -> tracer.logged(record(n)));
+    assertThat(steps()).hasSize(StepTracer.STEPS_MAX);
     assertThat(steps().get(0).number()).isEqualTo(11);
-    trail.heard(gossip(LongStream.rangeClosed(1, 100).mapToObj(n -> record(n)).toList()));
-    assertThat(steps().get(StepTrail.STEPS_MAX - 1).records()).hasSize(StepTrail.RECORDS_MAX);
+    tracer.heard(gossip(LongStream.rangeClosed(1, 100).mapToObj(n -> record(n)).toList()));
+    assertThat(steps().get(StepTracer.STEPS_MAX - 1).records()).hasSize(StepTracer.RECORDS_MAX);
   }
 
   private static Gossip gossip(List<LogRecord> records) {

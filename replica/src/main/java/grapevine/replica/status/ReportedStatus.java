@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
  * otherwise the measured one. Calls its listener after each change, on the thread that made it.
  * Thread-safe.
  */
-public final class StatusBoard {
-  private static final Logger LOG = LoggerFactory.getLogger(StatusBoard.class);
+public final class ReportedStatus {
+  private static final Logger LOG = LoggerFactory.getLogger(ReportedStatus.class);
 
   private final double simulatedProbability;
   private final Random random;
@@ -23,7 +23,8 @@ public final class StatusBoard {
   private ReplicaStatus measured = ReplicaStatus.ACTIVE;
   private volatile ReplicaStatus current = ReplicaStatus.ACTIVE;
 
-  public StatusBoard(double simulatedProbability, Random random, Consumer<ReplicaStatus> listener) {
+  public ReportedStatus(
+      double simulatedProbability, Random random, Consumer<ReplicaStatus> listener) {
     this.simulatedProbability = simulatedProbability;
     this.random = random;
     this.listener = listener;

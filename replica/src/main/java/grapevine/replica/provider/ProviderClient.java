@@ -11,20 +11,21 @@ import java.util.function.Function;
 import okhttp3.Request;
 
 /** Asks one provider within its limits: once, or twice if the first failure may be temporary. */
-final class ProviderLine {
+final class ProviderClient {
   /** A second attempt is made only if at least this much time is left. */
   private static final long ATTEMPT_MIN_MILLIS = 100;
 
   private final boolean isOffline;
   private final Limits limits;
-  private final Gate gate;
+  private final CallLimiter limiter;
   private final Transport transport;
   private final Pause pause;
 
-  ProviderLine(boolean isOffline, Limits limits, Gate gate, Transport transport, Pause pause) {
+  ProviderClient(
+      boolean isOffline, Limits limits, CallLimiter limiter, Transport transport, Pause pause) {
     this.isOffline = isOffline;
     this.limits = limits;
-    this.gate = gate;
+    this.limiter = limiter;
     this.transport = transport;
     this.pause = pause;
   }
@@ -34,7 +35,7 @@ final class ProviderLine {
     if (isOffline) {
       return ProviderResult.failed(FailureReason.OFFLINE);
     }
-    Gate.Entry entry = gate.enter();
+    CallLimiter.Entry entry = limiter.enter();
     if (entry.pass().isEmpty()) {
       return entry.refused();
     }
@@ -54,10 +55,10 @@ final class ProviderLine {
   }
 
   ProviderHealth health() {
-    return gate.health(isOffline);
+    return limiter.health(isOffline);
   }
 
-  private static <T> void tell(Gate.Pass pass, ProviderResult<T> result) {
+  private static <T> void tell(CallLimiter.Pass pass, ProviderResult<T> result) {
     if (result instanceof Failed<T> failed) {
       pass.failed(failed.reason(), failed.retryAfterMillis());
     } else {
@@ -91,7 +92,7 @@ final class ProviderLine {
   }
 
   private boolean awaitTurn() {
-    OptionalLong wait = gate.turn();
+    OptionalLong wait = limiter.turn();
     return wait.isPresent() && await(wait.getAsLong());
   }
 

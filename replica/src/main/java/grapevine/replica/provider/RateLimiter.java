@@ -6,7 +6,7 @@ import grapevine.replica.provider.Limits.Pace;
  * Decides when the next request may be sent, and counts those sent today (UTC). Guarded by its
  * owner's lock.
  */
-final class Turns {
+final class RateLimiter {
   private static final long DAY_MILLIS = 24 * 60 * 60 * 1_000;
 
   private final Pace pace;
@@ -17,7 +17,7 @@ final class Turns {
   private long day;
   private int callsToday;
 
-  Turns(Pace pace) {
+  RateLimiter(Pace pace) {
     this.pace = pace;
   }
 

@@ -11,10 +11,10 @@ import java.nio.file.Path;
  * Records which member a directory belongs to. A member must never forget its votes, and no other
  * member may use them as its own (R16).
  */
-final class Owner {
+final class LogOwner {
   private static final String NAME = "member";
 
-  private Owner() {}
+  private LogOwner() {}
 
   /**
    * @param isLogNeeded whether the member had a log before

@@ -20,7 +20,7 @@ import okhttp3.tls.Certificates;
  * Signs certificates for invited processes, in a replica manager that has the cluster key. The
  * first one needs an invitation, the next ones the certificate before.
  */
-public final class CertificateDesk {
+public final class CertificateIssuer {
   /** Where replica managers are asked. */
   public static final String PATH = "/admin/certificate";
 
@@ -37,7 +37,7 @@ public final class CertificateDesk {
    */
   public record Request(String code, String publicKey) {}
 
-  public CertificateDesk(ClusterKey key, ClusterTls tls, LongSupplier nowMillis) {
+  public CertificateIssuer(ClusterKey key, ClusterTls tls, LongSupplier nowMillis) {
     this.key = key;
     this.authority = Authority.of(key);
     this.check = new PeerCheck(authority, nowMillis, address -> null, tls::retiredAtMillis);

@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
  * interrupted entry still contains some of the old zeros: everything after some byte, or whole
  * sectors.
  */
-final class TornEnd {
+final class TornWrite {
   private static final int SECTOR_BYTES = 512;
 
   /** This many zeros at the beginning of a sector are no coincidence. */
@@ -28,7 +28,7 @@ final class TornEnd {
   /**
    * @param segment a damaged file without an intact entry after the damage
    */
-  TornEnd(SegmentFile segment) {
+  TornWrite(SegmentFile segment) {
     this.segment = segment;
     this.bytes = segment.bytes();
     this.begin = segment.damage();

@@ -14,14 +14,14 @@ import grapevine.protocol.ReplicaCall;
  * @param bytes approximate size, for the limit of the queue
  * @param sinceNanos when it arrived
  */
-public record Arrival(Input input, Caller caller, int bytes, long sinceNanos) {
+public record QueuedInput(Input input, Caller caller, int bytes, long sinceNanos) {
   /** How often the core gets a tick. */
   public static final long TICK_NANOS = 10_000_000;
 
   private static final int FIXED_BYTES = 256;
 
-  public static Arrival call(ReplicaCall call, Caller caller, long nowNanos) {
-    return new Arrival(
+  public static QueuedInput call(ReplicaCall call, Caller caller, long nowNanos) {
+    return new QueuedInput(
         new Input.Call(call), caller, FIXED_BYTES + payload(call).length(), nowNanos);
   }
 
@@ -34,14 +34,14 @@ public record Arrival(Input input, Caller caller, int bytes, long sinceNanos) {
         : ((ReplicaCall.ForcedCall) call).update().operation();
   }
 
-  public static Arrival gossip(Gossip gossip, long nowNanos) {
+  public static QueuedInput gossip(Gossip gossip, long nowNanos) {
     int bytes = FIXED_BYTES;
     for (GossipRecord record : gossip.records()) {
       bytes +=
           FIXED_BYTES
               + (record instanceof LogRecord whole ? whole.update().operation().length() : 0);
     }
-    return new Arrival(new Input.Received(gossip), null, bytes, nowNanos);
+    return new QueuedInput(new Input.Received(gossip), null, bytes, nowNanos);
   }
 
   /** Whether a client waits for the answer. Gossip goes first, because held calls wait for it. */
@@ -58,8 +58,8 @@ public record Arrival(Input input, Caller caller, int bytes, long sinceNanos) {
     return sinceNanos + call().deadlineTicks() * TICK_NANOS;
   }
 
-  static Arrival of(Input input, int bytes, long nowNanos) {
-    return new Arrival(input, null, FIXED_BYTES + bytes, nowNanos);
+  static QueuedInput of(Input input, int bytes, long nowNanos) {
+    return new QueuedInput(input, null, FIXED_BYTES + bytes, nowNanos);
   }
 
   /**

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * thread waits for the answer. So there are only as many open requests as the library has calling
  * threads: one for each peer, and those for votes.
  */
-final class Exchange {
+final class RpcClient {
   private record Waiting(MemberId peer, CompletableFuture<ByteBuffer> answer) {}
 
   private final ForcedTransport transport;
@@ -33,7 +33,7 @@ final class Exchange {
   /**
    * @param votes the directory where the library keeps what this member has voted
    */
-  Exchange(ForcedTransport transport, Duration patience, Path votes) {
+  RpcClient(ForcedTransport transport, Duration patience, Path votes) {
     this.votes = votes;
     this.transport = transport;
     this.patience = patience;

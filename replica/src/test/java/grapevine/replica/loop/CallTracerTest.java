@@ -24,13 +24,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** When an update was received and applied: what is committed, not what is tried. */
-class CallTrailTest {
+class CallTracerTest {
   private static final CallId CALL = new CallId(1, 1);
 
   private final AtomicLong now = new AtomicLong(100);
-  private final CallTrail trail = new CallTrail(() -> now.get() * 1_000, () -> {});
-  private final Journal journal = trail.watch(mock(Journal.class));
-  private final Value value = trail.watch(mock(Value.class));
+  private final CallTracer tracer = new CallTracer(() -> now.get() * 1_000, () -> {});
+  private final Journal journal = tracer.watch(mock(Journal.class));
+  private final Value value = tracer.watch(mock(Value.class));
   private final ReplicaManager core =
       new ReplicaManager(
           ReplicaSettings.standard(List.of()),
@@ -40,14 +40,14 @@ class CallTrailTest {
 
   @BeforeEach
   void watch() {
-    trail.watch();
-    trail.answer(core);
+    tracer.watch();
+    tracer.answer(core);
   }
 
   @Test
   void nothing_is_noted_while_nobody_looks() {
-    now.addAndGet(CallTrail.WATCHED_MILLIS);
-    trail.answer(core);
+    now.addAndGet(CallTracer.WATCHED_MILLIS);
+    tracer.answer(core);
     journal.append(record(CALL));
     value.apply(record(CALL));
     journal.commit();
@@ -81,7 +81,7 @@ class CallTrailTest {
 
   @Test
   void the_oldest_calls_are_forgotten() {
-    for (int i = 1; i <= CallTrail.CALLS_MAX + 1; i++) {
+    for (int i = 1; i <= CallTracer.CALLS_MAX + 1; i++) {
       journal.append(record(new CallId(2, i)));
     }
     journal.commit();
@@ -91,10 +91,10 @@ class CallTrailTest {
 
   @Test
   void no_more_is_asked_at_once_than_may_be() {
-    for (int i = 0; i < CallTrail.QUESTIONS_MAX; i++) {
-      assertThat(trail.find(CALL)).isPresent();
+    for (int i = 0; i < CallTracer.QUESTIONS_MAX; i++) {
+      assertThat(tracer.find(CALL)).isPresent();
     }
-    assertThat(trail.find(CALL)).isEmpty();
+    assertThat(tracer.find(CALL)).isEmpty();
   }
 
   @Test
@@ -107,15 +107,15 @@ class CallTrailTest {
             callId -> {
               throw new IllegalStateException("damaged data");
             });
-    CompletableFuture<CallPage> answer = trail.find(CALL).orElseThrow();
-    trail.answer(damaged);
+    CompletableFuture<CallPage> answer = tracer.find(CALL).orElseThrow();
+    tracer.answer(damaged);
     assertThat(answer).isCompletedExceptionally();
     assertThat(found(CALL).receivedAtMillis()).isNull();
   }
 
   private CallPage found(CallId callId) {
-    CompletableFuture<CallPage> answer = trail.find(callId).orElseThrow();
-    trail.answer(core);
+    CompletableFuture<CallPage> answer = tracer.find(callId).orElseThrow();
+    tracer.answer(core);
     return answer.join();
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Files that the library has written, damaged everywhere: nothing that was acknowledged is dropped
  * unless the database has what it did (R25).
  */
-class LogMendingTest {
+class LogRepairTest {
   private static final int COMMANDS = 5;
   private static final int NOTHING_APPLIED = -1;
 
@@ -64,7 +64,7 @@ class LogMendingTest {
     }
     Files.deleteIfExists(directory.resolve("marker"));
     Files.write(segment, damaged);
-    LogMending.mend(directory, segment.getParent(), applied, true);
+    LogRepair.mend(directory, segment.getParent(), applied, true);
   }
 
   private static byte[] flipped(byte[] bytes, int at, int bit) {
@@ -155,7 +155,7 @@ class LogMendingTest {
         assertKeptBehind(damaged, applied);
         // Interrupted before the old file went, it is done again.
         Files.write(segment, bytes);
-        LogMending.mend(directory, segment.getParent(), applied, true);
+        LogRepair.mend(directory, segment.getParent(), applied, true);
         assertKeptBehind(damaged, applied);
       }
     }

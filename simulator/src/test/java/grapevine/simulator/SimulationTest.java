@@ -21,14 +21,15 @@ class SimulationTest {
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();
-    if (Sample.SHARE == 1) { // These seeds reach even the marks whose floors need a longer range.
+    if (Sample.SHARE == 1) { // A few seeds say little about how often something occurs.
+      assertThat(result.writes()).isGreaterThan(seeds * 20);
+      assertThat(result.reads()).isGreaterThan(seeds * 20);
+      assertThat(result.readsOfOthers()).isGreaterThan(seeds);
+      // These seeds reach even the marks whose floors need a longer range.
       assertThat(result.marks()).containsOnlyKeys(Mark.values()).doesNotContainValue(0L);
     }
     assertThat(result.seeds()).isEqualTo(seeds);
     assertThat(result.sqliteSeeds()).isEqualTo(seeds / 20);
-    assertThat(result.writes()).isGreaterThan(seeds * 20);
-    assertThat(result.reads()).isGreaterThan(seeds * 20);
-    assertThat(result.readsOfOthers()).isGreaterThan(seeds);
   }
 
   @ParameterizedTest

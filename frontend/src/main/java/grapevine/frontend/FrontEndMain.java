@@ -3,6 +3,7 @@ package grapevine.frontend;
 import grapevine.common.HostPort;
 import grapevine.common.release.VersionText;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.frontend.cluster.LinkedReplicas;
 import grapevine.frontend.http.Access;
@@ -113,7 +114,7 @@ public final class FrontEndMain implements Callable<Integer> {
               settings,
               new LinkedReplicas(identity.name(), addresses, key),
               key,
-              System::currentTimeMillis);
+              new ThreadScheduler(name));
     } catch (Exception e) {
       spec.commandLine()
           .getErr()

@@ -3,6 +3,7 @@ package grapevine.frontend;
 import grapevine.common.HostPort;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.time.Scheduler;
 import grapevine.frontend.api.cluster.ClusterFeed;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.ReplicaCluster;
@@ -16,7 +17,8 @@ import grapevine.protocol.FrontEndSettings;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /** One front end with all its parts. It takes the port first and stops the loop last. */
 public final class FrontEndProcess {
@@ -28,7 +30,7 @@ public final class FrontEndProcess {
   private final LiveStreams streams;
   private final ClusterFeed feed;
   private final ClusterKey key;
-  private final LongSupplier nowMillis;
+  private final Scheduler scheduler;
   private final String url;
 
   private FrontEndProcess(
@@ -37,10 +39,11 @@ public final class FrontEndProcess {
       FrontEndSettings settings,
       ReplicaCluster cluster,
       ClusterKey key,
-      LongSupplier nowMillis)
+      Scheduler scheduler,
+      Function<ApiServer, Executor> replies)
       throws IOException {
     this.key = key;
-    this.nowMillis = nowMillis;
+    this.scheduler = scheduler;
     process.links(cluster.counters());
     metrics = new FrontEndMetrics(process, settings);
     requests = new RequestMetrics(process);
@@ -48,11 +51,13 @@ public final class FrontEndProcess {
     server.bind();
     HostPort bound = new HostPort(identity.listen.host(), server.port());
     url = identity.publicUrl.orElseGet(() -> bound.uri(access.scheme(), "").toString());
-    loop = new FrontEndLoop(identity.name, url, settings, cluster, server.executor(), metrics);
-    streams = PublicApi.streams(loop, key, nowMillis);
+    loop =
+        new FrontEndLoop(
+            identity.name, url, settings, cluster, replies.apply(server), metrics, scheduler);
+    streams = PublicApi.streams(loop, key, scheduler);
     feed =
         new ClusterFeed(
-            loop, identity.name, cluster::url, cluster.tls(), access.isPlayground(), nowMillis);
+            loop, identity.name, cluster::url, cluster.tls(), access.isPlayground(), scheduler);
   }
 
   /**
@@ -62,28 +67,37 @@ public final class FrontEndProcess {
    */
   public record Identity(String name, HostPort listen, Optional<String> publicUrl) {}
 
-  /** Starts a front end that speaks plain HTTP. Throws an exception if it cannot listen. */
-  public static FrontEndProcess start(
-      Identity identity,
-      FrontEndSettings settings,
-      ReplicaCluster cluster,
-      ClusterKey key,
-      LongSupplier nowMillis)
-      throws Exception {
-    return start(identity, Access.PLAIN, settings, cluster, key, nowMillis);
-  }
-
-  /** Starts a front end. Throws an exception if it cannot listen. */
+  /**
+   * Starts a front end. Throws an exception if it cannot listen.
+   *
+   * @param scheduler has the clock and runs all timed work; the front end closes it when it stops
+   */
   public static FrontEndProcess start(
       Identity identity,
       Access access,
       FrontEndSettings settings,
       ReplicaCluster cluster,
       ClusterKey key,
-      LongSupplier nowMillis)
+      Scheduler scheduler)
+      throws Exception {
+    return start(identity, access, settings, cluster, key, scheduler, ApiServer::executor);
+  }
+
+  /**
+   * @param replies says where a request goes on when the cluster has replied. The server's threads
+   *     are fastest, but a test cannot step them
+   */
+  public static FrontEndProcess start(
+      Identity identity,
+      Access access,
+      FrontEndSettings settings,
+      ReplicaCluster cluster,
+      ClusterKey key,
+      Scheduler scheduler,
+      Function<ApiServer, Executor> replies)
       throws Exception {
     FrontEndProcess process =
-        new FrontEndProcess(identity, access, settings, cluster, key, nowMillis);
+        new FrontEndProcess(identity, access, settings, cluster, key, scheduler, replies);
     process.run();
     return process;
   }
@@ -91,13 +105,14 @@ public final class FrontEndProcess {
   private void run() throws Exception {
     loop.observe(streams);
     loop.start();
-    Admission admission = new Admission();
+    Admission admission = new Admission(scheduler.clock());
     metrics.admission(admission::limit, admission::underWay);
     metrics.streams(streams::count);
     server.start(
-        PublicApi.router(loop, metrics, requests, admission, streams, feed, key, nowMillis),
+        PublicApi.router(loop, metrics, requests, admission, streams, feed, key),
         admission,
-        loop::isFrontEnd);
+        loop::isFrontEnd,
+        scheduler.clock());
   }
 
   public String url() {
@@ -115,6 +130,7 @@ public final class FrontEndProcess {
     feed.close();
     server.stop();
     loop.close();
+    scheduler.close();
     process.close();
   }
 }

@@ -4,6 +4,7 @@ import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.GuestSigner;
 import grapevine.common.security.TokenSigner;
+import grapevine.common.time.Scheduler;
 import grapevine.frontend.api.Authenticator;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CausalTokens;
@@ -41,17 +42,14 @@ final class PublicApi {
   private PublicApi() {}
 
   /** The event streams, which show orders and tokens as the rest of the API does. */
-  static LiveStreams streams(FrontEndLoop loop, ClusterKey key, LongSupplier nowMillis) {
+  static LiveStreams streams(FrontEndLoop loop, ClusterKey key, Scheduler scheduler) {
     return new LiveStreams(
         loop,
         (order, durability) -> Json.bytes(ShownOrder.of(order, durability)),
-        new CausalTokens(new TokenSigner(key), nowMillis)::sign,
-        nowMillis);
+        new CausalTokens(new TokenSigner(key), loop.clock()::millis)::sign,
+        scheduler);
   }
 
-  /**
-   * @param nowMillis the clock for the times in orders
-   */
   static Router router(
       FrontEndLoop loop,
       FrontEndMetrics metrics,
@@ -59,17 +57,16 @@ final class PublicApi {
       Admission admission,
       LiveStreams streams,
       ClusterFeed feed,
-      ClusterKey key,
-      LongSupplier nowMillis) {
+      ClusterKey key) {
+    LongSupplier nowMillis = loop.clock()::millis;
     SessionSigner signer = new SessionSigner(key);
     CausalTokens tokens = new CausalTokens(new TokenSigner(key), nowMillis);
     Authenticator authenticator = new Authenticator(new GuestSigner(key), signer, nowMillis);
     CallHandler calls =
-        new CallHandler(
-            loop, authenticator, new SessionChecks(nowMillis), tokens, admission, nowMillis);
+        new CallHandler(loop, authenticator, new SessionChecks(nowMillis), tokens, admission);
     OperatorRights operators = new OperatorRights(key);
     Router router = new Router(requests);
-    OpenDataQueries openData = new OpenDataQueries(nowMillis);
+    OpenDataQueries openData = new OpenDataQueries(loop.clock());
     new WatchApi(calls, streams, new DeliveryApi(calls, openData)).addTo(router);
     RestaurantRoutes.addTo(router, calls, operators, openData);
     OrderRoutes.addTo(router, calls, operators);

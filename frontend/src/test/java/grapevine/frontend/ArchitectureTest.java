@@ -1,5 +1,6 @@
 package grapevine.frontend;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -11,6 +12,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Which part of the front end may use which. */
@@ -31,6 +33,20 @@ class ArchitectureTest {
           Map.entry("reviews", List.of()),
           Map.entry("takings", List.of("orders")),
           Map.entry("vouchers", List.of()));
+
+  private static final Pattern REAL_TIME =
+      Pattern.compile(
+          String.join(
+              "|",
+              "System.(currentTimeMillis|nanoTime)",
+              "HostClock.SYSTEM",
+              "(Clock|InstantSource).system.*",
+              "(Instant|.*Date|.*Time).now",
+              "(Thread|Timer|ThreadScheduler|.*PoolExecutor).<init>",
+              "Executors.new.*",
+              "(Thread|TimeUnit).sleep",
+              "LockSupport.park.*",
+              "CompletableFuture.(.*Async|.*Timeout|delayedExecutor)"));
 
   private static final JavaClasses FRONT_END =
       new ClassFileImporter()
@@ -68,6 +84,33 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage(API + ".*")
+        .check(FRONT_END);
+  }
+
+  /**
+   * All others get a clock and a scheduler, which tests step. The exceptions deal with the process,
+   * with real sockets and certificates, or with work that keeps a processor busy.
+   */
+  @Test
+  void only_the_edges_read_the_system_clock_or_start_threads() {
+    noClasses()
+        .that()
+        .haveNameNotMatching(
+            named(
+                "FrontEndMain",
+                "WarmUp",
+                "ServedCertificate",
+                "LinkedReplicas",
+                "ReplicaPort",
+                "WorkerPool"))
+        .should()
+        .accessTargetWhere(
+            describe(
+                "reads the system clock, sleeps or starts a thread",
+                access ->
+                    REAL_TIME
+                        .matcher(access.getTargetOwner().getSimpleName() + "." + access.getName())
+                        .matches()))
         .check(FRONT_END);
   }
 

@@ -30,12 +30,12 @@ class CausalTokenTest {
 
   private String signed(MemberId member, long n) {
     VectorTimestamp seen = VectorTimestamp.of(new Dot(member, n));
-    return signer.sign(new Token(seen, List.of(), 1), frontEnd.clock().get());
+    return signer.sign(new Token(seen, List.of(), 1), frontEnd.nowMillis());
   }
 
   private Token tokenOf(HttpAnswer answer) {
     TokenSigner.Verdict verdict =
-        signer.verify(answer.header("Causal-Token"), frontEnd.clock().get());
+        signer.verify(answer.header("Causal-Token"), frontEnd.nowMillis());
     return ((TokenSigner.Verdict.Valid) verdict).token();
   }
 
@@ -135,7 +135,7 @@ class CausalTokenTest {
   @Test
   void an_old_token_has_expired() {
     String old = signed(RM1, 5);
-    frontEnd.clock().addAndGet(TokenSigner.LIFETIME_MILLIS);
+    frontEnd.skipMillis(TokenSigner.LIFETIME_MILLIS);
 
     assertThat(frontEnd.get(RESTAURANTS, "Causal-Token", old).refusal())
         .isEqualTo("400 TOKEN_EXPIRED");

@@ -1,7 +1,6 @@
 package grapevine.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.common.link.LinkMessage;
 import grapevine.frontend.fake.HttpAnswer;
@@ -30,7 +29,7 @@ class CrossOriginTest {
     frontEnd
         .cluster()
         .hearFrontEnd(new LinkMessage.FrontEndReport("fe2", OTHER + "/", VectorTimestamp.ZERO));
-    await().until(() -> OTHER.equals(get(OTHER).header(ALLOWED)));
+    assertThat(get(OTHER).header(ALLOWED)).isEqualTo(OTHER);
   }
 
   private HttpAnswer get(String origin) {
@@ -100,7 +99,7 @@ class CrossOriginTest {
   @Test
   void pages_of_a_front_end_that_has_failed_are_still_allowed() {
     frontEnd.cluster().cutOff();
-    await().until(() -> frontEnd.get("/readyz").status() == 503);
+    assertThat(frontEnd.get("/readyz").status()).isEqualTo(503);
 
     assertThat(get(OTHER).header(ALLOWED)).isEqualTo(OTHER);
   }

@@ -158,7 +158,7 @@ class EveryOperationTest {
 
   private void runIt() {
     String[] owner = {"Authorization", frontEnd.bearer("owner", Role.RESTAURANT)};
-    String soon = Rfc3339.ofMillis(frontEnd.clock().get() + 60_000);
+    String soon = Rfc3339.ofMillis(frontEnd.nowMillis() + 60_000);
     post(
         RESTAURANT + "/menu/items",
         "{\"category\":\"Puddings\",\"name\":\"Halwa\",\"pricePence\":390}",
@@ -219,7 +219,7 @@ class EveryOperationTest {
     frontEnd.cluster().give(FakeCluster.RESTAURANT, "owner");
     String[] courier = {"Authorization", frontEnd.bearer("courier", Role.COURIER)};
     String order = post("/v1/orders", Basket.order()).header("Location");
-    String soon = Rfc3339.ofMillis(frontEnd.clock().get() + 60_000);
+    String soon = Rfc3339.ofMillis(frontEnd.nowMillis() + 60_000);
     done(frontEnd.get(RESTAURANT + "/orders", owner));
     done(frontEnd.get(RESTAURANT + "/orders/search?q=chana", owner));
     download(RESTAURANT + "/orders/export", owner);

@@ -10,8 +10,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.Outcome;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.time.Duration;
 import okhttp3.RequestBody;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,6 +19,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ForcedApiTest {
   private static final String STOCK = "/v1/restaurants/vine/menu/items/chana/stock";
   private static final String NAME = "{\"kind\":\"ACCOUNT\",\"name\":\" Ann  Lee \"}";
+
+  private static final String PER_CUSTOMER =
+      "{\"code\":\"LUCKY-8\",\"discountPence\":3,\"limit\":1,\"limitPerCustomer\":1}";
 
   private static final String[] OPERATOR = {
     "Grapevine-Credential", RunningFrontEnd.KEY.linkCredential()
@@ -197,20 +199,19 @@ class ForcedApiTest {
 
   /** R26 */
   @Test
-  void operations_of_the_new_release_wait_while_a_new_cluster_agrees_on_its_level()
-      throws Exception {
-    CountDownLatch asked = new CountDownLatch(1);
-    frontEnd.cluster().hasJustStarted(asked::countDown);
-    CompletableFuture<HttpAnswer> issued =
-        CompletableFuture.supplyAsync(
-            () ->
-                issue(
-                    "k1",
-                    "{\"code\":\"LUCKY-8\",\"discountPence\":3,\"limit\":1,"
-                        + "\"limitPerCustomer\":1}"));
-    asked.await();
-    frontEnd.cluster().tellRelease("rm1", FeatureLevel.KNOWN);
-    assertThat(issued.join().status()).isEqualTo(201);
+  void operations_of_the_new_release_wait_while_the_cluster_agrees_on_its_level() {
+    frontEnd.cluster().levelIsAboutToRise();
+    frontEnd.after(
+        Duration.ofSeconds(7), () -> frontEnd.cluster().tellRelease("rm1", FeatureLevel.KNOWN));
+    assertThat(issue("k1", PER_CUSTOMER).status()).isEqualTo(201);
+  }
+
+  @Test
+  void they_wait_for_eight_seconds_at_most() {
+    frontEnd.cluster().levelIsAboutToRise();
+    long began = frontEnd.nowMillis();
+    assertThat(issue("k1", PER_CUSTOMER).refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
+    assertThat(frontEnd.nowMillis() - began).isEqualTo(8_001);
   }
 
   @Test

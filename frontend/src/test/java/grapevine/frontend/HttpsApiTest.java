@@ -1,7 +1,6 @@
 package grapevine.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.common.link.LinkMessage;
 import grapevine.frontend.fake.Basket;
@@ -51,12 +50,7 @@ class HttpsApiTest {
     frontEnd
         .cluster()
         .hearFrontEnd(new LinkMessage.FrontEndReport("fe2", other, VectorTimestamp.ZERO));
-    await()
-        .until(
-            () ->
-                other.equals(
-                    frontEnd
-                        .get("/v1/cluster", "Origin", other)
-                        .header("Access-Control-Allow-Origin")));
+    assertThat(frontEnd.get("/v1/cluster", "Origin", other).header("Access-Control-Allow-Origin"))
+        .isEqualTo(other);
   }
 }

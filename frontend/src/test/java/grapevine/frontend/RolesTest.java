@@ -2,7 +2,6 @@ package grapevine.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.frontend.contract.Caller;
 import grapevine.frontend.contract.Contract;
@@ -17,11 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import okhttp3.Call;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
@@ -37,11 +31,6 @@ class RolesTest {
 
   /** What changes a restaurant comes after what needs it as it was. */
   private static final List<String> METHODS = List.of("GET", "POST", "PUT", "DELETE");
-
-  /** A front end never lets fewer requests run at once. Many wait for a second look at an order. */
-  private static final int THREADS = 16;
-
-  private static final int TRIES = 5;
 
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
   private final List<Callers.Entry> callers = Callers.all();
@@ -75,27 +64,13 @@ class RolesTest {
       for (int i = 0; i < headers.size(); i += 2) {
         request.header(headers.get(i), headers.get(i + 1));
       }
-      boolean isFinal = false;
-      for (int tries = 0; tries < TRIES && !isFinal; tries++) {
-        isFinal = isAnswered(http.newCall(request.build()));
-      }
-    }
-
-    /**
-     * Whether the answer is final. On a busy machine it may be that the caller should try again.
-     */
-    private boolean isAnswered(Call call) throws IOException {
-      try (Response response = call.execute()) {
+      try (Response response = http.newCall(request.build()).execute()) {
         answer = Integer.toString(response.code());
-        if (response.isSuccessful()) {
-          return true;
+        if (!response.isSuccessful()) {
+          answer += " " + Json.mapper().readTree(response.body().string()).path("code").asText();
         }
-        JsonNode problem = Json.mapper().readTree(response.body().string());
-        answer += " " + problem.path("code").asText();
-        return !problem.path("retryable").asBoolean();
       } catch (AssertionError undeclared) {
         answer = "??? " + undeclared.getMessage();
-        return true;
       }
     }
 
@@ -113,21 +88,24 @@ class RolesTest {
   @Test
   void everybody_may_call_what_the_contract_says_and_nothing_else() throws Exception {
     List<List<Visit>> rows = new ArrayList<>();
-    ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+
     try (FakeReplicaPort port = new FakeReplicaPort()) {
       furnish(port);
       OkHttpClient http =
-          new OkHttpClient.Builder()
+          frontEnd
+              .uncheckedClient()
+              .newBuilder()
               .addInterceptor(ContractInterceptor.ofAnswers(frontEnd.coverage()))
               .build();
       for (String method : METHODS) {
         List<List<Visit>> next = rows(method, rows.size());
-        all(threads, next, Visit::prepare);
-        all(threads, next, visit -> visit.send(http));
+        List<Visit> visits = next.stream().flatMap(List::stream).toList();
+        visits.forEach(Visit::prepare);
+        for (Visit visit : visits) {
+          visit.send(http);
+        }
         rows.addAll(next);
       }
-    } finally {
-      threads.shutdownNow();
     }
     Files.writeString(TABLE, table(rows));
     assertThat(rows).hasSizeGreaterThanOrEqualTo(Contract.shipped().operations().size());
@@ -137,7 +115,7 @@ class RolesTest {
 
   /** Creates what the contract's examples name. */
   private void furnish(FakeReplicaPort port) {
-    frontEnd.clock().set(Rfc3339.toMillis("2026-11-21T18:00:00Z"));
+    frontEnd.setClock(Rfc3339.toMillis("2026-11-21T18:00:00Z"));
     Scene.signUp(frontEnd);
     String annLee = "{\"name\":\"Ann Lee\",\"password\":\"correct horse\"}";
     assertThat(frontEnd.post("/v1/accounts", annLee, "Idempotency-Key", "ann").status())
@@ -167,28 +145,6 @@ class RolesTest {
       }
     }
     return rows;
-  }
-
-  private interface Step {
-    void take(Visit visit) throws IOException;
-  }
-
-  /** Each thread takes a whole row, so that nobody logs in too often at the same time. */
-  private static void all(ExecutorService threads, List<List<Visit>> rows, Step step)
-      throws Exception {
-    List<Callable<Void>> tasks = new ArrayList<>();
-    for (List<Visit> row : rows) {
-      tasks.add(
-          () -> {
-            for (Visit visit : row) {
-              step.take(visit);
-            }
-            return null;
-          });
-    }
-    for (Future<Void> done : threads.invokeAll(tasks)) {
-      done.get();
-    }
   }
 
   private String table(List<List<Visit>> rows) {

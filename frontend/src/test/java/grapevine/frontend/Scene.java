@@ -146,7 +146,7 @@ final class Scene {
 
   /** A token that says that the client has seen nothing. */
   String causalToken() {
-    return new TokenSigner(RunningFrontEnd.KEY).sign(Token.EMPTY, frontEnd.clock().get());
+    return new TokenSigner(RunningFrontEnd.KEY).sign(Token.EMPTY, frontEnd.nowMillis());
   }
 
   /** A session of the customer's account. */
@@ -195,7 +195,7 @@ final class Scene {
   }
 
   private Session session(String account, Role role, String customerId, long lifeMillis) {
-    long now = frontEnd.clock().get();
+    long now = frontEnd.nowMillis();
     String id = "s-" + UUID.randomUUID();
     return new Session(id, account, account, role, customerId, now, now + lifeMillis);
   }

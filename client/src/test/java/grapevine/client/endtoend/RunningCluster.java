@@ -7,6 +7,7 @@ import grapevine.common.HostPort;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.time.ThreadScheduler;
 import grapevine.frontend.FrontEndProcess;
 import grapevine.frontend.cluster.LinkedReplicas;
 import grapevine.frontend.http.Access;
@@ -228,10 +229,11 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     FrontEndProcess frontEnd =
         FrontEndProcess.start(
             new FrontEndProcess.Identity("fe9", new HostPort("127.0.0.1", 0), Optional.empty()),
+            Access.PLAIN,
             FrontEndSettings.standard(List.of(asName), FAN_OUT),
             new LinkedReplicas("fe9", known, key),
             key,
-            System::currentTimeMillis);
+            new ThreadScheduler("fe9"));
     frontEnds.add(frontEnd);
     return frontEnd.url();
   }
@@ -282,7 +284,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
         FrontEndSettings.standard(names, Math.min(FAN_OUT, names.size())),
         new LinkedReplicas(name, addresses, own),
         own,
-        System::currentTimeMillis);
+        new ThreadScheduler(name));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package grapevine.frontend.api;
 
+import grapevine.common.time.HostClock;
 import grapevine.frontend.api.Authenticator.Customer;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.Admission;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +27,6 @@ public final class CallHandler {
   private final SessionChecks sessions;
   private final CausalTokens tokens;
   private final Admission admission;
-  private final LongSupplier nowMillis;
   private final LongAccumulator forcedSeen = new LongAccumulator(Math::max, 0);
 
   public CallHandler(
@@ -35,9 +34,7 @@ public final class CallHandler {
       Authenticator authenticator,
       SessionChecks sessions,
       CausalTokens tokens,
-      Admission admission,
-      LongSupplier nowMillis) {
-    this.nowMillis = nowMillis;
+      Admission admission) {
     this.loop = loop;
     this.authenticator = authenticator;
     this.sessions = sessions;
@@ -45,9 +42,13 @@ public final class CallHandler {
     this.admission = admission;
   }
 
+  public HostClock clock() {
+    return loop.clock();
+  }
+
   /** This front end's time of day. */
   public long nowMillis() {
-    return nowMillis.getAsLong();
+    return loop.clock().millis();
   }
 
   /** The highest F, the length of the forced sequence, that any client has seen here. */
@@ -86,8 +87,7 @@ public final class CallHandler {
 
   private CompletableFuture<Reply> answer(
       ApiRequest request, Customer customer, Function<ClusterCall, CompletableFuture<Reply>> work) {
-    ClusterCall call =
-        new ClusterCall(request, customer, tokens.of(request), loop, forcedSeen, nowMillis);
+    ClusterCall call = new ClusterCall(request, customer, tokens.of(request), loop, forcedSeen);
     if (!admission.enterCustomer(customer.id())) {
       throw Problem.of(ProblemCode.TOO_MANY_REQUESTS).refused();
     }

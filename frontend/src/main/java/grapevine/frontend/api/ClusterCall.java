@@ -23,13 +23,12 @@ import grapevine.protocol.FrontEndEffect.Refusal;
 import grapevine.protocol.FrontEndEffect.Refused;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /**
  * The queries and updates that the cluster executes for one API request, and who sent it. Each step
@@ -44,7 +43,6 @@ public final class ClusterCall {
   private final Customer customer;
   private final FrontEndLoop loop;
   private final LongAccumulator forcedSeen;
-  private final LongSupplier nowMillis;
   private final CallTraces traces = new CallTraces();
   private Optional<Token> token;
 
@@ -56,9 +54,7 @@ public final class ClusterCall {
       Customer customer,
       Optional<Token> token,
       FrontEndLoop loop,
-      LongAccumulator forcedSeen,
-      LongSupplier nowMillis) {
-    this.nowMillis = nowMillis;
+      LongAccumulator forcedSeen) {
     this.forcedSeen = forcedSeen;
     this.request = request;
     this.customer = customer;
@@ -78,7 +74,7 @@ public final class ClusterCall {
 
   /** A separate call for the same sender. Neither call depends on the other. */
   public ClusterCall aside() {
-    return new ClusterCall(request, customer, Optional.empty(), loop, forcedSeen, nowMillis);
+    return new ClusterCall(request, customer, Optional.empty(), loop, forcedSeen);
   }
 
   public ApiRequest request() {
@@ -87,7 +83,7 @@ public final class ClusterCall {
 
   /** This front end's time of day. */
   public long nowMillis() {
-    return nowMillis.getAsLong();
+    return loop.clock().millis();
   }
 
   public Customer customer() {
@@ -154,9 +150,7 @@ public final class ClusterCall {
 
   /** Like {@link #askOpen}, after a pause. For answers that soon can be others. */
   public CompletableFuture<Seen<Answer>> askLater(Query<?> query, long pauseMillis) {
-    return new CompletableFuture<Void>()
-        .completeOnTimeout(null, pauseMillis, TimeUnit.MILLISECONDS)
-        .thenComposeAsync(paused -> askOpen(query));
+    return loop.after(Duration.ofMillis(pauseMillis)).thenCompose(paused -> askOpen(query));
   }
 
   /** Makes a causal update. */
@@ -241,12 +235,20 @@ public final class ClusterCall {
         .thenCompose(
             view ->
                 view.isOnWayTo(wanted)
-                    ? loop.level().reached(wanted).orTimeout(RISE_SECONDS_MAX, TimeUnit.SECONDS)
+                    ? reachedInTime(wanted)
                     : CompletableFuture.failedFuture(new TimeoutException()))
         .exceptionallyCompose(
             late ->
                 CompletableFuture.failedFuture(
                     Problem.of(ProblemCode.UPGRADE_UNDER_WAY).refused()));
+  }
+
+  private CompletableFuture<Void> reachedInTime(int wanted) {
+    CompletableFuture<Void> reached = loop.level().reached(wanted);
+    var unused =
+        loop.after(Duration.ofSeconds(RISE_SECONDS_MAX))
+            .thenRun(() -> reached.completeExceptionally(new TimeoutException()));
+    return reached;
   }
 
   private Answered learnt(Completion completion) {

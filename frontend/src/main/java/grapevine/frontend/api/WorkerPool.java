@@ -24,10 +24,6 @@ public final class WorkerPool {
   private final ThreadPoolExecutor threads;
   private final LongSupplier nanos;
 
-  public WorkerPool(String name, int count, int waitingMax) {
-    this(name, count, waitingMax, System::nanoTime);
-  }
-
   public WorkerPool(String name, int count, int waitingMax, LongSupplier nanos) {
     this.nanos = nanos;
     threads =

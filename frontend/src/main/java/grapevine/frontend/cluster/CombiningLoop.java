@@ -1,12 +1,17 @@
 package grapevine.frontend.cluster;
 
 import grapevine.common.TurnPace;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -24,7 +29,7 @@ final class CombiningLoop implements AutoCloseable {
   interface Loop {
     /**
      * Handles the inputs and whatever else is due. Returns when the next turn is due without an
-     * input, as a time of {@link System#nanoTime}.
+     * input, as a time of {@link HostClock#nanos}.
      */
     long turn(List<Runnable> inputs);
 
@@ -43,35 +48,36 @@ final class CombiningLoop implements AutoCloseable {
   }
 
   private final Loop loop;
-  private final Thread thread;
+  private final HostClock clock;
+  private final ScheduledExecutorService thread;
   private final ArrayBlockingQueue<Runnable> inputs = new ArrayBlockingQueue<>(INPUTS_MAX);
   private final ReentrantLock right = new ReentrantLock();
+  private final AtomicBoolean isWoken = new AtomicBoolean();
   private volatile boolean isStopping;
   private volatile boolean isBusy;
-  private volatile long dueNanos = System.nanoTime();
-  private volatile long sleepsUntilNanos = dueNanos;
 
   // Below: used only by the thread that has the right to a turn.
   private final TurnPace pace = new TurnPace();
   private final List<Runnable> batch = new ArrayList<>();
-  private Throwable defect;
+  private Future<?> alarm = CompletableFuture.completedFuture(null);
+  private long alarmNanos;
+  private long dueNanos;
+  private boolean hasEnded;
 
-  CombiningLoop(String threadName, Loop loop) {
+  CombiningLoop(Scheduler scheduler, String threadName, Loop loop) {
     this.loop = loop;
-    this.thread = new Thread(this::run, threadName);
+    this.clock = scheduler.clock();
+    this.thread = scheduler.executor(threadName);
+    this.alarmNanos = clock.nanos();
   }
 
   void start() {
-    thread.start();
+    wake();
   }
 
   /** How many inputs wait for a turn. */
   int waiting() {
     return inputs.size();
-  }
-
-  boolean isStopping() {
-    return isStopping;
   }
 
   /** False if the queue is full or the loop has ended. Never blocks. */
@@ -100,11 +106,11 @@ final class CombiningLoop implements AutoCloseable {
   @Override
   public void close() {
     isStopping = true;
-    LockSupport.unpark(thread);
+    right.lock();
     try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      end(Optional.empty());
+    } finally {
+      right.unlock();
     }
   }
 
@@ -118,37 +124,49 @@ final class CombiningLoop implements AutoCloseable {
         && !isStopping
         && !right.isHeldByCurrentThread()
         && right.tryLock()) {
+      boolean isNeeded;
       try {
         take();
+        isNeeded = isBusy || dueNanos - alarmNanos < 0;
       } finally {
         right.unlock();
       }
-      if (isBusy || dueNanos - sleepsUntilNanos < 0) {
-        LockSupport.unpark(thread);
+      if (isNeeded) {
+        wake();
       }
     }
   }
 
-  private void run() {
-    while (!isStopping) {
-      right.lock();
-      try {
-        pace.await();
-        take();
-      } finally {
-        right.unlock();
-      }
-      rest();
+  private void wake() {
+    if (isWoken.compareAndSet(false, true)) {
+      thread.execute(this::run);
     }
+  }
+
+  /** The loop's own thread takes turns while there is work, and then sets the alarm. */
+  private void run() {
+    isWoken.set(false);
     right.lock();
     try {
-      loop.ended(Optional.ofNullable(defect));
+      do {
+        pace.await();
+        take();
+      } while (!isStopping && (isBusy || !inputs.isEmpty()));
+      alarm.cancel(false);
+      if (!isStopping) {
+        alarmNanos = dueNanos;
+        alarm = thread.schedule(this::run, dueNanos - clock.nanos(), TimeUnit.NANOSECONDS);
+      }
     } finally {
       right.unlock();
     }
+    help();
   }
 
   private void take() {
+    if (hasEnded) {
+      return;
+    }
     inputs.drainTo(batch, BATCH_MAX);
     pace.begin(batch.size());
     if (!batch.isEmpty() && loop.isCrowded()) {
@@ -157,23 +175,17 @@ final class CombiningLoop implements AutoCloseable {
     try {
       dueNanos = loop.turn(batch);
     } catch (RuntimeException | Error e) {
-      defect = e;
-      isStopping = true;
-      LockSupport.unpark(thread);
+      end(Optional.of(e));
     }
     batch.clear();
     isBusy = pace.isBusy();
   }
 
-  /**
-   * Sleeps until the next turn is due. Others write first and look at {@code sleepsUntilNanos}
-   * afterwards, and this does the opposite, so one side always notices the other.
-   */
-  private void rest() {
-    long due = dueNanos;
-    sleepsUntilNanos = due;
-    if (!isBusy && !isStopping && inputs.isEmpty() && dueNanos == due) {
-      LockSupport.parkNanos(this, due - System.nanoTime());
+  private void end(Optional<Throwable> defect) {
+    isStopping = true;
+    if (!hasEnded) {
+      hasEnded = true;
+      loop.ended(defect);
     }
   }
 }

@@ -3,6 +3,8 @@ package grapevine.frontend.cluster;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.ProcessRelease;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.frontend.metrics.FrontEndMetrics;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -17,6 +19,7 @@ import grapevine.protocol.PendingWrite;
 import grapevine.protocol.ReplicaView;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
@@ -59,9 +63,11 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   private final String url;
   private final ReplicaCluster cluster;
   private final FrontEndMetrics metrics;
-  private final CombiningLoop turns = new CombiningLoop("front-end-loop", new CoreTurns());
+  private final CombiningLoop turns;
+  private final HostClock clock;
+  private final ScheduledExecutorService pauses;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private final KnownOrigins webOrigins = new KnownOrigins(System::nanoTime);
+  private final KnownOrigins webOrigins;
   private volatile ChangeObserver observer = ChangeObserver.NONE;
 
   // Below: used only during turns.
@@ -92,7 +98,12 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
       FrontEndSettings settings,
       ReplicaCluster cluster,
       Executor executor,
-      FrontEndMetrics metrics) {
+      FrontEndMetrics metrics,
+      Scheduler scheduler) {
+    this.clock = scheduler.clock();
+    this.turns = new CombiningLoop(scheduler, "loop", new CoreTurns());
+    this.pauses = scheduler.executor("pauses");
+    this.webOrigins = new KnownOrigins(clock::nanos);
     this.name = name;
     this.url = url;
     this.members = new FollowedMembers(name, cluster, settings.replicas());
@@ -161,6 +172,18 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
         replicas, sightings.all(report()), level().agreed(), releases.all(release(), heard));
   }
 
+  public HostClock clock() {
+    return clock;
+  }
+
+  /** Completes after the pause, for a request that waits. What follows must not block. */
+  public CompletableFuture<Void> after(Duration pause) {
+    CompletableFuture<Void> passed = new CompletableFuture<>();
+    var unused =
+        pauses.schedule(() -> passed.complete(null), pause.toNanos(), TimeUnit.NANOSECONDS);
+    return passed;
+  }
+
   /** The feature level that the cluster has agreed on. Safe on any thread. */
   public ClusterLevel level() {
     return cluster.level();
@@ -215,7 +238,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   private CompletableFuture<Completion> call(
       FrontEndMetrics.CallMeters kind, LongFunction<FrontEndInput> input) {
     CompletableFuture<Completion> completion = new CompletableFuture<>();
-    OpenCall open = new OpenCall(completion, kind, System.nanoTime());
+    OpenCall open = new OpenCall(completion, kind, clock.nanos());
     Runnable begin =
         () -> {
           calls.put(++lastCall, open);
@@ -241,7 +264,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
 
   /** Lets the ticks pass that have had no effect since the last turn. */
   private long passQuietTicks(long nextTickNanos) {
-    long missed = Math.max(0, (System.nanoTime() - nextTickNanos) / TICK_NANOS);
+    long missed = Math.max(0, (clock.nanos() - nextTickNanos) / TICK_NANOS);
     int quiet = (int) Math.min(missed, quietTicks());
     core.pass(quiet);
     ticks += quiet;
@@ -249,8 +272,8 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   }
 
   private long tickUntilNow(long nextTickNanos) {
-    long due = Math.max(0, (System.nanoTime() - nextTickNanos) / TICK_NANOS + 1);
-    if (System.nanoTime() - nextTickNanos < 0) {
+    long due = Math.max(0, (clock.nanos() - nextTickNanos) / TICK_NANOS + 1);
+    if (clock.nanos() - nextTickNanos < 0) {
       return nextTickNanos;
     }
     for (long i = Math.min(due, TICKS_AT_ONCE_MAX); i > 0; i--) {
@@ -343,7 +366,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
         }
       }
     }
-    metrics.completed(call.kind, completion, System.nanoTime() - call.sinceNanos);
+    metrics.completed(call.kind, completion, clock.nanos() - call.sinceNanos);
     completions.add(call.completion, completion);
   }
 
@@ -361,7 +384,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   }
 
   private final class CoreTurns implements CombiningLoop.Loop {
-    private long nextTickNanos = System.nanoTime() + TICK_NANOS;
+    private long nextTickNanos = clock.nanos() + TICK_NANOS;
 
     @Override
     public long turn(List<Runnable> inputs) {

@@ -1,5 +1,6 @@
 package grapevine.frontend.http;
 
+import grapevine.common.time.HostClock;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -21,11 +22,22 @@ public final class Admission {
   private static final long LOG_NANOS = 10_000_000_000L;
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
 
+  private final HostClock clock;
   private final ConcurrencyLimit limit = new ConcurrencyLimit();
   private final Map<String, Integer> customers = new HashMap<>();
   private int underWay;
   private long refused;
-  private long loggedNanos = System.nanoTime() - LOG_NANOS;
+  private long loggedNanos;
+
+  public Admission(HostClock clock) {
+    this.clock = clock;
+    this.loggedNanos = clock.nanos() - LOG_NANOS;
+  }
+
+  /** The time by which requests are measured. */
+  long nanos() {
+    return clock.nanos();
+  }
 
   /** Returns false when the limit is reached. After true, the caller must call {@link #leave}. */
   synchronized boolean enter() {
@@ -45,7 +57,7 @@ public final class Admission {
     underWay--;
     // Client errors are often answered without the cluster, so their times say nothing about it.
     if (reply != null && (reply.isSuccess() || reply.status() >= 500)) {
-      limit.ended(admittedNanos, System.nanoTime(), reply.isOverloaded(), underWay + 1);
+      limit.ended(admittedNanos, clock.nanos(), reply.isOverloaded(), underWay + 1);
     }
   }
 
@@ -77,7 +89,7 @@ public final class Admission {
   }
 
   private void logRefusals() {
-    long nowNanos = System.nanoTime();
+    long nowNanos = clock.nanos();
     if (nowNanos - loggedNanos >= LOG_NANOS) {
       LOG.warn("{} requests are running, which is the limit; {} were refused", underWay, refused);
       loggedNanos = nowNanos;

@@ -26,7 +26,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
-    long arrivedNanos = System.nanoTime();
+    long arrivedNanos = admission.nanos();
     RequestMetrics.Route meters = router.unmatched();
     CrossOrigin.Asker asker = crossOrigin.asker(request);
     CompletableFuture<Reply> answered;
@@ -48,7 +48,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
             .exceptionally(failure -> Failures.toProblem(failure).toReply(path))
             .thenAccept(
                 reply -> {
-                  matched.answered(reply, System.nanoTime() - arrivedNanos);
+                  matched.answered(reply, admission.nanos() - arrivedNanos);
                   asker.readable(reply).send(response, callback);
                 })
             .exceptionally(

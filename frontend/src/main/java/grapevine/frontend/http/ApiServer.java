@@ -1,5 +1,6 @@
 package grapevine.frontend.http;
 
+import grapevine.common.time.HostClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -88,7 +89,8 @@ public final class ApiServer {
    *
    * @param isFrontEnd whether an origin belongs to a front end of the same cluster
    */
-  public void start(Router router, Admission admission, Predicate<String> isFrontEnd)
+  public void start(
+      Router router, Admission admission, Predicate<String> isFrontEnd, HostClock clock)
       throws Exception {
     CrossOrigin crossOrigin = new CrossOrigin(isFrontEnd);
     GracefulHandler graceful =
@@ -97,9 +99,10 @@ public final class ApiServer {
                 new ApiHandler(router, admission, crossOrigin),
                 new Callers(access.proxies()),
                 access.certificate().isPresent(),
-                new AddressLimits(System::nanoTime),
+                new AddressLimits(clock::nanos),
                 crossOrigin,
-                requests));
+                requests,
+                clock));
     graceful.setShutdownIdleTimeout(STOP_IDLE_MILLIS_MAX);
     server.setHandler(graceful);
     server.start();

@@ -1,5 +1,6 @@
 package grapevine.frontend.http;
 
+import grapevine.common.time.HostClock;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,8 @@ final class CallerFilter extends Handler.Wrapper {
   private final AddressLimits limits;
   private final CrossOrigin crossOrigin;
   private final RequestMetrics requests;
-  private long loggedNanos = System.nanoTime() - LOG_NANOS;
+  private final HostClock clock;
+  private long loggedNanos;
 
   /**
    * @param hasCertificate whether clients can use https, and so have to
@@ -44,8 +46,11 @@ final class CallerFilter extends Handler.Wrapper {
       boolean hasCertificate,
       AddressLimits limits,
       CrossOrigin crossOrigin,
-      RequestMetrics requests) {
+      RequestMetrics requests,
+      HostClock clock) {
     super(inside);
+    this.clock = clock;
+    this.loggedNanos = clock.nanos() - LOG_NANOS;
     this.callers = callers;
     this.hasCertificate = hasCertificate;
     this.limits = limits;
@@ -116,7 +121,7 @@ final class CallerFilter extends Handler.Wrapper {
   }
 
   private synchronized void log(Caller caller, Request request) {
-    long now = System.nanoTime();
+    long now = clock.nanos();
     if (now - loggedNanos < LOG_NANOS) {
       return;
     }

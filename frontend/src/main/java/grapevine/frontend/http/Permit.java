@@ -13,7 +13,7 @@ final class Permit {
   /** Returns false when the limit is reached. */
   synchronized boolean take() {
     isTaken = admission.enter();
-    sinceNanos = System.nanoTime();
+    sinceNanos = admission.nanos();
     return isTaken;
   }
 

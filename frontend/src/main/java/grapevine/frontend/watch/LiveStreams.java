@@ -1,6 +1,8 @@
 package grapevine.frontend.watch;
 
 import grapevine.common.link.LinkMessage;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.frontend.cluster.ChangeObserver;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.Problem;
@@ -15,13 +17,10 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,19 +47,13 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
 
   private final Runnable onFirst;
   private final Function<Token, String> signer;
-  private final LongSupplier nowMillis;
+  private final HostClock clock;
   private final Map<String, Integer> customers = new HashMap<>();
   private final Set<LiveStream> open = ConcurrentHashMap.newKeySet();
   private final BlockingQueue<LinkMessage.Changes> announced =
       new ArrayBlockingQueue<>(ANNOUNCEMENTS_MAX);
   private final AtomicBoolean isIdle = new AtomicBoolean(true);
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread own = new Thread(task, "live-streams");
-            own.setDaemon(true);
-            return own;
-          });
+  private final ScheduledExecutorService thread;
   private volatile long bytes;
   private int reserved;
 
@@ -71,15 +64,13 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   private boolean isSlicing;
 
   public LiveStreams(
-      FrontEndLoop loop,
-      Renderer renderer,
-      Function<Token, String> signer,
-      LongSupplier nowMillis) {
+      FrontEndLoop loop, Renderer renderer, Function<Token, String> signer, Scheduler scheduler) {
     this.onFirst = loop::reportWatching;
     this.signer = signer;
-    this.nowMillis = nowMillis;
-    Reads reads = new Reads(loop::query, () -> loop.level().agreed(), nowMillis);
-    this.rounds = new Rounds(subscriptions, reads, renderer, System.nanoTime());
+    this.clock = scheduler.clock();
+    this.thread = scheduler.executor("live-streams");
+    Reads reads = new Reads(loop::query, () -> loop.level().agreed(), clock::millis);
+    this.rounds = new Rounds(subscriptions, reads, renderer, clock.nanos());
     // Cancelled with the executor only.
     var unused =
         thread.scheduleWithFixedDelay(
@@ -91,7 +82,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     reserve(client.viewer().customerId());
     return Reply.stream(
         out -> {
-          LiveStream stream = new LiveStream(host, client, watches, out, System.nanoTime());
+          LiveStream stream = new LiveStream(host, client, watches, out, clock.nanos());
           out.own(stream);
           boolean isFirst = open.isEmpty();
           open.add(stream);
@@ -142,19 +133,19 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
 
   private void begin(LiveStream stream) {
     if (open.contains(stream)) {
-      stream.watchers().forEach(watcher -> subscriptions.add(watcher, System.nanoTime()));
+      stream.watchers().forEach(watcher -> subscriptions.add(watcher, clock.nanos()));
       flush(stream);
     }
   }
 
   private void flush(LiveStream stream) {
-    stream.flush(System.nanoTime());
+    stream.flush(clock.nanos());
     wake();
   }
 
   private void check() {
-    long nowNanos = System.nanoTime();
-    long now = nowMillis.getAsLong();
+    long nowNanos = clock.nanos();
+    long now = clock.millis();
     open.forEach(stream -> stream.check(nowNanos, now));
     bytes = subscriptions.check(nowNanos);
     wake();
@@ -171,7 +162,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     for (LinkMessage.Changes next = announced.poll(); next != null; next = announced.poll()) {
       subscriptions.announce(next);
     }
-    Optional<Rounds.Round> round = rounds.begin(System.nanoTime());
+    Optional<Rounds.Round> round = rounds.begin(clock.nanos());
     if (round.isPresent()) {
       var unused =
           rounds
@@ -190,12 +181,12 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   private void end(Rounds.Round round, List<Reads.Seen> seen, Throwable failure) {
     try {
       if (failure == null) {
-        rounds.end(round, seen, System.nanoTime());
+        rounds.end(round, seen, clock.nanos());
         if (!isSlicing) {
           slice();
         }
       } else {
-        rounds.fail(round, failure, System.nanoTime());
+        rounds.fail(round, failure, clock.nanos());
       }
     } finally {
       later(failure == null ? PAUSE_NANOS : FAILED_PAUSE_NANOS, this::round);
@@ -204,11 +195,11 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
 
   /** Sends offers to some couriers. That takes at most a quarter of this thread's time. */
   private void slice() {
-    long beganNanos = System.nanoTime();
+    long beganNanos = clock.nanos();
     isSlicing = false;
     if (rounds.sendSomeOffers(beganNanos)) {
       isSlicing = true;
-      later(Math.max(SLICE_PAUSE_NANOS_MIN, 3 * (System.nanoTime() - beganNanos)), this::slice);
+      later(Math.max(SLICE_PAUSE_NANOS_MIN, 3 * (clock.nanos() - beganNanos)), this::slice);
     }
     if (subscriptions.isAnyDue()) {
       wake();
@@ -216,10 +207,10 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
   }
 
   private void later(long pauseNanos, Runnable task) {
-    try {
-      var unused = thread.schedule(logged(task), pauseNanos, TimeUnit.NANOSECONDS);
-    } catch (RejectedExecutionException stopped) {
+    if (thread.isShutdown()) {
       open.forEach(LiveStream::close);
+    } else {
+      var unused = thread.schedule(logged(task), pauseNanos, TimeUnit.NANOSECONDS);
     }
   }
 

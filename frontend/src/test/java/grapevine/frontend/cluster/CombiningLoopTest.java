@@ -1,11 +1,15 @@
 package grapevine.frontend.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import grapevine.common.time.Scheduler;
+import grapevine.common.time.ThreadScheduler;
+import grapevine.common.time.VirtualTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,29 +25,29 @@ class CombiningLoopTest {
   private final AtomicReference<Optional<Throwable>> end = new AtomicReference<>();
   private volatile long waitNanos = NEVER_NANOS;
   private volatile boolean isCrowded;
-  private final CombiningLoop turns =
-      new CombiningLoop(
-          "turns-test",
-          new CombiningLoop.Loop() {
-            @Override
-            public long turn(List<Runnable> inputs) {
-              if (inputs.isEmpty()) {
-                emptyTurns.incrementAndGet();
-              }
-              inputs.forEach(Runnable::run);
-              return System.nanoTime() + waitNanos;
-            }
+  private final VirtualTime time = new VirtualTime();
+  private final CombiningLoop.Loop loop =
+      new CombiningLoop.Loop() {
+        @Override
+        public long turn(List<Runnable> inputs) {
+          if (inputs.isEmpty()) {
+            emptyTurns.incrementAndGet();
+          }
+          inputs.forEach(Runnable::run);
+          return time.nanos() + waitNanos;
+        }
 
-            @Override
-            public boolean isCrowded() {
-              return isCrowded;
-            }
+        @Override
+        public boolean isCrowded() {
+          return isCrowded;
+        }
 
-            @Override
-            public void ended(Optional<Throwable> defect) {
-              end.set(defect);
-            }
-          });
+        @Override
+        public void ended(Optional<Throwable> defect) {
+          end.set(defect);
+        }
+      };
+  private final CombiningLoop turns = new CombiningLoop(time.scheduler(), "loop", loop);
 
   @AfterEach
   void close() {
@@ -60,13 +64,12 @@ class CombiningLoopTest {
   @Test
   void inputs_of_a_crowded_loop_wait_for_its_own_thread() {
     isCrowded = true;
-    AtomicReference<String> handler = new AtomicReference<>();
     for (int i = 0; i < 3; i++) {
-      assertThat(turns.offer(() -> handler.set(Thread.currentThread().getName()))).isTrue();
+      assertThat(turns.offer(() -> {})).isTrue();
     }
     assertThat(turns.waiting()).isEqualTo(2);
-    turns.start();
-    await().until(() -> handler.get().equals("turns-test"));
+    time.runDue();
+    assertThat(turns.waiting()).isZero();
   }
 
   @Test
@@ -89,7 +92,10 @@ class CombiningLoopTest {
     int each = 20_000;
     int[] handled = new int[threads];
     int[] disorder = new int[1];
-    turns.start();
+    CountDownLatch done = new CountDownLatch(threads * each);
+    Scheduler scheduler = new ThreadScheduler("test");
+    CombiningLoop real = new CombiningLoop(scheduler, "loop", loop);
+    real.start();
     List<Thread> senders = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
       int sender = i;
@@ -98,7 +104,11 @@ class CombiningLoopTest {
               () -> {
                 for (int n = 0; n < each; n++) {
                   int number = n;
-                  turns.offerPatiently(() -> disorder[0] += handled[sender]++ == number ? 0 : 1);
+                  real.offerPatiently(
+                      () -> {
+                        disorder[0] += handled[sender]++ == number ? 0 : 1;
+                        done.countDown();
+                      });
                 }
               }));
     }
@@ -106,8 +116,9 @@ class CombiningLoopTest {
     for (Thread sender : senders) {
       sender.join();
     }
-    await().until(() -> turns.waiting() == 0);
-    turns.close();
+    done.await();
+    real.close();
+    scheduler.close();
     assertThat(handled).containsOnly(each);
     assertThat(disorder).containsExactly(0);
   }
@@ -116,16 +127,20 @@ class CombiningLoopTest {
   void a_turn_comes_when_it_is_due_without_an_input() {
     waitNanos = TimeUnit.MILLISECONDS.toNanos(1);
     turns.start();
-    await().until(() -> emptyTurns.get() > 3);
+    time.advance(Duration.ofMillis(3));
+    assertThat(emptyTurns).hasValue(4);
   }
 
   @Test
   void a_sleeping_loop_notices_that_the_next_turn_is_due_earlier() {
     turns.start();
-    await().until(() -> emptyTurns.get() == 1);
+    time.runDue();
     waitNanos = TimeUnit.MILLISECONDS.toNanos(1);
     assertThat(turns.offer(() -> {})).isTrue();
-    await().until(() -> emptyTurns.get() > 1);
+    time.runDue();
+    emptyTurns.set(0);
+    time.advance(Duration.ofMillis(1));
+    assertThat(emptyTurns).hasValue(1);
   }
 
   @Test
@@ -138,7 +153,7 @@ class CombiningLoopTest {
                   throw defect;
                 }))
         .isTrue();
-    await().until(() -> end.get() != null);
+
     assertThat(end.get()).contains(defect);
     assertThat(turns.offer(() -> {})).isFalse();
   }

@@ -161,19 +161,9 @@ public final class FakeCluster implements ReplicaCluster {
     state.hasLevel(agreed);
   }
 
-  /**
-   * As if all processes ran this release, but had not agreed on its level yet.
-   *
-   * @param asked run whenever the front end looks which level the cluster has
-   */
-  public void hasJustStarted(Runnable asked) {
-    level =
-        new ClusterLevel(
-            FeatureLevel.KNOWN,
-            () -> {
-              asked.run();
-              return FeatureLevel.FIRST;
-            });
+  /** As if all processes ran this release, but had not agreed on its level yet. */
+  public void levelIsAboutToRise() {
+    upgradeIsUnderWay();
     replicas.keySet().forEach(name -> tellRelease(name, FeatureLevel.FIRST));
   }
 

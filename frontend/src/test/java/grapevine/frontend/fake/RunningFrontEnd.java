@@ -1,9 +1,9 @@
 package grapevine.frontend.fake;
 
-import static org.awaitility.Awaitility.await;
-
 import grapevine.common.HostPort;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.time.Scheduler;
+import grapevine.common.time.VirtualTime;
 import grapevine.frontend.FrontEndProcess;
 import grapevine.frontend.contract.ContractInterceptor;
 import grapevine.frontend.contract.Coverage;
@@ -15,34 +15,54 @@ import grapevine.protocol.FrontEndSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
+import okhttp3.ResponseBody;
+import okio.Buffer;
+import okio.ForwardingSource;
+import okio.Okio;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Runs a real front end with a fake cluster for one test, on a free port. Its client fails the test
- * if a request or answer does not match docs/openapi.yaml.
+ * Runs a real front end with a fake cluster for one test, on a free port and in virtual time. The
+ * time begins on Friday, 15 January 2027 at 08:00. Each request takes a millisecond, and as long as
+ * the front end pauses for it. The client fails the test if a request or answer does not match
+ * docs/openapi.yaml.
  */
 public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallback {
   public static final ClusterKey KEY = ClusterKey.of("a key for tests, long enough");
   public static final MediaType JSON = MediaType.get("application/json");
 
+  private static final ZoneId LONDON = ZoneId.of("Europe/London");
+
+  /** Ends a test that hangs. No test waits for real time. */
+  private static final Duration HANG_MAX = Duration.ofSeconds(50);
+
   private static final List<String> REPLICAS = List.of("rm1", "rm2", "rm3");
 
   private final Coverage coverage = new Coverage();
+  private final OkHttpClient unchecked;
   private final OkHttpClient http;
   private final Callable<Access> access;
-  private final AtomicLong nowMillis = new AtomicLong(1_800_000_000_000L);
+  private final VirtualTime clock = new VirtualTime(Instant.parse("2027-01-15T08:00:00Z"));
+  private final SteppedTime time = new SteppedTime(clock);
   private FakeCluster cluster;
   private FrontEndProcess process;
 
@@ -67,13 +87,20 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
   }
 
   private RunningFrontEnd(OkHttpClient.Builder client, Callable<Access> access) {
-    this.http = client.addInterceptor(new ContractInterceptor(coverage)).build();
+    this.unchecked =
+        client
+            .socketFactory(time)
+            .readTimeout(HANG_MAX)
+            .addInterceptor(this::inVirtualTime)
+            .build();
+    this.http = unchecked.newBuilder().addInterceptor(new ContractInterceptor(coverage)).build();
     this.access = access;
   }
 
   @Override
   public void beforeEach(ExtensionContext context) throws Exception {
-    cluster = new FakeCluster(REPLICAS, nowMillis::incrementAndGet);
+    cluster = new FakeCluster(REPLICAS, this::nextMillis);
+    Scheduler scheduler = time.scheduler();
     FrontEndProcess.Identity identity =
         new FrontEndProcess.Identity("fe1", new HostPort("127.0.0.1", 0), Optional.empty());
     process =
@@ -83,8 +110,9 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
             FrontEndSettings.standard(REPLICAS, 2),
             cluster,
             KEY,
-            nowMillis::incrementAndGet);
-    await().until(() -> get("/readyz").status() == 200);
+            scheduler,
+            server -> scheduler.executor("replies"));
+    time.step(VirtualTime::runDue);
   }
 
   @Override
@@ -108,8 +136,58 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
     return coverage;
   }
 
-  public AtomicLong clock() {
-    return nowMillis;
+  public long nowMillis() {
+    return clock.millis();
+  }
+
+  /** Sets the time of day. No timer notices it. */
+  public void setClock(long millis) {
+    clock.setInstant(Instant.ofEpochMilli(millis));
+  }
+
+  /** Sets the time of day to the next such day and time in London, such as Sunday at 19:00. */
+  public void setClock(DayOfWeek day, String timeOfDay) {
+    clock.setInstant(
+        clock
+            .instant()
+            .atZone(LONDON)
+            .with(TemporalAdjusters.next(day))
+            .with(LocalTime.parse(timeOfDay))
+            .toInstant());
+  }
+
+  /** Lets time pass, and runs each timer at its time. */
+  public void advance(Duration duration) {
+    time.step(virtual -> virtual.advance(duration));
+  }
+
+  /** Lets a long time pass at once. The timers that were missed run at the end. */
+  public void skipMillis(long millis) {
+    time.step(virtual -> virtual.jump(Duration.ofMillis(millis)));
+  }
+
+  /** Does something when this much time has passed, perhaps while a request waits. */
+  public void after(Duration delay, Runnable action) {
+    var unused =
+        time.scheduler().executor("pauses").schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  /** No time passes for requests that pause, until the action has returned. */
+  public <T> T whileTimeStands(Supplier<T> action) {
+    SteppedTime.Awaited before = time.await(SteppedTime.Awaited.NOTHING);
+    try {
+      return action.get();
+    } finally {
+      time.await(before);
+    }
+  }
+
+  /**
+   * A client that does not check the contract. Other clients would wait for ever, because they step
+   * no time.
+   */
+  public OkHttpClient uncheckedClient() {
+    return unchecked;
   }
 
   public String url() {
@@ -129,8 +207,8 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
             accountId,
             role,
             accountId,
-            nowMillis.get(),
-            nowMillis.get() + SessionSigner.LIFETIME_MILLIS);
+            nowMillis(),
+            nowMillis() + SessionSigner.LIFETIME_MILLIS);
     return bearer(session);
   }
 
@@ -187,5 +265,49 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
       request.addHeader(headers[i], headers[i + 1]);
     }
     return request;
+  }
+
+  /** What the fake cluster does is later than all that happened before. */
+  private long nextMillis() {
+    setClock(nowMillis() + 1);
+    return nowMillis();
+  }
+
+  private Response inVirtualTime(Interceptor.Chain chain) throws IOException {
+    advance(Duration.ofMillis(1));
+    String path = chain.request().url().encodedPath();
+    if (!path.endsWith("/events")) {
+      return chain.proceed(chain.request());
+    }
+    var before =
+        time.await(
+            path.startsWith("/v1/cluster")
+                ? SteppedTime.Awaited.FIRST_FRAME
+                : SteppedTime.Awaited.FIRST_EVENT);
+    try {
+      Response response = chain.proceed(chain.request());
+      return response.isSuccessful() ? withSteppedEvents(response) : response;
+    } finally {
+      time.await(before);
+    }
+  }
+
+  private Response withSteppedEvents(Response stream) {
+    var events =
+        new ForwardingSource(stream.body().source()) {
+          @Override
+          public long read(Buffer sink, long byteCount) throws IOException {
+            var before = time.await(SteppedTime.Awaited.EVENT);
+            try {
+              return super.read(sink, byteCount);
+            } finally {
+              time.await(before);
+            }
+          }
+        };
+    return stream
+        .newBuilder()
+        .body(ResponseBody.create(Okio.buffer(events), stream.body().contentType(), -1))
+        .build();
   }
 }

@@ -97,7 +97,7 @@ public final class Shop {
   }
 
   public void setClock(String time) {
-    frontEnd.clock().set(Rfc3339.toMillis(time));
+    frontEnd.setClock(Rfc3339.toMillis(time));
   }
 
   public HttpAnswer post(String path, String body, String session) {

@@ -2,11 +2,12 @@ package grapevine.frontend.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.time.VirtualTime;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AdmissionTest {
-  private final Admission admission = new Admission();
+  private final Admission admission = new Admission(new VirtualTime());
 
   @Test
   void requests_are_admitted_up_to_the_limit() {
@@ -14,7 +15,7 @@ class AdmissionTest {
       assertThat(admission.enter()).isTrue();
     }
     assertThat(admission.enter()).isFalse();
-    admission.leave(System.nanoTime(), Reply.json(200, Map.of()));
+    admission.leave(admission.nanos(), Reply.json(200, Map.of()));
     assertThat(admission.enter()).isTrue();
   }
 

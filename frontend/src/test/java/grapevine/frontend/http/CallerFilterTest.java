@@ -3,6 +3,7 @@ package grapevine.frontend.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.time.VirtualTime;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -42,12 +43,13 @@ class CallerFilterTest {
     CrossOrigin crossOrigin = new CrossOrigin(origin -> false);
     server.setHandler(
         new CallerFilter(
-            new ApiHandler(router, new Admission(), crossOrigin),
+            new ApiHandler(router, new Admission(new VirtualTime()), crossOrigin),
             new Callers(List.of(AddressRange.parse(PROXY), AddressRange.parse("10.0.0.0/8"))),
             hasCertificate,
             new AddressLimits(nanos::get),
             crossOrigin,
-            requests));
+            requests,
+            new VirtualTime()));
     server.start();
   }
 

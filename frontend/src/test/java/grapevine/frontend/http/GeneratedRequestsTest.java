@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.fuzz.Fuzz;
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.time.VirtualTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -33,7 +34,7 @@ class GeneratedRequestsTest {
         new Router(metrics)
             .get("/v1/restaurants/{id}", GeneratedRequestsTest::search)
             .post("/v1/quotes", request -> answered(Map.of("bytes", request.body().length)));
-    server.start(router, new Admission(), origin -> false);
+    server.start(router, new Admission(new VirtualTime()), origin -> false, new VirtualTime());
   }
 
   @AfterEach

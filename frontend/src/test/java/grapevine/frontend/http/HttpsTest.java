@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.time.VirtualTime;
 import grapevine.frontend.fake.TestAuthority;
 import grapevine.frontend.tls.ServedCertificate;
 import java.io.IOException;
@@ -61,7 +62,7 @@ class HttpsTest {
             .getStream(
                 "/events",
                 request -> CompletableFuture.completedFuture(Reply.stream(this::opened)));
-    server.start(router, new Admission(), origin -> false);
+    server.start(router, new Admission(new VirtualTime()), origin -> false, new VirtualTime());
   }
 
   @AfterEach

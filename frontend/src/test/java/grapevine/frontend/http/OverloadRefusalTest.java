@@ -3,6 +3,7 @@ package grapevine.frontend.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.time.VirtualTime;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,7 +24,7 @@ class OverloadRefusalTest {
   private final Server server = new Server();
   private final ServerConnector connector =
       new ServerConnector(server, 1, 1, new HttpConnectionFactory());
-  private final Admission admission = new Admission();
+  private final Admission admission = new Admission(new VirtualTime());
   private final AtomicInteger begun = new AtomicInteger();
   private final CountDownLatch hashing = new CountDownLatch(1);
   private final CompletableFuture<Reply> hashed = new CompletableFuture<>();
@@ -84,14 +85,14 @@ class OverloadRefusalTest {
 
   @Test
   void admits_a_request_when_another_has_finished() throws Exception {
-    admission.leave(System.nanoTime(), Reply.json(200, Map.of()));
+    admission.leave(admission.nanos(), Reply.json(200, Map.of()));
     assertThat(order().statusCode()).isEqualTo(201);
     assertThat(order().statusCode()).isEqualTo(201);
   }
 
   @Test
   void a_login_that_waits_for_its_password_takes_no_room_from_orders() throws Exception {
-    admission.leave(System.nanoTime(), Reply.json(200, Map.of()));
+    admission.leave(admission.nanos(), Reply.json(200, Map.of()));
     var login = client.sendAsync(post("/v1/sessions"), HttpResponse.BodyHandlers.ofString());
     hashing.await();
     assertThat(order().statusCode()).isEqualTo(201);

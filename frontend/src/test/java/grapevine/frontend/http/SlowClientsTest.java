@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.time.VirtualTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -31,7 +32,8 @@ class SlowClientsTest {
     server.addConnector(connector);
     Router router = new Router(new RequestMetrics(new ProcessMetrics()));
     router.get("/", request -> CompletableFuture.completedFuture(Reply.json(200, Map.of())));
-    server.setHandler(new ApiHandler(router, new Admission(), new CrossOrigin(origin -> false)));
+    server.setHandler(
+        new ApiHandler(router, new Admission(new VirtualTime()), new CrossOrigin(origin -> false)));
     server.start();
   }
 

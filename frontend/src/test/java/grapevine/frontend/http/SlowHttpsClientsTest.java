@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.time.VirtualTime;
 import grapevine.frontend.fake.TestAuthority;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -72,7 +73,8 @@ class SlowHttpsClientsTest {
             .post("/", request -> CompletableFuture.completedFuture(Reply.json(200, Map.of())))
             .getStream(
                 "/", request -> CompletableFuture.completedFuture(Reply.stream(this::opened)));
-    server.setHandler(new ApiHandler(router, new Admission(), new CrossOrigin(origin -> false)));
+    server.setHandler(
+        new ApiHandler(router, new Admission(new VirtualTime()), new CrossOrigin(origin -> false)));
     server.start();
   }
 

@@ -3,6 +3,7 @@ package grapevine.frontend.api.accounts;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.http.Router;
+import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.accounts.SessionSigner;
 
 /** Adds the routes of names, accounts, sessions and owners. */
@@ -11,7 +12,7 @@ public final class AccountRoutes {
 
   public static void addTo(
       Router router, CallHandler calls, OperatorRights operators, SessionSigner signer) {
-    Passwords passwords = new Passwords();
+    Passwords passwords = new Passwords(Argon2id::fastest, calls.clock());
     new NameApi(calls).addTo(router);
     new AccountApi(calls, operators, passwords).addTo(router);
     new SessionApi(calls, passwords, signer).addTo(router);

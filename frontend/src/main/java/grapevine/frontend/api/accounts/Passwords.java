@@ -1,5 +1,6 @@
 package grapevine.frontend.api.accounts;
 
+import grapevine.common.time.HostClock;
 import grapevine.frontend.api.WorkerPool;
 import grapevine.frontend.password.Argon2id;
 import grapevine.frontend.password.Argon2id.Cost;
@@ -31,22 +32,18 @@ public final class Passwords {
       Pattern.compile("\\$argon2id\\$v=19\\$m=(\\d+),t=(\\d+),p=(\\d+)\\$([^$]+)\\$([^$]+)");
 
   private final SecureRandom random = new SecureRandom();
-  private final WorkerPool threads =
-      new WorkerPool(
-          "passwords", Math.max(1, Runtime.getRuntime().availableProcessors() / 2), WAITING_MAX);
+  private final WorkerPool threads;
   private final Supplier<Argon2id> argon2id;
 
   /** A random hash that no password matches, to compare with when there is no account. */
   private final PasswordHash dummy;
 
-  public Passwords() {
-    this(Argon2id::fastest);
-  }
-
   /**
    * @param argon2id asked on the threads for passwords, since loading a library takes a while
    */
-  public Passwords(Supplier<Argon2id> argon2id) {
+  Passwords(Supplier<Argon2id> argon2id, HostClock clock) {
+    int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    this.threads = new WorkerPool("passwords", count, WAITING_MAX, clock::nanos);
     this.argon2id = argon2id;
     byte[] noHash = new byte[Cost.CURRENT.hashBytes()];
     random.nextBytes(noHash);

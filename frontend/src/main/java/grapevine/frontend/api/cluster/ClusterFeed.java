@@ -2,6 +2,8 @@ package grapevine.frontend.api.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
+import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.common.tls.ClusterTls;
 import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.FrontEndLoop;
@@ -16,12 +18,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,19 +42,14 @@ public final class ClusterFeed implements AutoCloseable {
   private final FrontEndLoop loop;
   private final String name;
   private final UnaryOperator<String> urlOf;
-  private final LongSupplier nowMillis;
+  private final HostClock clock;
   private final ReplicaPort port;
   private final ReplicaDetails details;
   private final boolean isPlayground;
   private final Set<Watcher> watchers = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isMaking = new AtomicBoolean();
-  private final ScheduledExecutorService pace =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "cluster-feed");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ScheduledExecutorService pace;
+
   // Below: used only while a frame is built, and one is built at a time.
   private volatile Seen seen = new Seen(List.of(), -1);
   private final AtomicLong frames = new AtomicLong();
@@ -80,12 +75,13 @@ public final class ClusterFeed implements AutoCloseable {
       UnaryOperator<String> urlOf,
       ClusterTls tls,
       boolean isPlayground,
-      LongSupplier nowMillis) {
+      Scheduler scheduler) {
     this.loop = loop;
     this.name = name;
     this.urlOf = urlOf;
     this.isPlayground = isPlayground;
-    this.nowMillis = nowMillis;
+    this.clock = scheduler.clock();
+    this.pace = scheduler.executor("cluster-feed");
     this.port = new ReplicaPort(tls);
     this.details = new ReplicaDetails(port, urlOf);
     // Cancelled with the executor only.
@@ -156,7 +152,7 @@ public final class ClusterFeed implements AutoCloseable {
         Json.bytes(
             new Frame(
                 frame,
-                Rfc3339.ofMillis(nowMillis.getAsLong()),
+                Rfc3339.ofMillis(clock.millis()),
                 name,
                 isPlayground,
                 ClusterApi.document(view, urlOf),
@@ -181,7 +177,7 @@ public final class ClusterFeed implements AutoCloseable {
 
   private final class Watcher implements EventStream.Owner {
     private final EventStream stream;
-    private volatile long shownNanos = System.nanoTime();
+    private volatile long shownNanos = clock.nanos();
 
     Watcher(EventStream stream) {
       this.stream = stream;
@@ -189,9 +185,9 @@ public final class ClusterFeed implements AutoCloseable {
 
     void show(String frame, byte[] data) {
       if (!stream.isWriting()) {
-        shownNanos = System.nanoTime();
+        shownNanos = clock.nanos();
         stream.send(frame, "frame", data);
-      } else if (System.nanoTime() - shownNanos > STUCK_NANOS) {
+      } else if (clock.nanos() - shownNanos > STUCK_NANOS) {
         stream.close();
       }
     }

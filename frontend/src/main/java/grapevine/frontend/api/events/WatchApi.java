@@ -40,10 +40,11 @@ public final class WatchApi {
   private final CallHandler calls;
   private final LiveStreams streams;
   private final WatchRights rights;
-  private final OpeningQueue openings = new OpeningQueue(System::nanoTime);
+  private final OpeningQueue openings;
 
   public WatchApi(CallHandler calls, LiveStreams streams, DeliveryApi deliveries) {
     this.calls = calls;
+    this.openings = new OpeningQueue(calls.clock()::nanos);
     this.streams = streams;
     this.rights = new WatchRights(deliveries);
   }

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.places;
 
+import grapevine.common.time.HostClock;
 import grapevine.frontend.api.BoundedTable;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /**
  * Asks queries whose answers could be better with open data. If data is missing, this requests it
@@ -31,14 +31,14 @@ public final class OpenDataQueries {
   private static final int WAITING_MAX = 64;
   private static final int REMEMBERED = 10_000;
 
-  private final LongSupplier nowMillis;
+  private final HostClock clock;
   private final Semaphore places = new Semaphore(WAITING_MAX);
   private final BoundedTable<Long> wantedAt = new BoundedTable<>(REMEMBERED);
   private long minute;
   private int wantedThisMinute;
 
-  public OpenDataQueries(LongSupplier nowMillis) {
-    this.nowMillis = nowMillis;
+  public OpenDataQueries(HostClock clock) {
+    this.clock = clock;
   }
 
   /** Returns the best answer so far, and never an {@link Answer.Awaiting}. */
@@ -60,13 +60,13 @@ public final class OpenDataQueries {
     if (!want(call, awaiting.wants()) || !places.tryAcquire()) {
       return CompletableFuture.completedFuture(first);
     }
-    long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX);
+    long until = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX);
     return again(call, query, first, until).whenComplete((seen, failure) -> places.release());
   }
 
   private CompletableFuture<Seen<Answer>> again(
       ClusterCall call, Query<?> query, Seen<Answer> last, long untilNanos) {
-    if (untilNanos - System.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)) {
+    if (untilNanos - clock.nanos() <= TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)) {
       return CompletableFuture.completedFuture(last);
     }
     return call.askLater(query, PAUSE_MILLIS)
@@ -101,7 +101,7 @@ public final class OpenDataQueries {
   }
 
   private synchronized Turn turn(ProviderFact.Want want) {
-    long now = nowMillis.getAsLong();
+    long now = clock.millis();
     String key = want.callId().hex();
     Long since = wantedAt.get(key);
     if (since != null) {

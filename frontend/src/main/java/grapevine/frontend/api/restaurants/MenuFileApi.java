@@ -39,10 +39,11 @@ final class MenuFileApi {
   private static final int WAITING_MAX = 8;
 
   private final CallHandler calls;
-  private final WorkerPool reader = new WorkerPool("menu files", 1, WAITING_MAX);
+  private final WorkerPool reader;
 
   MenuFileApi(CallHandler calls) {
     this.calls = calls;
+    this.reader = new WorkerPool("menu files", 1, WAITING_MAX, calls.clock()::nanos);
   }
 
   void addTo(Router router) {

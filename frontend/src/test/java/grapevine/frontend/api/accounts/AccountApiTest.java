@@ -139,7 +139,7 @@ class AccountApiTest {
     assertThat(refused.headers().values("Retry-After")).hasSize(1);
     assertThat(Integer.parseInt(refused.header("Retry-After"))).isBetween(890, 900);
     assertThat(logIn("Bob").status()).isEqualTo(201);
-    frontEnd.clock().addAndGet(TimeUnit.MINUTES.toMillis(15));
+    frontEnd.skipMillis(TimeUnit.MINUTES.toMillis(15));
     assertThat(logIn("Ann").status()).isEqualTo(201);
   }
 
@@ -161,7 +161,7 @@ class AccountApiTest {
     assertThat(frontEnd.get(SESSIONS, bearer(loggedIn)).status()).isEqualTo(200);
     frontEnd.cluster().endSession(session(loggedIn));
     assertThat(frontEnd.get(SESSIONS, bearer(loggedIn)).status()).isEqualTo(200);
-    frontEnd.clock().addAndGet(5_000);
+    frontEnd.skipMillis(5_000);
     assertThat(frontEnd.get(SESSIONS, bearer(loggedIn)).refusal()).isEqualTo("401 SESSION_INVALID");
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.password4j.Argon2Function;
+import grapevine.common.time.VirtualTime;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.accounts.PasswordHash;
@@ -15,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 class PasswordsTest {
-  private final Passwords passwords = new Passwords();
+  private final Passwords passwords = new Passwords(Argon2id::fastest, new VirtualTime());
 
   @Test
   void a_hash_contains_its_parameters_and_a_new_salt() {
@@ -46,7 +47,8 @@ class PasswordsTest {
         new PasswordHash(
             "$argon2id$v=19$m=19456,t=2,p=1$MDEyMzQ1Njc4OWFiY2RlZg"
                 + "$paTHvDP9RPRk9UH1X7+Qi0uDxQngTMAbvvOZDbjuSAQ");
-    for (Passwords each : List.of(passwords, new Passwords(() -> Argon2id.IN_JAVA))) {
+    for (Passwords each :
+        List.of(passwords, new Passwords(() -> Argon2id.IN_JAVA, new VirtualTime()))) {
       assertThat(each.isRight("caf\u00e9 caf\u00e9", Optional.of(stored)).join()).isTrue();
       assertThat(each.isRight("cafe cafe", Optional.of(stored)).join()).isFalse();
     }
@@ -64,7 +66,7 @@ class PasswordsTest {
   @Test
   void sixty_people_who_log_in_at_once_all_get_in() {
     CountDownLatch allAreWaiting = new CountDownLatch(1);
-    Passwords slow = new Passwords(() -> afterwards(allAreWaiting));
+    Passwords slow = new Passwords(() -> afterwards(allAreWaiting), new VirtualTime());
     Optional<PasswordHash> hash = Optional.of(hashOfZeros());
     List<CompletableFuture<Boolean>> logins = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
@@ -77,7 +79,7 @@ class PasswordsTest {
   @Test
   void logins_beyond_the_queue_are_refused_at_once() {
     CountDownLatch allAreWaiting = new CountDownLatch(1);
-    Passwords slow = new Passwords(() -> afterwards(allAreWaiting));
+    Passwords slow = new Passwords(() -> afterwards(allAreWaiting), new VirtualTime());
     List<CompletableFuture<Boolean>> begun = new ArrayList<>();
     assertThatThrownBy(
             () -> {

@@ -1,7 +1,6 @@
 package grapevine.frontend.api.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.link.LinkMessage;
@@ -23,8 +22,8 @@ class ClusterApiTest {
 
   @Test
   void every_replica_manager_is_shown_with_what_it_reported() {
-    await().until(() -> cluster().path("converged").asBoolean());
     JsonNode cluster = cluster();
+    assertThat(cluster.path("converged").asBoolean()).isTrue();
     JsonNode first = cluster.path("replicaManagers").path(0);
 
     assertThat(cluster.path("replicaManagers")).hasSize(3);
@@ -42,9 +41,9 @@ class ClusterApiTest {
 
   @Test
   void equal_timestamps_with_unequal_states_are_not_converged() {
-    await().until(() -> cluster().path("converged").asBoolean());
+    assertThat(cluster().path("converged").asBoolean()).isTrue();
     frontEnd.cluster().diverge("rm2");
-    await().until(() -> !cluster().path("converged").asBoolean());
+    assertThat(cluster().path("converged").asBoolean(true)).isFalse();
   }
 
   @Test
@@ -54,14 +53,14 @@ class ClusterApiTest {
         .cluster()
         .hearFrontEnd(new LinkMessage.FrontEndReport("fe2", "http://elsewhere", seen));
 
-    await().until(() -> cluster().path("frontEnds").size() == 2);
+    assertThat(cluster().path("frontEnds")).hasSize(2);
     assertThat(cluster().at("/frontEnds/1/timestamp/rm1").asLong()).isEqualTo(12);
   }
 
   @Test
   void without_any_replica_manager_it_lives_and_is_not_ready() {
     frontEnd.cluster().cutOff();
-    await().until(() -> frontEnd.get("/readyz").status() == 503);
+    assertThat(frontEnd.get("/readyz").status()).isEqualTo(503);
 
     HttpAnswer ready = frontEnd.get("/readyz");
     assertThat(ready.code()).isEqualTo("NO_REPLICA_AVAILABLE");

@@ -1,7 +1,6 @@
 package grapevine.frontend.api.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
@@ -41,11 +40,7 @@ class ClusterLiveTest {
   @Test
   void frames_contain_the_cluster_and_the_replica_managers_status_pages() throws IOException {
     try (Response stream = frontEnd.stream("/v1/cluster/events")) {
-      BufferedSource source = stream.body().source();
-      JsonNode frame = frame(source);
-      while (frame.path("details").isEmpty()) {
-        frame = frame(source);
-      }
+      JsonNode frame = withDetails(stream);
       assertThat(frame.path("frontEnd").asText()).isEqualTo("fe1");
       assertThat(frame.at("/cluster/replicaManagers")).hasSize(3);
       JsonNode details = frame.at("/details/rm1");
@@ -59,8 +54,10 @@ class ClusterLiveTest {
   void status_pages_are_read_only_while_somebody_watches() throws IOException {
     frontEnd.get("/v1/cluster");
     assertThat(port.asked()).isEmpty();
-    frontEnd.stream("/v1/cluster/events").close();
-    await().until(() -> !port.asked().isEmpty());
+    try (Response stream = frontEnd.stream("/v1/cluster/events")) {
+      withDetails(stream);
+    }
+    assertThat(port.asked()).isNotEmpty();
     assertThat(port.asked())
         .allSatisfy(it -> assertThat(it).contains(RunningFrontEnd.KEY.linkAuthorization()));
   }
@@ -152,7 +149,7 @@ class ClusterLiveTest {
 
   private String placed() {
     return frontEnd
-        .post("/v1/orders", Basket.order(), "Idempotency-Key", "k" + frontEnd.clock().get())
+        .post("/v1/orders", Basket.order(), "Idempotency-Key", "k" + frontEnd.nowMillis())
         .text("id");
   }
 
@@ -166,6 +163,14 @@ class ClusterLiveTest {
             .request("/v1/cluster/replicas/" + path, headers)
             .put(RequestBody.create(json, RunningFrontEnd.JSON))
             .build());
+  }
+
+  private static JsonNode withDetails(Response stream) throws IOException {
+    JsonNode frame = frame(stream.body().source());
+    while (frame.path("details").isEmpty()) {
+      frame = frame(stream.body().source());
+    }
+    return frame;
   }
 
   private static JsonNode frame(BufferedSource source) throws IOException {

@@ -14,12 +14,10 @@ import grapevine.frontend.http.Access;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.accounts.Role;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;
+import okhttp3.Request;
+import okhttp3.RequestBody;
 import okhttp3.Response;
 import okio.BufferedSource;
 import org.junit.jupiter.api.AfterEach;
@@ -81,14 +79,15 @@ class PlaygroundTest {
     String path = "/v1/cluster/replicas/rm1/";
     // Without the check against the contract, which wants a login here: playgrounds are no
     // business.
-    HttpRequest cut =
-        HttpRequest.newBuilder(URI.create(frontEnd.url() + path + "chaos"))
-            .header("Content-Type", "application/json")
-            .PUT(HttpRequest.BodyPublishers.ofString("{\"cut\":[\"rm2\"]}"))
+    Request cut =
+        frontEnd
+            .request(path + "chaos")
+            .put(RequestBody.create("{\"cut\":[\"rm2\"]}", RunningFrontEnd.JSON))
             .build();
-    HttpResponse<String> done =
-        HttpClient.newHttpClient().send(cut, HttpResponse.BodyHandlers.ofString());
-    assertThat(Json.read(done.body(), JsonNode.class).at("/chaos/cut/0").asText()).isEqualTo("rm2");
+    try (Response done = frontEnd.uncheckedClient().newCall(cut).execute()) {
+      assertThat(Json.read(done.body().string(), JsonNode.class).at("/chaos/cut/0").asText())
+          .isEqualTo("rm2");
+    }
     assertThat(frontEnd.put(path + "status", "{\"status\":\"OFFLINE\"}").code())
         .isEqualTo("LOGIN_REQUIRED");
   }

@@ -169,7 +169,7 @@ class InboxEventsTest {
   void a_stream_ends_with_its_session() throws IOException {
     Response stream = open(DELIVERIES, courier);
     next(stream);
-    frontEnd.clock().addAndGet(SessionSigner.LIFETIME_MILLIS);
+    frontEnd.skipMillis(SessionSigner.LIFETIME_MILLIS);
     assertThatThrownBy(() -> next(stream))
         .isInstanceOf(IOException.class)
         .as("a timeout instead of the end")
@@ -182,10 +182,10 @@ class InboxEventsTest {
    * event.
    */
   private JsonNode told(Response stream, long key) throws IOException {
-    long before = System.nanoTime();
+    long before = frontEnd.nowMillis();
     frontEnd.cluster().reportChanges(List.of(key));
     JsonNode shown = next(stream).data();
-    assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(BEFORE_IT_POLLS);
+    assertThat(Duration.ofMillis(frontEnd.nowMillis() - before)).isLessThan(BEFORE_IT_POLLS);
     return shown;
   }
 

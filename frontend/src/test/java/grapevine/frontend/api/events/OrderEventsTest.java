@@ -2,7 +2,6 @@ package grapevine.frontend.api.events;
 
 import static grapevine.frontend.fake.StreamedEvent.next;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.common.Hash128;
 import grapevine.frontend.fake.Basket;
@@ -16,6 +15,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.protocol.CallId;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import okhttp3.Response;
@@ -103,7 +103,8 @@ class OrderEventsTest {
     assertThat(frontEnd.get(path, "Grapevine-Guest", guest).refusal())
         .isEqualTo("429 TOO_MANY_REQUESTS");
     open.get(0).close();
-    await().until(() -> open("Grapevine-Guest", guest).code() == 200);
+    frontEnd.advance(Duration.ofSeconds(6)); // Until the front end looks who has hung up.
+    assertThat(open("Grapevine-Guest", guest).code()).isEqualTo(200);
   }
 
   @Test
@@ -111,7 +112,7 @@ class OrderEventsTest {
     assertThat(frontEnd.cluster().isWatched()).isFalse();
     Response stream = open("Grapevine-Guest", guest);
     next(stream);
-    await().until(() -> frontEnd.cluster().isWatched());
+    assertThat(frontEnd.cluster().isWatched()).isTrue();
   }
 
   @Test

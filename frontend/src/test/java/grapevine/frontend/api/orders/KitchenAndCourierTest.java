@@ -190,7 +190,7 @@ class KitchenAndCourierTest {
   void a_retry_succeeds_even_if_its_time_has_passed() {
     String body = readyIn(SOON);
     assertThat(command(owner, "accept", body).status()).isEqualTo(200);
-    frontEnd.clock().addAndGet(SOON.multipliedBy(2).toMillis());
+    frontEnd.skipMillis(SOON.multipliedBy(2).toMillis());
     HttpAnswer again = command(owner, "accept", body);
     assertThat(again.status()).isEqualTo(200);
     assertThat(again.json().path("events")).hasSize(2);
@@ -253,7 +253,7 @@ class KitchenAndCourierTest {
   }
 
   private String readyIn(Duration duration) {
-    long readyAt = frontEnd.clock().get() + duration.toMillis();
+    long readyAt = frontEnd.nowMillis() + duration.toMillis();
     return "{\"readyAt\":\"" + Rfc3339.ofMillis(readyAt) + "\"}";
   }
 

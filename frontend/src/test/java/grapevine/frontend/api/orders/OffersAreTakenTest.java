@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.Rfc3339;
+import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -76,6 +78,15 @@ class OffersAreTakenTest {
   }
 
   @Test
+  void a_restaurant_takes_orders_from_the_minute_in_which_it_opens() {
+    shop.put("/hours", "{'hours':{'sun':'19:00-22:00'}}");
+    frontEnd.setClock(DayOfWeek.SUNDAY, "18:59");
+    assertThat(shop.order("ann", shop.basket(pie)).refusal()).isEqualTo("422 NOT_ORDERABLE");
+    frontEnd.advance(Duration.ofMinutes(1));
+    assertThat(shop.order("ann", shop.basket(pie)).status()).isEqualTo(201);
+  }
+
+  @Test
   void orders_from_before_a_limit_count_once() {
     frontEnd.cluster().raiseLevel();
     String sunday = "2027-01-17T19:00:00.000Z";
@@ -123,7 +134,7 @@ class OffersAreTakenTest {
     int taken = 0;
     for (int i = 0; i < RESTAURANTS; i++) {
       shop.setClock(date + "T00:00:01Z");
-      frontEnd.clock().addAndGet(dice.nextInt(24 * 60) * 60_000L);
+      frontEnd.skipMillis(dice.nextInt(24 * 60) * 60_000L);
       LocalDate tomorrow = LocalDate.parse(date).plusDays(1);
       runAtRandom(dice, tomorrow);
       boolean isDelivery = dice.nextBoolean();
@@ -143,7 +154,7 @@ class OffersAreTakenTest {
         }
       }
       taken += followAdvice(basket);
-      long wanted = frontEnd.clock().get() + dice.nextInt(16 * 24) * HOUR;
+      long wanted = frontEnd.nowMillis() + dice.nextInt(16 * 24) * HOUR;
       taken += followAdvice(basket.deepCopy().put("wantedAt", Rfc3339.ofMillis(wanted)));
       requireOpening();
     }
@@ -172,7 +183,7 @@ class OffersAreTakenTest {
     shop.put("/profile", "{" + services + ",'preparationMinutes':" + (5 + dice.nextInt(90)) + "}");
     if (dice.nextBoolean()) {
       long until =
-          frontEnd.clock().get() + HOUR * (1 + dice.nextInt(dice.nextInt(4) == 0 ? 500 : 30));
+          frontEnd.nowMillis() + HOUR * (1 + dice.nextInt(dice.nextInt(4) == 0 ? 500 : 30));
       shop.put("/pause", "{'until':'" + Rfc3339.ofMillis(until) + "'}");
     }
     shop.put(

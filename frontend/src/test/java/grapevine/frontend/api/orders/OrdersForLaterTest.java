@@ -39,7 +39,7 @@ class OrdersForLaterTest {
     assertThat(placed.json().at("/arrival/from").asText()).isEqualTo(tomorrow);
     assertThat(count("open")).isZero();
     assertThat(count("later")).isEqualTo(1);
-    frontEnd.clock().set(Rfc3339.toMillis(tomorrow) - 45 * 60_000);
+    frontEnd.setClock(Rfc3339.toMillis(tomorrow) - 45 * 60_000);
     owner = frontEnd.bearer("owner", Role.RESTAURANT); // the session of yesterday has expired
     assertThat(count("open")).isEqualTo(1);
     assertThat(count("later")).isZero();
@@ -61,7 +61,7 @@ class OrdersForLaterTest {
             owner);
     assertThat(accepted.json().at("/arrival/from").asText()).as("late").isEqualTo(ready);
     assertThat(offered()).isZero();
-    frontEnd.clock().set(Rfc3339.toMillis(tomorrow) - 45 * 60_000);
+    frontEnd.setClock(Rfc3339.toMillis(tomorrow) - 45 * 60_000);
     assertThat(offered()).isEqualTo(1);
   }
 
@@ -89,7 +89,7 @@ class OrdersForLaterTest {
 
   @Test
   void a_time_that_is_not_possible_is_an_issue_of_the_quote() {
-    long now = frontEnd.clock().get();
+    long now = frontEnd.nowMillis();
     assertThat(issue(Rfc3339.ofMillis(now + 60_000))).isEqualTo("TOO_SOON");
     assertThat(issue(Rfc3339.ofMillis(now + 15 * DAY))).isEqualTo("TOO_FAR_AHEAD");
     assertThat(order("k", "soon").refusal()).isEqualTo("400 FIELD_INVALID");
@@ -112,7 +112,7 @@ class OrdersForLaterTest {
   }
 
   private String firstSlot(int daysAhead) {
-    String date = Rfc3339.ofMillis(frontEnd.clock().get() + daysAhead * DAY).substring(0, 10);
+    String date = Rfc3339.ofMillis(frontEnd.nowMillis() + daysAhead * DAY).substring(0, 10);
     HttpAnswer day = frontEnd.get(SLOTS + "?postcode=DH13LE&date=" + date);
     return day.json().at("/slots/0/at").asText();
   }

@@ -144,10 +144,10 @@ class PlaceOrderTest {
     place("k1", Basket.order());
     frontEnd.cluster().setPrice(900);
 
-    frontEnd.clock().addAndGet(PRICE_STANDS_MILLIS / 2);
+    frontEnd.skipMillis(PRICE_STANDS_MILLIS / 2);
     assertThat(place("k2", Basket.order()).json().path("totalPence").asLong()).isEqualTo(2035);
     assertThat(place("k3", Basket.order("\"expectedTotalPence\":2140")).status()).isEqualTo(201);
-    frontEnd.clock().addAndGet(PRICE_STANDS_MILLIS);
+    frontEnd.skipMillis(PRICE_STANDS_MILLIS);
     assertThat(place("k4", Basket.order()).json().path("totalPence").asLong()).isEqualTo(2140);
   }
 
@@ -156,7 +156,7 @@ class PlaceOrderTest {
     String body = Basket.order("\"expectedTotalPence\":2035");
     HttpAnswer placed = place("k1", body);
     frontEnd.cluster().setPrice(900);
-    frontEnd.clock().addAndGet(PRICE_STANDS_MILLIS);
+    frontEnd.skipMillis(PRICE_STANDS_MILLIS);
 
     HttpAnswer again = place("k1", body);
     assertThat(again.status()).isEqualTo(200);
@@ -172,7 +172,7 @@ class PlaceOrderTest {
   void a_retry_is_the_same_order_even_if_the_kitchen_has_closed() {
     HttpAnswer placed = place("k1", Basket.order());
     frontEnd.cluster().stopServing();
-    frontEnd.clock().addAndGet(PRICE_STANDS_MILLIS);
+    frontEnd.skipMillis(PRICE_STANDS_MILLIS);
 
     HttpAnswer again = place("k1", Basket.order());
     assertThat(again.status()).isEqualTo(200);
@@ -336,12 +336,18 @@ class PlaceOrderTest {
     frontEnd.cluster().loseAcknowledgements();
     List<CompletableFuture<HttpAnswer>> answers = new ArrayList<>();
     ExecutorService impatient = Executors.newFixedThreadPool(65);
-    for (int i = 1; i <= 65; i++) {
-      String key = "many-" + i;
-      answers.add(
-          CompletableFuture.supplyAsync(
-              () -> place(key, Basket.order(), "Grapevine-Guest", guest), impatient));
-    }
+    // No call times out meanwhile, so the first answer must be a refusal.
+    var unused =
+        frontEnd.whileTimeStands(
+            () -> {
+              for (int i = 1; i <= 65; i++) {
+                String key = "many-" + i;
+                answers.add(
+                    CompletableFuture.supplyAsync(
+                        () -> place(key, Basket.order(), "Grapevine-Guest", guest), impatient));
+              }
+              return CompletableFuture.anyOf(answers.toArray(CompletableFuture<?>[]::new)).join();
+            });
     assertThat(answers.stream().map(CompletableFuture::join))
         .filteredOn(answer -> answer.status() == 429)
         .isNotEmpty()

@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The search for postcodes, including those that need data from a provider. */
 class PlaceApiTest {
-  /** The limit is 1.5 seconds; the rest is a margin for busy machines. */
-  private static final Duration SOON = Duration.ofSeconds(4);
-
   @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
 
   @Test
@@ -49,12 +45,10 @@ class PlaceApiTest {
   @Test
   void requests_do_not_wait_long_for_a_silent_provider() {
     frontEnd.cluster().askProvider("ZE1 0AA");
-    // The first request also loads classes, which takes seconds on a busy machine.
-    frontEnd.get("/v1/postcodes/ZE10AC");
     for (String path : new String[] {"/v1/postcodes/ZE10AB", "/v1/restaurants?postcode=ZE10AB"}) {
-      long began = System.nanoTime();
+      long began = frontEnd.nowMillis();
       assertThat(frontEnd.get(path).refusal()).isEqualTo("503 PROVIDER_UNAVAILABLE");
-      assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(SOON);
+      assertThat(frontEnd.nowMillis() - began).isLessThanOrEqualTo(OpenDataQueries.WAIT_MILLIS_MAX);
     }
   }
 

@@ -105,14 +105,14 @@ class MoneyAddsUpTest {
     for (int i = 0; i < LIVES; i++) {
       // Most are near 04:00, when a day ends.
       long night = first.plus(i * 3 / LIVES).endMillis();
-      frontEnd.clock().accumulateAndGet(night + (i % 20 - 14) * (HOUR / 4L), Math::max);
+      frontEnd.setClock(Math.max(frontEnd.nowMillis(), night + (i % 20 - 14) * (HOUR / 4L)));
       live(dice).ifPresent(order -> orders.put(order.path("id").asText(), order));
     }
     assertThat(orders.values())
         .extracting(order -> order.path("status").asText())
         .contains("COMPLETED", "CANCELLED", "PLACED", "REJECTED", "EXPIRED");
 
-    frontEnd.clock().set(first.plus(DAYS + 2).startMillis());
+    frontEnd.setClock(first.plus(DAYS + 2).startMillis());
     List<String> exported = new ArrayList<>();
     for (int day = 0; day < DAYS; day++) {
       exported.addAll(requireAgreement("from=" + first.plus(day).date(), orders));
@@ -162,7 +162,7 @@ class MoneyAddsUpTest {
     }
     if (dice.nextInt(3) == 0) {
       int ahead = HOUR + dice.nextInt(dice.nextBoolean() ? 3 * HOUR : 30 * HOUR);
-      basket.put("wantedAt", Rfc3339.ofMillis(Quarter.of(frontEnd.clock().get() + ahead)));
+      basket.put("wantedAt", Rfc3339.ofMillis(Quarter.of(frontEnd.nowMillis() + ahead)));
     }
     return basket;
   }

@@ -79,7 +79,7 @@ class TakingsApiTest {
   @Test
   void a_search_can_leave_out_newer_days() {
     String old = place("Ann", "07700 900123", "");
-    BusinessDay today = BusinessDay.at(frontEnd.clock().get());
+    BusinessDay today = BusinessDay.at(frontEnd.nowMillis());
     assertThat(search("ann&to=" + today.date())).containsExactly(old);
     assertThat(search("ann&to=" + today.plus(-1).date())).isEmpty();
     assertThat(frontEnd.get(RESTAURANT + "/orders/search?q=ann&to=soon", owner).refusal())
@@ -93,7 +93,7 @@ class TakingsApiTest {
     assertThat(file).startsWith("\uFEFFNumber,Placed (London),");
     assertThat(file).contains(",Zo\u00eb,01913 342000,1 Stockton Road,", ",'=1+1,", ",20.35,");
     assertThat(file.lines()).hasSize(2);
-    BusinessDay today = BusinessDay.at(frontEnd.clock().get());
+    BusinessDay today = BusinessDay.at(frontEnd.nowMillis());
     assertThat(export("?from=" + today.plus(-1).date()).lines()).hasSize(1);
     assertThat(export("?from=" + today.plus(-1).date() + "&to=" + today.date()).lines()).hasSize(2);
     assertThat(
@@ -107,7 +107,7 @@ class TakingsApiTest {
   void takings_are_the_sums_of_completed_orders() {
     frontEnd.cluster().move(place("Ann", "07700 900123", ""), OrderStatus.COMPLETED);
     place("Bob", "07700 900123", "");
-    BusinessDay today = BusinessDay.at(frontEnd.clock().get());
+    BusinessDay today = BusinessDay.at(frontEnd.nowMillis());
     HttpAnswer day = frontEnd.get(RESTAURANT + "/takings", owner);
     assertThat(day.text("from")).isEqualTo(today.date().toString());
     assertThat(day.json().path("orders").asInt()).isEqualTo(1);

@@ -3001,7 +3001,7 @@ components:
         affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
     AffectedOrders:
       type: array
-      description: 'Only in the answer to a change: open orders that this setting would no longer take, the next one first. They stay until the owner rejects them'
+      description: 'Only in the answer to a change: open orders that this setting would no longer take, the next one first. They stay until the owner rejects them. Of more than 20,000 open orders, only those that are due last are looked at'
       items:
         type: object
         additionalProperties: false

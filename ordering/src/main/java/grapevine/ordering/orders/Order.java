@@ -7,6 +7,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
 import grapevine.ordering.places.Postcode;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,6 +178,17 @@ public record Order(
         wantedAt,
         arrival,
         courierName);
+  }
+
+  public long placedAtMillis() {
+    return Rfc3339.toMillis(placedAt);
+  }
+
+  /**
+   * The times as they were planned when the order was placed. Null if it has no time of arrival.
+   */
+  public Timing timing() {
+    return Timing.placed(arrival, wantedAt, placedAtMillis());
   }
 
   /** Whether the kitchen has taken dishes off. */

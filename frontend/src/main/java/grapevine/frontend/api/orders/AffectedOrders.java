@@ -5,7 +5,6 @@ import grapevine.common.Json;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.OpeningHours;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
 import grapevine.ordering.orders.Order;
@@ -145,8 +144,8 @@ public final class AffectedOrders {
 
   /** The time at which the restaurant had to be open when it took the order. */
   private static long cookAt(Order order) {
-    long placed = Rfc3339.toMillis(order.placedAt());
-    Timing timing = Timing.placed(order.arrival(), order.wantedAt(), placed);
+    long placed = order.placedAtMillis();
+    Timing timing = order.timing();
     return timing == null ? placed : timing.cookAt(placed);
   }
 }

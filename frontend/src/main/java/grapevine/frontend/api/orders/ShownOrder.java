@@ -45,10 +45,9 @@ public record ShownOrder(
     if (!order.status().equals(OrderStatus.PLACED.publicName())) {
       return null;
     }
-    long placedAt = Rfc3339.toMillis(order.placedAt());
-    Timing timing = Timing.placed(order.arrival(), order.wantedAt(), placedAt);
+    Timing timing = order.timing();
     boolean isForLater = timing != null && timing.dueAtMillis() != null;
-    long seenAt = isForLater ? timing.dueAtMillis() : placedAt;
+    long seenAt = isForLater ? timing.dueAtMillis() : order.placedAtMillis();
     return Rfc3339.ofMillis(seenAt + Timing.ANSWER_MILLIS_MAX);
   }
 

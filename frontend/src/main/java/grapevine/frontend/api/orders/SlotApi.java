@@ -168,8 +168,8 @@ final class SlotApi {
     long now = Quarter.of(calls.nowMillis());
     List<ReservePlaces.Place> places = new ArrayList<>();
     for (Order order : orders) {
-      long placed = Rfc3339.toMillis(order.placedAt());
-      Timing timing = Timing.placed(order.arrival(), order.wantedAt(), placed);
+      long placed = order.placedAtMillis();
+      Timing timing = order.timing();
       if (timing != null && timing.quarter(placed) >= now) {
         places.add(new ReservePlaces.Place(order.id(), timing.quarter(placed)));
       }

@@ -26,9 +26,6 @@ class OpenDataTest {
   /** The example's map has five restaurants, but one does not deliver that far. */
   private static final int DELIVERING = 4;
 
-  /** One and a half seconds, and more for a busy machine. */
-  private static final Duration SOON = Duration.ofSeconds(4);
-
   private static final Duration PATIENCE = Duration.ofSeconds(45);
 
   @TempDir Path folder;
@@ -137,25 +134,15 @@ class OpenDataTest {
   }
 
   private void assertAwaited(String frontEnd, String postcode) {
-    long began = System.nanoTime();
     Checked answer = search(frontEnd, postcode);
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(SOON);
     assertThat(answer.status()).isEqualTo(503);
     assertThat(answer.json().path("code").asText()).isEqualTo("PROVIDER_UNAVAILABLE");
     assertThat(answer.headers().get("Retry-After")).isNotNull();
   }
 
-  /** Waits for sample restaurants. Every answer on the way must come soon. */
+  /** Waits for sample restaurants. PlaceApiTest checks how long a search waits for a provider. */
   private JsonNode awaitStandIns(String frontEnd) {
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () -> {
-              long began = System.nanoTime();
-              Checked answer = search(frontEnd, POSTCODE);
-              assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(SOON);
-              return answer.status() == 200;
-            });
+    await().atMost(PATIENCE).until(() -> search(frontEnd, POSTCODE).status() == 200);
     return search(frontEnd, POSTCODE).json();
   }
 

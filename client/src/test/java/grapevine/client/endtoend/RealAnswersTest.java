@@ -1,13 +1,11 @@
 package grapevine.client.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.CheckedHttp.Checked;
 import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -75,10 +73,7 @@ class RealAnswersTest {
   @Test
   void an_account_and_its_restaurant() {
     String vine = "{\"name\":\"Vine\",\"password\":\"correct horse\",\"role\":\"RESTAURANT\"}";
-    // There may be no majority yet. All tries have the same key, so they create one account.
-    await()
-        .atMost(Duration.ofSeconds(15))
-        .until(() -> post("/v1/accounts", vine, "real", OPERATOR).status() == 201);
+    assertThat(post("/v1/accounts", vine, "real", OPERATOR).status()).isEqualTo(201);
     Checked loggedIn =
         http.post(frontEnd + "/v1/sessions", vine.replace(",\"role\":\"RESTAURANT\"", ""));
     String id = get("/v1/restaurants?postcode=DH13LE").json().at("/items/0/id").asText();

@@ -191,7 +191,7 @@ class ForcedApiTest {
     assertThat(refused.refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
     assertThat(refused.header("Retry-After")).isNotBlank();
     assertThat(issue("k2", each.replace(",\"limitPerCustomer\":1", "")).status()).isEqualTo(201);
-    frontEnd.cluster().level().learn(2);
+    frontEnd.cluster().level().learn(FeatureLevel.FIFTH);
     assertThat(issue("k1", each.replace("8", "9")).json().path("limitPerCustomer").asInt())
         .isEqualTo(1);
     assertThat(issue("k3", each.replace(":1}", ":11}")).refusal()).isEqualTo("400 FIELD_INVALID");

@@ -3,6 +3,7 @@ package grapevine.frontend.api.accounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
@@ -258,7 +259,7 @@ class AccountApiTest {
     frontEnd.cluster().upgradeIsUnderWay();
     assertThat(create("k1", "Ren\u00e9e", null).status()).isEqualTo(201);
     assertThat(create("k2", "Pizza!", null).refusal()).isEqualTo("503 UPGRADE_UNDER_WAY");
-    frontEnd.cluster().level().learn(2);
+    frontEnd.cluster().level().learn(FeatureLevel.FIFTH);
     assertThat(create("k3", "Renee", null).refusal()).isEqualTo("409 NAME_TAKEN");
     assertThat(create("k2", "Pizza!", null).status()).isEqualTo(201);
     assertThat(logIn("REN\u00c9E").status()).isEqualTo(201);

@@ -86,7 +86,7 @@ public final class ClusterFeed implements AutoCloseable {
     this.details = new ReplicaDetails(port, urlOf);
     // Cancelled with the executor only.
     var unused =
-        pace.scheduleAtFixedRate(this::tick, FRAME_MILLIS, FRAME_MILLIS, TimeUnit.MILLISECONDS);
+        pace.scheduleWithFixedDelay(this::tick, FRAME_MILLIS, FRAME_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   boolean isPlayground() {

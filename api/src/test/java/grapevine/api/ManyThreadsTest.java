@@ -29,7 +29,7 @@ class ManyThreadsTest {
 
   @Test
   void after_writes_at_the_same_time_a_read_sees_them_all() throws Exception {
-    TokenBook book = new TokenBook();
+    TokenTracker book = new TokenTracker();
     cluster.first.setDispatcher(book);
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     List<Future<String>> writes = new ArrayList<>();
@@ -46,7 +46,7 @@ class ManyThreadsTest {
   }
 
   /** A front end that knows which writes each of its tokens covers. */
-  private static final class TokenBook extends Dispatcher {
+  private static final class TokenTracker extends Dispatcher {
     private final ConcurrentHashMap<String, Set<Integer>> writesOfToken = new ConcurrentHashMap<>();
     private final AtomicInteger answers = new AtomicInteger();
     private final CountDownLatch allWritesAreHere = new CountDownLatch(THREADS);

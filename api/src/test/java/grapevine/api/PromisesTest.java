@@ -34,8 +34,14 @@ class PromisesTest {
   @Test
   void a_retry_never_orders_twice() throws Exception {
     Quote quote = cluster.quoted();
-    cluster.first.enqueue(lost());
-    cluster.first.enqueue(lost()); // OkHttp itself tries again, on a new connection
+    // OkHttp itself tries again, so the first front end must lose every attempt.
+    cluster.first.setDispatcher(
+        new Dispatcher() {
+          @Override
+          public MockResponse dispatch(RecordedRequest request) {
+            return lost();
+          }
+        });
 
     cluster.second.enqueue(json(201, ORDER).build());
     assertThat(cluster.user.place(quote).id()).isEqualTo("o-77");

@@ -32,14 +32,12 @@ import picocli.CommandLine.Parameters;
       "  grapevine login ann"
     })
 final class AccountCommand extends BaseCommand {
-
   @Override
   public Integer call() {
     throw new UsageException(
         "choose create, list, delete or own, as in: grapevine account create ann");
   }
 
-  /** {@code grapevine account create}. */
   @Command(
       name = "create",
       description = "Create an account; it keeps the orders you placed as a guest.",
@@ -87,7 +85,6 @@ final class AccountCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine account list}. */
   @Command(
       name = "list",
       description = "List accounts (operators only).",
@@ -104,7 +101,6 @@ final class AccountCommand extends BaseCommand {
     private String pattern;
 
     @Mixin private PageOptions page;
-
     @Mixin private OperatorOptions operator;
 
     @Override
@@ -120,7 +116,6 @@ final class AccountCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine account delete}. */
   @Command(
       name = "delete",
       description = "Delete your account; operators can delete any account.",
@@ -143,7 +138,6 @@ final class AccountCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine account own}. */
   @Command(
       name = "own",
       description = "Set the owner of a restaurant (operators only).",

@@ -52,7 +52,7 @@ final class AreaOptions {
     if (within == null) {
       return METRES_DEFAULT;
     }
-    int metres = TypedAmount.metres(String.join(" ", within)).orElse(0);
+    int metres = AmountParser.metres(String.join(" ", within)).orElse(0);
     if (metres < METRES_MIN || metres > METRES_MAX) {
       throw new UsageException(
           "--within must be a distance from 100m to 30km, such as 3km, 2 miles or 800m");

@@ -15,8 +15,8 @@ import picocli.CommandLine.Command;
     description = "Show front ends and replica managers, or invite, drain or remove one.",
     subcommands = {
       MemberCommand.ListAll.class,
-      InviteCommand.class,
-      AcceptCommand.class,
+      ClusterKeyCommands.InviteCommand.class,
+      ClusterKeyCommands.AcceptCommand.class,
       MemberCommand.Providers.class,
       MemberCommand.Retire.class,
       MemberCommand.Leave.class,

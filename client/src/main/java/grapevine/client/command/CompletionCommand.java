@@ -14,7 +14,6 @@ import picocli.CommandLine.Parameters;
       "  grapevine completion zsh > ~/.grapevine/completion.zsh"
     })
 final class CompletionCommand extends BaseCommand {
-
   @Parameters(paramLabel = "SHELL", description = "bash or zsh.")
   private String shell;
 

@@ -1,8 +1,8 @@
 package grapevine.client.command;
 
-import grapevine.client.demo.Evening;
-import grapevine.client.demo.LaunchedStage;
-import grapevine.client.demo.StoryBroken;
+import grapevine.client.demo.DemoFailed;
+import grapevine.client.demo.DemoScenario;
+import grapevine.client.demo.LaunchedCluster;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
 import java.io.IOException;
@@ -57,27 +57,27 @@ final class DemoCommand extends BaseCommand {
           "start the demo with ./grapevine demo, which sets GRAPEVINE_PROJECT");
     }
     Path folder = Files.createTempDirectory("grapevine-demo");
-    LaunchedStage stage = new LaunchedStage(Path.of(project, "launch.sh"), folder, port);
+    LaunchedCluster stage = new LaunchedCluster(Path.of(project, "launch.sh"), folder, port);
     Thread cleanUp = new Thread(() -> leave(stage, folder));
     Runtime.getRuntime().addShutdownHook(cleanUp);
     return play(stage);
   }
 
-  private int play(LaunchedStage stage) {
+  private int play(LaunchedCluster stage) {
     Screen screen = screen();
     screen.line("Starting two front ends and three replica managers ...");
     try {
       stage.start();
-      new Evening(stage, screen, Duration.ofMillis(paceMillis)).tell();
+      new DemoScenario(stage, screen, Duration.ofMillis(paceMillis)).tell();
       return ExitCode.DONE.number();
-    } catch (StoryBroken e) {
+    } catch (DemoFailed e) {
       screen.notice(screen.bad("The demo stopped: " + e.getMessage()));
       return ExitCode.FAILED.number();
     }
   }
 
   /** Stops all processes and deletes all files of the demo, however it ended. */
-  private static void leave(LaunchedStage stage, Path folder) {
+  private static void leave(LaunchedCluster stage, Path folder) {
     stage.close();
     try (Stream<Path> files = Files.walk(folder)) {
       List<Path> inner = files.sorted(Comparator.reverseOrder()).toList();

@@ -9,7 +9,6 @@ import picocli.CommandLine.Mixin;
 
 /** A command that asks questions. It needs a terminal or piped answers. */
 abstract class DialogueCommand extends BaseCommand {
-
   @Mixin private ConnectionOptions connection;
 
   abstract ExitCode talk(Connection api, Prompt prompt, Screen screen);

@@ -7,8 +7,8 @@ import grapevine.client.json.Dish;
 import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
 import grapevine.client.text.KitchenText;
+import grapevine.client.text.RelativeTime;
 import grapevine.client.text.Screen;
-import grapevine.client.text.TimeAhead;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
       DishCommand.On.class,
       DishCommand.Off.class,
       DishCommand.ListAll.class,
-      DishImportCommand.class,
-      DishExportCommand.class
+      MenuFileCommands.DishImportCommand.class,
+      MenuFileCommands.DishExportCommand.class
     },
     footer = {
       "  grapevine dish add RESTAURANT Halwa --category Puddings --price-pence 390",
@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
       "  grapevine dish import RESTAURANT menu.csv --dry-run"
     })
 final class DishCommand extends BaseCommand {
-
   @Override
   public Integer call() {
     throw new UsageException("choose add, edit, on, off, list, import or export");
@@ -140,7 +139,6 @@ final class DishCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine dish add}. */
   @Command(
       name = "add",
       description = "Add a dish to the menu.",
@@ -175,7 +173,6 @@ final class DishCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine dish edit}. */
   @Command(
       name = "edit",
       description = "Change a dish; options that you leave out keep their value.",
@@ -217,7 +214,6 @@ final class DishCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine dish on}. */
   @Command(
       name = "on",
       description = "Mark a dish as in stock.",
@@ -229,7 +225,6 @@ final class DishCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine dish off}. */
   @Command(
       name = "off",
       description = "Mark a dish as out of stock.",
@@ -247,11 +242,10 @@ final class DishCommand extends BaseCommand {
     @Override
     Request request() {
       return Requests.availability(
-          restaurant(), item(), false, until == null ? null : TimeAhead.untilWord(until));
+          restaurant(), item(), false, until == null ? null : RelativeTime.untilWord(until));
     }
   }
 
-  /** {@code grapevine dish list}. */
   @Command(
       name = "list",
       description = "List all dishes, including those that are off the menu.",

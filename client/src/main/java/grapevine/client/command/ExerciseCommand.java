@@ -7,7 +7,7 @@ import grapevine.client.json.Cluster;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.request.Requests;
-import grapevine.client.text.ExerciseText;
+import grapevine.client.text.ExerciseResult;
 import grapevine.client.text.Screen;
 import java.util.List;
 import java.util.UUID;
@@ -67,18 +67,18 @@ final class ExerciseCommand extends RequestCommand {
     }
   }
 
-  private ExerciseText judge(Answer answer) {
+  private ExerciseResult judge(Answer answer) {
     return switch (number) {
-      case 1 -> ExerciseText.survives(answer);
-      case 2 -> ExerciseText.differs(answer.as(Cluster.class));
-      case 4 -> ExerciseText.decidesAlone(answer);
-      default -> ExerciseText.keeps(answer.as(Cluster.class));
+      case 1 -> ExerciseResult.survives(answer);
+      case 2 -> ExerciseResult.differs(answer.as(Cluster.class));
+      case 4 -> ExerciseResult.decidesAlone(answer);
+      default -> ExerciseResult.keeps(answer.as(Cluster.class));
     };
   }
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    ExerciseText found = judge(answer);
+    ExerciseResult found = judge(answer);
     return List.of(
         found.isSolved() ? screen.good("Solved. " + found.text()) : "Not yet. " + found.text());
   }

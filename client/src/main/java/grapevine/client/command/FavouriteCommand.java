@@ -21,7 +21,6 @@ import picocli.CommandLine.Mixin;
     },
     footer = {"  grapevine favourite add RESTAURANT", "  grapevine favourite list"})
 final class FavouriteCommand extends BaseCommand {
-
   @Override
   public Integer call() {
     throw new UsageException("choose add, remove or list");
@@ -42,7 +41,6 @@ final class FavouriteCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine favourite add}. */
   @Command(
       name = "add",
       description = "Add a restaurant to your favourites.",
@@ -54,7 +52,6 @@ final class FavouriteCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine favourite remove}. */
   @Command(
       name = "remove",
       description = "Remove a restaurant from your favourites.",
@@ -66,7 +63,6 @@ final class FavouriteCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine favourite list}. */
   @Command(
       name = "list",
       description = "List your favourites, newest first.",

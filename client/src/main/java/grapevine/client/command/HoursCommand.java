@@ -2,7 +2,7 @@ package grapevine.client.command;
 
 import grapevine.client.json.Answer;
 import grapevine.client.json.Codec;
-import grapevine.client.text.AffectedText;
+import grapevine.client.text.AffectedOrdersText;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.KitchenText.Hours;
 import grapevine.client.text.Screen;
@@ -154,6 +154,6 @@ final class HoursCommand extends SettingCommand {
 
   @Override
   List<String> show(Screen screen, Answer answer) {
-    return AffectedText.below(KitchenText.hours(answer.as(Hours.class)), screen, answer);
+    return AffectedOrdersText.below(KitchenText.hours(answer.as(Hours.class)), screen, answer);
   }
 }

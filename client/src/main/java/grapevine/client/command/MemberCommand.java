@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
     })
 abstract class MemberCommand extends BaseCommand {
   @Mixin private ReplicaOptions replica;
-
   @Mixin private JsonOption json;
 
   abstract Answer ask(ReplicaAdmin admin, ReplicaOptions options);
@@ -41,7 +40,6 @@ abstract class MemberCommand extends BaseCommand {
     return ExitCode.DONE.number();
   }
 
-  /** {@code grapevine cluster members}. */
   @Command(
       name = "members",
       description = "Show the members that the replica managers have agreed on.",
@@ -60,7 +58,6 @@ abstract class MemberCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine cluster providers}. */
   @Command(
       name = "providers",
       description = "Show the state of the external APIs, as one replica manager sees them.",
@@ -78,7 +75,6 @@ abstract class MemberCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine cluster retire}. */
   @Command(
       name = "retire",
       description = {
@@ -117,7 +113,6 @@ abstract class MemberCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine cluster leave}. */
   @Command(
       name = "leave",
       description = {
@@ -145,7 +140,6 @@ abstract class MemberCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine cluster drain}. */
   @Command(
       name = "drain",
       description = "Stop sending calls to a replica manager; it stays an up-to-date member.",
@@ -169,7 +163,6 @@ abstract class MemberCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine cluster resume}. */
   @Command(
       name = "resume",
       description = "Let a drained replica manager take calls again.",

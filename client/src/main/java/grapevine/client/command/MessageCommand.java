@@ -6,8 +6,8 @@ import grapevine.client.json.Codec;
 import grapevine.client.json.Message;
 import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
+import grapevine.client.text.MessageText;
 import grapevine.client.text.Screen;
-import grapevine.client.text.TalkText;
 import java.util.List;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -29,13 +29,11 @@ import picocli.CommandLine.Parameters;
       "  grapevine message list --unread"
     })
 final class MessageCommand extends BaseCommand {
-
   @Override
   public Integer call() {
     throw new UsageException("choose send, list or read");
   }
 
-  /** {@code grapevine message send}. */
   @Command(
       name = "send",
       description = "Send a message.",
@@ -85,11 +83,10 @@ final class MessageCommand extends BaseCommand {
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return TalkText.message(screen, answer.as(Message.class));
+      return MessageText.message(screen, answer.as(Message.class));
     }
   }
 
-  /** {@code grapevine message list}. */
   @Command(
       name = "list",
       description = "Show your latest messages in the order they were sent. * means unread.",
@@ -125,11 +122,10 @@ final class MessageCommand extends BaseCommand {
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return TalkText.messages(screen, answer.asPageOf(Message.class));
+      return MessageText.messages(screen, answer.asPageOf(Message.class));
     }
   }
 
-  /** {@code grapevine message read}. */
   @Command(
       name = "read",
       description = "Mark messages as read.",

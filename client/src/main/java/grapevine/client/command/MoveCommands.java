@@ -5,8 +5,8 @@ import grapevine.client.json.Answer;
 import grapevine.client.json.Order;
 import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
+import grapevine.client.text.RelativeTime;
 import grapevine.client.text.Screen;
-import grapevine.client.text.TimeAhead;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -69,7 +69,7 @@ final class MoveCommands {
     }
 
     private Instant readyAt() {
-      return TimeAhead.instant(readyIn(), LONGEST, Instant.now())
+      return RelativeTime.instant(readyIn(), LONGEST, Instant.now())
           .orElseThrow(() -> new UsageException("--ready-in must be a time like 25m or 1h10m"));
     }
   }

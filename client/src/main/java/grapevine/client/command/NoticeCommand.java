@@ -4,8 +4,8 @@ import grapevine.api.Request;
 import grapevine.client.json.Answer;
 import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
+import grapevine.client.text.MessageText;
 import grapevine.client.text.Screen;
-import grapevine.client.text.TalkText;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,13 +18,11 @@ import picocli.CommandLine.Parameters;
     subcommands = {NoticeCommand.Post.class, NoticeCommand.ListAll.class},
     footer = {"  grapevine notice post \"Closed on Monday\"", "  grapevine notice list"})
 final class NoticeCommand extends BaseCommand {
-
   @Override
   public Integer call() {
     throw new UsageException("choose post or list");
   }
 
-  /** {@code grapevine notice post}. */
   @Command(
       name = "post",
       description = "Post a notice that everybody can read.",
@@ -43,11 +41,10 @@ final class NoticeCommand extends BaseCommand {
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return TalkText.notice(screen, answer.as(TalkText.Notice.class));
+      return MessageText.notice(screen, answer.as(MessageText.Notice.class));
     }
   }
 
-  /** {@code grapevine notice list}. */
   @Command(
       name = "list",
       description = "Show the latest notices in the order they were posted.",
@@ -62,7 +59,7 @@ final class NoticeCommand extends BaseCommand {
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return TalkText.notices(screen, answer.asPageOf(TalkText.Notice.class));
+      return MessageText.notices(screen, answer.asPageOf(MessageText.Notice.class));
     }
   }
 }

@@ -90,7 +90,7 @@ final class ProfileOptions {
   }
 
   private int metres() {
-    return TypedAmount.metres(radius)
+    return AmountParser.metres(radius)
         .orElseThrow(() -> new UsageException("--radius must be a distance like 3km or 800m"));
   }
 

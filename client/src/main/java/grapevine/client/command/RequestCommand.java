@@ -9,9 +9,7 @@ import picocli.CommandLine.Mixin;
 
 /** A command that makes one call and prints its answer, as text or, with --json, unchanged. */
 abstract class RequestCommand extends BaseCommand {
-
   @Mixin private ConnectionOptions connection;
-
   @Mixin private JsonOption json;
 
   abstract Answer ask(Connection api);

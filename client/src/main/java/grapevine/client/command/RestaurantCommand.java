@@ -9,7 +9,7 @@ import grapevine.client.json.Restaurant;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.request.Requests;
-import grapevine.client.text.AffectedText;
+import grapevine.client.text.AffectedOrdersText;
 import grapevine.client.text.ProfileText;
 import grapevine.client.text.ProfileText.Profile;
 import grapevine.client.text.RestaurantsText;
@@ -61,7 +61,6 @@ final class RestaurantCommand extends BaseCommand {
     throw new UsageException("choose add, edit, list, show, hide or unhide");
   }
 
-  /** {@code grapevine restaurant add}. */
   @Command(
       name = "add",
       description = "Open a restaurant. It is yours, and closed until you set its hours.",
@@ -105,7 +104,6 @@ final class RestaurantCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine restaurant edit}. */
   @Command(
       name = "edit",
       description = "Change what is given. An empty text, as in --phone \"\", removes it.",
@@ -136,7 +134,7 @@ final class RestaurantCommand extends BaseCommand {
 
     @Override
     List<String> show(Screen screen, Answer answer) {
-      return AffectedText.below(
+      return AffectedOrdersText.below(
           ProfileText.lines(screen, answer.as(Profile.class)), screen, answer);
     }
   }
@@ -180,7 +178,6 @@ final class RestaurantCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine restaurant show}. */
   @Command(
       name = "show",
       description = "Show what a restaurant says of itself, and where it delivers.",
@@ -230,11 +227,10 @@ final class RestaurantCommand extends BaseCommand {
     final List<String> show(Screen screen, Answer answer) {
       return answer.as(Listed.class).listed()
           ? List.of(screen.good("On the lists: customers find it."))
-          : AffectedText.below(List.of(screen.bad(HIDDEN)), screen, answer);
+          : AffectedOrdersText.below(List.of(screen.bad(HIDDEN)), screen, answer);
     }
   }
 
-  /** {@code grapevine restaurant hide}. */
   @Command(
       name = "hide",
       description = "Take a restaurant off the lists. It takes no orders then.",
@@ -245,7 +241,6 @@ final class RestaurantCommand extends BaseCommand {
     }
   }
 
-  /** {@code grapevine restaurant unhide}. */
   @Command(
       name = "unhide",
       description = "Put a restaurant back on the lists.",

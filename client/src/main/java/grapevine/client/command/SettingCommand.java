@@ -10,7 +10,6 @@ import picocli.CommandLine.Mixin;
 /** A command that shows one setting of a restaurant, or changes it if a new value is given. */
 abstract class SettingCommand extends RequestCommand {
   @Mixin private RestaurantArgument restaurant;
-
   @Mixin private KeyOption key;
 
   /** The setting's name in the API's path. */

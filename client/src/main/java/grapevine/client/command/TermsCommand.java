@@ -90,9 +90,9 @@ final class TermsCommand extends SettingCommand {
       throw wrongZone(text);
     }
     return new Zone(
-        TypedAmount.metres(zone.group(1)).orElseThrow(() -> wrongZone(text)),
-        TypedAmount.pounds(zone.group(2)).orElseThrow(() -> wrongZone(text)),
-        TypedAmount.pounds(zone.group(3)).orElseThrow(() -> wrongZone(text)));
+        AmountParser.metres(zone.group(1)).orElseThrow(() -> wrongZone(text)),
+        AmountParser.pounds(zone.group(2)).orElseThrow(() -> wrongZone(text)),
+        AmountParser.pounds(zone.group(3)).orElseThrow(() -> wrongZone(text)));
   }
 
   private UsageException wrongZone(String text) {

@@ -2,7 +2,7 @@ package grapevine.client.command;
 
 import grapevine.client.dialogue.LineSource;
 import grapevine.client.request.WaitDisplay;
-import grapevine.client.terminal.EditedLines;
+import grapevine.client.terminal.LineEditor;
 import grapevine.client.text.Screen;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -53,7 +53,7 @@ public record UserTerminal(
     boolean canEdit = terminalIn && terminalOut;
     return new UserTerminal(
         System.in,
-        () -> canEdit ? EditedLines.ofProcess(environment) : LineSource.of(System.in),
+        () -> canEdit ? LineEditor.ofProcess(environment) : LineSource.of(System.in),
         terminalIn,
         screen,
         environment,

@@ -45,7 +45,7 @@ final class Narrator {
     try {
       TimeUnit.MILLISECONDS.sleep(pace.toMillis());
     } catch (InterruptedException e) {
-      throw StoryBroken.interrupted();
+      throw DemoFailed.interrupted();
     }
   }
 

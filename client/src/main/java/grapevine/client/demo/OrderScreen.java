@@ -37,11 +37,11 @@ final class OrderScreen implements AutoCloseable {
     try {
       while (!statuses.contains(status)) {
         long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-        StoryBroken.unless(left > 0, "The screen never showed " + status + ", only " + statuses);
+        DemoFailed.unless(left > 0, "The screen never showed " + status + ", only " + statuses);
         wait(left);
       }
     } catch (InterruptedException e) {
-      throw StoryBroken.interrupted();
+      throw DemoFailed.interrupted();
     }
   }
 

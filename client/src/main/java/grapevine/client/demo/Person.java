@@ -14,7 +14,7 @@ record Person(String name, Connection api) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** {@code frontEnd} is the number of the preferred front end, counted from 1. */
-  static Person on(Stage stage, String name, int frontEnd, String device, Narrator narrator) {
+  static Person on(DemoCluster stage, String name, int frontEnd, String device, Narrator narrator) {
     List<String> urls = new ArrayList<>(stage.frontEnds());
     urls.add(0, urls.remove(frontEnd - 1));
     ConnectionSettings settings =

@@ -31,7 +31,7 @@ record BasketLines(Conversation conversation) {
   void remove(String line) {
     OptionalInt index = index(line);
     if (index.isEmpty()) {
-      conversation.screen().paragraph("Type r and the number of a basket line, as in r 1.");
+      conversation.say("Type r and the number of a basket line, as in r 1.");
     } else {
       conversation.draft().basket.remove(index.getAsInt());
     }
@@ -42,9 +42,7 @@ record BasketLines(Conversation conversation) {
     OptionalInt index = index(line);
     OptionalInt number = Conversation.number(quantity, 1, DishQuestions.QUANTITY_MAX);
     if (index.isEmpty() || number.isEmpty()) {
-      conversation
-          .screen()
-          .paragraph("Type n, the number of a basket line and the new quantity, as in n 1 3.");
+      conversation.say("Type n, the number of a basket line and the new quantity, as in n 1 3.");
     } else {
       conversation.draft().basket.set(index.getAsInt(), at(index).times(number.getAsInt()));
     }
@@ -55,9 +53,8 @@ record BasketLines(Conversation conversation) {
   void note(String line, String text) {
     OptionalInt index = index(line);
     if (index.isEmpty() || TypedText.length(text) > Bounds.LINE_NOTE_CHARS) {
-      conversation
-          .screen()
-          .paragraph("Type note, the number of a basket line and a short text: note 1 no onions.");
+      conversation.say(
+          "Type note, the number of a basket line and a short text: note 1 no onions.");
     } else {
       conversation.draft().basket.set(index.getAsInt(), at(index).noted(text));
     }
@@ -68,9 +65,7 @@ record BasketLines(Conversation conversation) {
   Optional<Reply> chooseAgain(String line) {
     OptionalInt index = index(line);
     if (index.isEmpty() || at(index).item().options().isEmpty()) {
-      conversation
-          .screen()
-          .paragraph("Type o and the number of a basket line with options, as in o 1.");
+      conversation.say("Type o and the number of a basket line with options, as in o 1.");
       show();
       return Optional.empty();
     }

@@ -37,9 +37,8 @@ record BasketStep(Conversation conversation) {
     while (true) {
       conversation.screen().line("");
       Reply reply =
-          conversation
-              .prompt()
-              .ask(Question.ofWords("Dish, v for basket, c to check out", HELP, completions()));
+          conversation.ask(
+              Question.ofWords("Dish, v for basket, c to check out", HELP, completions()));
       if (!reply.isText()) {
         return conversation.backOrLeave(reply, Step.RESTAURANT);
       }
@@ -47,7 +46,7 @@ record BasketStep(Conversation conversation) {
         if (!draft.basket.isEmpty()) {
           return Step.REVIEW;
         }
-        conversation.screen().paragraph("The basket is empty: type the number of a dish first.");
+        conversation.say("The basket is empty: type the number of a dish first.");
         continue;
       }
       Optional<Reply> ending = act(reply.text());
@@ -91,10 +90,10 @@ record BasketStep(Conversation conversation) {
     List<Dish> items = conversation.draft().menu.dishes();
     List<String> names = names();
     String quantity = "";
-    Chosen chosen = Chosen.of(text, names);
+    Selection chosen = Selection.of(text, names);
     int space = text.lastIndexOf(' ');
     if (chosen.index().isEmpty() && space > 0) {
-      Chosen before = Chosen.of(text.substring(0, space).strip(), names);
+      Selection before = Selection.of(text.substring(0, space).strip(), names);
       String after = text.substring(space + 1);
       if (Conversation.number(after, 1, DishQuestions.QUANTITY_MAX).isPresent()) {
         chosen = before;

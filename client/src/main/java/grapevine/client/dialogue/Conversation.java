@@ -8,6 +8,18 @@ import java.util.OptionalInt;
 /** The objects that all steps of the dialogue share. */
 record Conversation(Connection api, Prompt prompt, Screen screen, OrderDraft draft) {
 
+  Reply ask(String question, String help) {
+    return prompt.ask(Question.personal(question, help));
+  }
+
+  Reply ask(Question question) {
+    return prompt.ask(question);
+  }
+
+  void say(String text) {
+    screen.paragraph(text);
+  }
+
   Conversation forAnotherOrder() {
     OrderDraft another = new OrderDraft();
     another.isAnother = true;

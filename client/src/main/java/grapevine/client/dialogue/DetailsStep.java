@@ -57,12 +57,10 @@ record DetailsStep(Conversation conversation) {
       String hint =
           old.isEmpty() ? (field.required() ? "" : " (Enter for none)") : " [" + old + "]";
       Reply reply =
-          conversation
-              .prompt()
-              .ask(
-                  field.label() + hint,
-                  "The restaurant and the courier see this. Enter keeps the text in brackets, -"
-                      + " clears it.");
+          conversation.ask(
+              field.label() + hint,
+              "The restaurant and the courier see this. Enter keeps the text in brackets, -"
+                  + " clears it.");
       if (!reply.isText()) {
         return reply;
       }

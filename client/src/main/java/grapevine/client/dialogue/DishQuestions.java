@@ -22,11 +22,9 @@ record DishQuestions(Conversation conversation, Dish item) {
     OptionalInt quantity = Conversation.number(quantityText, 1, QUANTITY_MAX);
     while (quantity.isEmpty()) {
       Reply reply =
-          conversation
-              .prompt()
-              .ask(
-                  "How many " + item.name() + "? [1]",
-                  "Type a number from 1 to 99, or press Enter for one.");
+          conversation.ask(
+              "How many " + item.name() + "? [1]",
+              "Type a number from 1 to 99, or press Enter for one.");
       if (!reply.isText()) {
         return unlessBack(reply, "Not added.");
       }
@@ -40,7 +38,7 @@ record DishQuestions(Conversation conversation, Dish item) {
     }
     BasketEntry entry = new BasketEntry(item, quantity.getAsInt(), chosen);
     conversation.draft().basket.add(entry);
-    conversation.screen().paragraph("Added " + entry.label().strip() + ".");
+    conversation.say("Added " + entry.label().strip() + ".");
     return Optional.empty();
   }
 
@@ -88,14 +86,12 @@ record DishQuestions(Conversation conversation, Dish item) {
     boolean isNeeded = option.min() > 0;
     while (true) {
       Reply reply =
-          conversation
-              .prompt()
-              .ask(
-                  Question.ofWords(
-                      isNeeded ? name : name + " [none]",
-                      "Type numbers or names, separated by commas"
-                          + (isNeeded ? "." : ", or press Enter for none."),
-                      names));
+          conversation.ask(
+              Question.ofWords(
+                  isNeeded ? name : name + " [none]",
+                  "Type numbers or names, separated by commas"
+                      + (isNeeded ? "." : ", or press Enter for none."),
+                  names));
       if (!reply.isText()) {
         return Optional.of(reply);
       }
@@ -114,7 +110,7 @@ record DishQuestions(Conversation conversation, Dish item) {
     boolean isNumbers = text.matches("[0-9, ]*");
     for (String part :
         text.isEmpty() ? new String[0] : text.split(isNumbers ? "[, ]+" : " *, *", -1)) {
-      OptionalInt index = Chosen.of(part, names).index();
+      OptionalInt index = Selection.of(part, names).index();
       if (index.isEmpty() || !indexes.add(index.getAsInt())) {
         return Optional.empty();
       }

@@ -47,7 +47,7 @@ record FollowStep(Conversation conversation) {
       if (order != null) {
         String status = OrderText.progress(order);
         if (!status.equals(shown)) {
-          conversation.screen().paragraph(status);
+          conversation.say(status);
           shown = status;
         }
         if (order.isFinal()) {
@@ -66,7 +66,7 @@ record FollowStep(Conversation conversation) {
         return;
       }
       if (typed == LineSource.Typed.HELP) {
-        conversation.screen().paragraph(HELP);
+        conversation.say(HELP);
       }
     }
   }

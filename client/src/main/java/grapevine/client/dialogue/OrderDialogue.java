@@ -61,9 +61,7 @@ public final class OrderDialogue {
     Screen screen = conversation.screen();
     ProblemText.lines(screen, failure).forEach(screen::line);
     Reply reply =
-        conversation
-            .prompt()
-            .ask("Enter to try again", "Press Enter to try again. Nothing was ordered.");
+        conversation.ask("Enter to try again", "Press Enter to try again. Nothing was ordered.");
     if (reply.isText()) {
       return step;
     }

@@ -20,9 +20,7 @@ record PlaceStep(Conversation conversation) {
     String total = screen.money(draft.quote.totalPence());
     while (!draft.outcomeUnknown) {
       Reply reply =
-          conversation
-              .prompt()
-              .ask("Place this order for " + total + "? (yes/no)", "Type yes to order.");
+          conversation.ask("Place this order for " + total + "? (yes/no)", "Type yes to order.");
       if (!reply.isText()) {
         return conversation.backOrLeave(reply, Step.DETAILS);
       }
@@ -58,11 +56,8 @@ record PlaceStep(Conversation conversation) {
         }
       }
       Reply reply =
-          conversation
-              .prompt()
-              .ask(
-                  "Enter to try again",
-                  "Press Enter to try again. Your food is ordered only once.");
+          conversation.ask(
+              "Enter to try again", "Press Enter to try again. Your food is ordered only once.");
       if (reply.isBack() && draft.outcomeUnknown) {
         screen.paragraph("You cannot go back until we know whether your order was placed.");
       } else if (!reply.isText()) {
@@ -85,8 +80,7 @@ record PlaceStep(Conversation conversation) {
 
   /** After a refusal, shows the bill again, because the price may have changed. */
   private Step reviewAgain() {
-    Reply reply =
-        conversation.prompt().ask("Enter to see the bill again", "The price may have changed.");
+    Reply reply = conversation.ask("Enter to see the bill again", "The price may have changed.");
     return reply.isText() ? Step.REVIEW : conversation.backOrLeave(reply, Step.DETAILS);
   }
 

@@ -17,7 +17,7 @@ record PostcodeStep(Conversation conversation) {
 
   Step run() {
     while (true) {
-      Reply reply = conversation.prompt().ask(new Question("Postcode", HELP, this::known, true));
+      Reply reply = conversation.ask(new Question("Postcode", HELP, this::known, true));
       if (!reply.isText()) {
         if (reply.isBack()) {
           conversation.screen().line("This is the first step. Type q to quit.");
@@ -60,7 +60,7 @@ record PostcodeStep(Conversation conversation) {
       return false;
     }
     if (found.items().isEmpty()) {
-      conversation.screen().paragraph("No restaurant delivers there. Try another postcode.");
+      conversation.say("No restaurant delivers there. Try another postcode.");
       return false;
     }
     OrderDraft draft = conversation.draft();

@@ -21,10 +21,6 @@ public final class Prompt {
     this.screen = screen;
   }
 
-  Reply ask(String question, String help) {
-    return ask(Question.personal(question, help));
-  }
-
   public Reply ask(Question question) {
     Question fitting = fitting(question);
     while (true) {

@@ -20,9 +20,8 @@ record RestaurantStep(Conversation conversation) {
       boolean more = !draft.nextCursor.isEmpty();
       List<String> names = draft.restaurants.stream().map(Restaurant::name).toList();
       Reply reply =
-          conversation
-              .prompt()
-              .ask(Question.ofWords(more ? "Restaurant, n for more" : "Restaurant", HELP, names));
+          conversation.ask(
+              Question.ofWords(more ? "Restaurant, n for more" : "Restaurant", HELP, names));
       if (!reply.isText()) {
         return conversation.backOrLeave(reply, Step.POSTCODE);
       }
@@ -31,12 +30,12 @@ record RestaurantStep(Conversation conversation) {
         show();
         continue;
       }
-      Chosen chosen = Chosen.of(reply.text(), names);
+      Selection chosen = Selection.of(reply.text(), names);
       if (chosen.index().isPresent()) {
         draft.choose(draft.restaurants.get(chosen.index().getAsInt()));
         return Step.BASKET;
       }
-      conversation.screen().paragraph(chosen.advice("a restaurant", draft.restaurants.size()));
+      conversation.say(chosen.advice("a restaurant", draft.restaurants.size()));
     }
   }
 
@@ -46,7 +45,7 @@ record RestaurantStep(Conversation conversation) {
         .forEach(conversation.screen()::line);
     draft.attributions.forEach(conversation.screen()::paragraph);
     if (draft.restaurants.stream().anyMatch(item -> item.degraded())) {
-      conversation.screen().paragraph("Some of this may be out of date.");
+      conversation.say("Some of this may be out of date.");
     }
   }
 

@@ -30,14 +30,12 @@ record ReviewStep(Conversation conversation) {
       boolean orderable = draft.quote.orderable();
       String other = draft.collection ? "delivery" : "collection";
       Reply reply =
-          conversation
-              .prompt()
-              .ask(
-                  (orderable ? "Enter to continue" : "b to change the basket")
-                      + ", s for "
-                      + other
-                      + ", at TIME for later",
-                  HELP);
+          conversation.ask(
+              (orderable ? "Enter to continue" : "b to change the basket")
+                  + ", s for "
+                  + other
+                  + ", at TIME for later",
+              HELP);
       if (!reply.isText()) {
         return conversation.backOrLeave(reply, Step.BASKET);
       }
@@ -62,7 +60,7 @@ record ReviewStep(Conversation conversation) {
         if (time.isPresent() || value.equals("now")) {
           draft.wantedAt = time.orElse(null);
         } else {
-          conversation.screen().paragraph("Type a time like " + WantedTime.EXAMPLES + ".");
+          conversation.say("Type a time like " + WantedTime.EXAMPLES + ".");
         }
       }
       case "voucher" -> draft.voucher = value.isEmpty() || value.equals("-") ? null : value;
@@ -70,10 +68,10 @@ record ReviewStep(Conversation conversation) {
         if (TIP.matcher(value).matches()) {
           draft.tipPence = new BigDecimal(value).movePointRight(2).longValueExact();
         } else {
-          conversation.screen().paragraph("Type the tip in pounds, like tip 1.50.");
+          conversation.say("Type the tip in pounds, like tip 1.50.");
         }
       }
-      default -> conversation.screen().paragraph("Type ? for help.");
+      default -> conversation.say("Type ? for help.");
     }
   }
 

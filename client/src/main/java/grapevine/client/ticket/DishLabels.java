@@ -83,20 +83,20 @@ final class DishLabels {
         dishes.values().stream()
             .filter(other -> other.number != dish.number && other.name.equals(name))
             .anyMatch(other -> line.heading().isEmpty() || other.heading.equals(dish.heading));
-    return hasTwin || Letters.isLost(OrderText.dish(line)) ? "[dish " + dish.number + "] " : "";
+    return hasTwin || CodePage.isLost(OrderText.dish(line)) ? "[dish " + dish.number + "] " : "";
   }
 
   private static String mark(Known dish, String choice) {
     boolean hasTwin =
         dish.choices.stream()
             .anyMatch(other -> !other.equals(choice) && spelt(other).equals(spelt(choice)));
-    return hasTwin || Letters.isLost(choice)
+    return hasTwin || CodePage.isLost(choice)
         ? "[choice " + (dish.choices.indexOf(choice) + 1) + "] "
         : "";
   }
 
   /** What a cook reads of it, who overlooks capitals and spaces. */
   private static String spelt(String text) {
-    return Letters.printable(text).toLowerCase(Locale.ROOT).replace(" ", "");
+    return CodePage.printable(text).toLowerCase(Locale.ROOT).replace(" ", "");
   }
 }

@@ -50,9 +50,9 @@ final class EscPos {
   EscPos line(Size size, boolean isMarked, String text) {
     bytes.writeBytes(
         new byte[] {0x1d, '!', (byte) size.code, 0x1d, 'B', (byte) (isMarked ? 1 : 0)});
-    hasLostLetters |= Letters.isLost(text);
-    for (String line : wrapped(Letters.printable(text), width / size.columns)) {
-      bytes.writeBytes(line.getBytes(Letters.PAGE_858));
+    hasLostLetters |= CodePage.isLost(text);
+    for (String line : wrapped(CodePage.printable(text), width / size.columns)) {
+      bytes.writeBytes(line.getBytes(CodePage.PAGE_858));
       bytes.write('\n');
     }
     return this;

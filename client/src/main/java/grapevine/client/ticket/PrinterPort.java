@@ -58,10 +58,10 @@ public interface PrinterPort {
   /**
    * The printer has reset the connection after the whole ticket was sent. It may have printed it.
    */
-  final class BrokenOff extends IOException {
+  final class ConnectionReset extends IOException {
     private static final long serialVersionUID = 1L;
 
-    BrokenOff(IOException cause) {
+    ConnectionReset(IOException cause) {
       super("it broke off the connection", cause);
     }
   }
@@ -96,7 +96,7 @@ public interface PrinterPort {
       } catch (SocketTimeoutException e) {
         // Some printers never close their end.
       } catch (IOException e) {
-        throw new BrokenOff(e);
+        throw new ConnectionReset(e);
       }
     }
 

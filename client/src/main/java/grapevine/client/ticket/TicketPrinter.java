@@ -107,7 +107,7 @@ public final class TicketPrinter implements AutoCloseable {
       port.send(job.ticket);
       sent();
     } catch (IOException e) {
-      if (e instanceof PrinterPort.BrokenOff && ++job.doubts == DOUBTS_MAX) {
+      if (e instanceof PrinterPort.ConnectionReset && ++job.doubts == DOUBTS_MAX) {
         giveUp(job);
         return;
       }

@@ -2,9 +2,9 @@ package grapevine.client.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.client.dialogue.Chosen;
+import grapevine.client.dialogue.Selection;
 import grapevine.client.json.Printable;
-import grapevine.client.text.TimeAhead;
+import grapevine.client.text.RelativeTime;
 import grapevine.client.text.WantedTime;
 import grapevine.common.FieldRefused;
 import grapevine.common.fuzz.Fuzz;
@@ -62,12 +62,12 @@ class GeneratedArgumentsTest {
   void money_and_distances() {
     Fuzz.texts(ROUNDS, random -> pick(random, "1.50", "\u00a315", "0.99", "9999"))
         .drive(
-            text -> TypedAmount.pounds(text).orElseThrow(Fuzz.Refused::new),
+            text -> AmountParser.pounds(text).orElseThrow(Fuzz.Refused::new),
             Fuzz.Refused.class,
             (text, pence) -> assertThat(pence).isBetween(0L, 999_999L));
     Fuzz.texts(ROUNDS, random -> pick(random, "3km", "2.5km", "800m", "800"))
         .drive(
-            text -> TypedAmount.metres(text).orElseThrow(Fuzz.Refused::new),
+            text -> AmountParser.metres(text).orElseThrow(Fuzz.Refused::new),
             Fuzz.Refused.class,
             (text, metres) -> assertThat(metres).isBetween(0, 99_999));
   }
@@ -84,7 +84,7 @@ class GeneratedArgumentsTest {
     Duration day = Duration.ofDays(1);
     Fuzz.texts(ROUNDS, random -> pick(random, "25m", "1h10m", "0m"))
         .drive(
-            text -> TimeAhead.instant(text, day, NOW).orElseThrow(Fuzz.Refused::new),
+            text -> RelativeTime.instant(text, day, NOW).orElseThrow(Fuzz.Refused::new),
             Fuzz.Refused.class,
             (text, time) -> assertThat(time).isBetween(NOW, NOW.plus(day).plusSeconds(60)));
   }
@@ -94,7 +94,7 @@ class GeneratedArgumentsTest {
     List<String> names = List.of("Chana masala", "Chana puri", "12\" pizza");
     Fuzz.texts(ROUNDS, random -> pick(random, "1", "puri", "Chana", "12\" PIZZA"))
         .drive(
-            text -> Chosen.of(text, names),
+            text -> Selection.of(text, names),
             Fuzz.Never.class,
             (text, chosen) -> assertThat(chosen.index().orElse(0)).isBetween(0, names.size() - 1));
   }

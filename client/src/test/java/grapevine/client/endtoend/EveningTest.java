@@ -2,8 +2,8 @@ package grapevine.client.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.client.demo.Evening;
-import grapevine.client.demo.Stage;
+import grapevine.client.demo.DemoCluster;
+import grapevine.client.demo.DemoScenario;
 import grapevine.client.text.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -25,14 +25,15 @@ class EveningTest {
     try (RunningCluster cluster = new RunningCluster(folder.resolve("data"), 3, 2)) {
       cluster.awaitConvergence();
       Screen screen = new Screen(out, out, 100, false, "\u00a3");
-      new Evening(new InThisJvm(cluster, folder.resolve("people")), screen, Duration.ZERO).tell();
+      new DemoScenario(new InThisJvm(cluster, folder.resolve("people")), screen, Duration.ZERO)
+          .tell();
     }
     assertThat(told.toString(StandardCharsets.UTF_8))
         .contains("One order", "rm2", "is killed", "has waited", "nothing lost, nothing twice")
         .doesNotContain("(her device)");
   }
 
-  private record InThisJvm(RunningCluster cluster, Path folder) implements Stage {
+  private record InThisJvm(RunningCluster cluster, Path folder) implements DemoCluster {
     @Override
     public List<String> frontEnds() {
       return List.of(cluster.frontEnd(1), cluster.frontEnd(2));

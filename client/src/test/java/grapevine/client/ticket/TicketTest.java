@@ -83,10 +83,10 @@ class TicketTest {
   /** The printer's code page has pounds, accents and euros, but no other scripts. */
   @Test
   void letters_are_printed_as_far_as_the_printer_knows_them() {
-    assertThat(Letters.printable("\u00a35 caf\u00e9 \u20ac2"))
+    assertThat(CodePage.printable("\u00a35 caf\u00e9 \u20ac2"))
         .isEqualTo("\u00a35 caf\u00e9 \u20ac2");
-    assertThat(Letters.printable("\u015eule \u201cX\u201d \u2026")).isEqualTo("Sule \"X\" ...");
-    assertThat(Letters.printable("\u0645\u062d\u0645\u062f")).isEqualTo("????");
+    assertThat(CodePage.printable("\u015eule \u201cX\u201d \u2026")).isEqualTo("Sule \"X\" ...");
+    assertThat(CodePage.printable("\u0645\u062d\u0645\u062f")).isEqualTo("????");
     byte[] line = new EscPos(Paper.MM_80).line(EscPos.Size.NORMAL, "\u00a3\u00e9\u20ac").cut();
     assertThat(line).containsSequence((byte) 0x9c, (byte) 0x82, (byte) 0xd5);
   }
@@ -136,7 +136,7 @@ class TicketTest {
         "Cafe\u0301,Caf\u00e9"
       })
   void latin_letters_are_never_lost(String text, String printed) {
-    assertThat(Letters.printable(text)).isEqualTo(printed);
+    assertThat(CodePage.printable(text)).isEqualTo(printed);
   }
 
   @ParameterizedTest
@@ -184,9 +184,9 @@ class TicketTest {
             .map(dish -> Codec.read(dish.toString(), Dish.class))
             .toList());
     assertThat(text(forKitchen(tickets, orderOf(dish("b", other)), null)))
-        .contains("1 x [dish 3] " + Letters.printable(other));
+        .contains("1 x [dish 3] " + CodePage.printable(other));
     assertThat(text(forKitchen(tickets, orderOf(dish("a", one), dish("pie", "Soup")), null)))
-        .contains("1 x [dish 2] " + Letters.printable(one), "1 x Soup");
+        .contains("1 x [dish 2] " + CodePage.printable(one), "1 x Soup");
     assertThat(tickets.numbered(read(orderOf(dish("a", one), dish("pie", "Soup")))))
         .containsExactly("[dish 2] " + one);
   }

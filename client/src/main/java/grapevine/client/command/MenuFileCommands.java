@@ -1,0 +1,200 @@
+package grapevine.client.command;
+
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
+import grapevine.client.text.MenuFileText;
+import grapevine.client.text.Screen;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that read a menu from a file, and write it to one. */
+final class MenuFileCommands {
+  private MenuFileCommands() {}
+
+  @Command(
+      name = "import",
+      description = "Add and change dishes as a file says: a table, or an export of your till.",
+      footer = {
+        "  grapevine dish import RESTAURANT menu.csv --dry-run",
+        "  grapevine dish import RESTAURANT menu.xlsx --prices pounds",
+        "  grapevine dish import RESTAURANT menu.xlsx --sheet Food --column name=C",
+        "",
+        "--dry-run changes nothing and shows how the file is understood. If a file",
+        "cannot be understood, nothing is changed and the exit code is 4."
+      })
+  static final class DishImportCommand extends RequestCommand {
+    @Mixin private RestaurantArgument restaurant;
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "CSV, Excel, JSON or a web page.")
+    private Path file;
+
+    @Option(names = "--dry-run", description = "Only show what the file says.")
+    private boolean isDryRun;
+
+    @Option(
+        names = "--prices",
+        paramLabel = "UNIT",
+        description = "pounds or pence, if the file does not say it.")
+    private String prices;
+
+    @Option(names = "--replace", description = "Take dishes off the menu that are not in the file.")
+    private boolean isWhole;
+
+    @Option(
+        names = "--sheet",
+        paramLabel = "SHEET",
+        description = "The sheet to read, by name or number. Default: the first with a menu.")
+    private String sheet;
+
+    @Option(
+        names = "--column",
+        paramLabel = "USE=COLUMN",
+        description =
+            "Take this column, by name, letter or number, for the name, price, heading, description, size, diet, allergens or available. USE=none takes no column. Can be repeated.")
+    private List<String> columns = new ArrayList<>();
+
+    @Mixin private KeyOption key;
+
+    @Override
+    Answer ask(Connection api) {
+      if (prices != null && !prices.matches("pounds|pence")) {
+        throw new UsageException("--prices must be pounds or pence");
+      }
+      if (!columns.stream()
+          .allMatch(
+              column ->
+                  column.matches(
+                      "(?i)(name|price|heading|description|size|diet|allergens|available) *=.+"))) {
+        throw new UsageException("--column must be like name=B, price=Takeaway or diet=none");
+      }
+      if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+        throw new UsageException("cannot read the file " + file);
+      }
+      Request request =
+          Request.post("/v1/restaurants/{id}/menu/import", restaurant.id()).withFile(file);
+      for (String column : columns) {
+        request = request.withParameter("column", column);
+      }
+      request =
+          isDryRun
+              ? request.withParameter("dryRun", "true").withoutKey()
+              : request.withKey(key.announce(this));
+      try {
+        return api.send(
+            request
+                .withOptionalParameter("prices", prices)
+                .withOptionalParameter("replace", isWhole ? true : null)
+                .withOptionalParameter("sheet", sheet));
+      } catch (GrapevineException e) {
+        throw MenuFileText.whatToDo(e).map(e::withDetail).orElse(e);
+      }
+    }
+
+    @Override
+    ExitCode exitCode(Answer answer) {
+      return MenuFileText.isRefused(answer) ? ExitCode.REFUSED : ExitCode.DONE;
+    }
+
+    @Override
+    List<String> show(Screen screen, Answer answer) {
+      return isDryRun
+          ? MenuFileText.understood(screen, answer)
+          : MenuFileText.imported(screen, answer);
+    }
+  }
+
+  @Command(
+      name = "export",
+      description = "Write the menu to a file, or to standard output.",
+      footer = {
+        "  grapevine dish export RESTAURANT menu.xlsx",
+        "  grapevine dish export RESTAURANT --format json",
+        "",
+        "You can edit the file and bring it back with: grapevine dish import"
+      })
+  static final class DishExportCommand extends RequestCommand {
+    private static final List<String> FORMATS = List.of("csv", "json", "xlsx");
+
+    @Mixin private RestaurantArgument restaurant;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "File to write.")
+    private Path file;
+
+    @Option(
+        names = "--format",
+        paramLabel = "FORMAT",
+        description = "csv, json or xlsx. Default: as FILE ends, else csv.")
+    private String format;
+
+    @Option(names = "--force", description = "Replace FILE if it exists.")
+    private boolean isForced;
+
+    private byte[] menu;
+
+    @Override
+    Answer ask(Connection api) {
+      if (isJson() && format != null && !format.equals("json")) {
+        throw new UsageException("--json prints JSON: leave it out, or give --format json");
+      }
+      if (file != null && !isForced && Files.exists(file)) {
+        throw new UsageException(
+            file + " already exists: choose another FILE, or replace it with --force");
+      }
+      menu =
+          api.download(
+              Request.get("/v1/restaurants/{id}/menu/export", restaurant.id())
+                  .withParameter("format", usedFormat()));
+      if (file != null) {
+        save();
+      }
+      return new Answer(new String(menu, StandardCharsets.UTF_8), false);
+    }
+
+    private String usedFormat() {
+      if (format != null && !FORMATS.contains(format)) {
+        throw new UsageException("--format must be csv, json or xlsx");
+      }
+      if (format != null || isJson()) {
+        return format == null ? "json" : format;
+      }
+      String name = file == null ? "" : file.toString().toLowerCase(Locale.ROOT);
+      return FORMATS.stream().filter(each -> name.endsWith("." + each)).findFirst().orElse("csv");
+    }
+
+    private void save() {
+      try {
+        Files.write(
+            file,
+            menu,
+            StandardOpenOption.WRITE,
+            isForced ? StandardOpenOption.CREATE : StandardOpenOption.CREATE_NEW,
+            StandardOpenOption.TRUNCATE_EXISTING);
+      } catch (IOException e) {
+        throw new UsageException("cannot write " + file + ": " + e.getMessage());
+      }
+    }
+
+    @Override
+    List<String> show(Screen screen, Answer answer) {
+      if (file != null) {
+        return List.of(screen.good("Wrote the menu to " + file + "."));
+      }
+      screen.out().writeBytes(menu);
+      screen.out().flush();
+      return List.of();
+    }
+  }
+}

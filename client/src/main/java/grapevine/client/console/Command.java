@@ -1,0 +1,29 @@
+package grapevine.client.console;
+
+import java.util.List;
+
+/**
+ * A command that users type in the live view. {@code usage} shows its arguments, {@code argument}
+ * is the kind of the first one.
+ */
+record Command(String name, String usage, String description, Argument argument, Action action) {
+  enum Argument {
+    NONE,
+    ORDER,
+    DISH
+  }
+
+  /** Carries out the command with the text typed after its name, and returns what to print. */
+  interface Action {
+    List<String> run(String arguments);
+  }
+
+  /** Thrown by an action if the arguments are wrong. The live view adds the usage. */
+  static final class UsageError extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    UsageError(String message) {
+      super(message, null, false, false);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package grapevine.client.console;
+
+import grapevine.api.Subscription;
+import grapevine.client.dialogue.Prompt;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Area;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
+import grapevine.client.text.AreaText;
+import grapevine.client.text.Screen;
+import java.util.Optional;
+
+/** The live view of a courier: unclaimed deliveries and the courier's own. */
+public final class CourierConsole extends OrderConsole {
+  /** As many as the stream sends. */
+  private static final int OFFERS_MAX = 50;
+
+  private final Optional<Area> area;
+
+  /**
+   * @param area empty for the offers of all places
+   */
+  public CourierConsole(Connection api, Prompt prompt, Screen screen, Optional<Area> area) {
+    super(api, prompt, screen, new Board());
+    this.area = area;
+    add(moves().claim());
+    add(moves().plain("release", "give a claimed delivery back"));
+    add(moves().plain("pick-up", "mark it as on its way"));
+    add(moves().plain("deliver", "mark it as delivered"));
+    add(moves().withReason("fail", "mark a delivery as failed"));
+  }
+
+  @Override
+  String name() {
+    return "courier";
+  }
+
+  @Override
+  String title() {
+    return area.map(near -> "Deliveries: available ones " + AreaText.of(near) + ", and yours")
+        .orElse("Deliveries: available ones and yours");
+  }
+
+  @Override
+  void open() {
+    Answer offers =
+        area.map(near -> near.offers(api(), OFFERS_MAX, null))
+            .orElseGet(
+                () -> api().send(Requests.page(Requests.deliveries(false), OFFERS_MAX, null)));
+    into("offered").accept(offers.asPageOf(Order.class));
+    into(Board.YOURS).accept(whole(Requests.deliveries(true)));
+  }
+
+  @Override
+  Subscription follow() {
+    return api().followDeliveries(area, into("offered"), into(Board.YOURS), this::ended);
+  }
+}

@@ -1,0 +1,242 @@
+package grapevine.client.console;
+
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.api.Subscription;
+import grapevine.client.dialogue.Prompt;
+import grapevine.client.dialogue.Selection;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Dish;
+import grapevine.client.json.Message;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
+import grapevine.client.json.Printable;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
+import grapevine.client.text.AffectedOrdersText;
+import grapevine.client.text.KitchenText;
+import grapevine.client.text.OrderText;
+import grapevine.client.text.RelativeTime;
+import grapevine.client.text.Screen;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The live view of a kitchen: its orders, and commands for orders, dishes and pauses. */
+public final class KitchenConsole extends OrderConsole {
+
+  private static final Duration PAUSE_MAX = Duration.ofDays(31);
+
+  private final String restaurant;
+  private final List<Dish> dishes = new ArrayList<>();
+
+  private final Optional<TicketDispatcher> printing;
+  private final KitchenOrders orders;
+  private final OrderMessages messages;
+
+  /**
+   * @param printing prints the tickets; empty for none
+   */
+  public KitchenConsole(
+      Connection api,
+      Prompt prompt,
+      Screen screen,
+      String restaurant,
+      Optional<TicketDispatcher> printing) {
+    super(api, prompt, screen, Board.ofKitchen());
+    this.restaurant = restaurant;
+    this.printing = printing;
+    this.orders = new KitchenOrders(this::see);
+
+    this.messages =
+        new OrderMessages(
+            board(),
+            id -> api.send(firstPage(Requests.orderMessages(id))).asPageOf(Message.class),
+            this::print);
+    printing.ifPresent(tickets -> add(moves().print(tickets)));
+    add(moves().withTime("accept", "accept an order, with the time until it is ready", false));
+    add(moves().withReason("reject", "reject an order"));
+    add(moves().plain("prepare", "mark it as being prepared"));
+    add(moves().withTime("delay", "change the time until it is ready", true));
+    add(moves().plain("ready", "mark it as ready to be picked up"));
+    add(moves().less());
+    add(
+        new Command(
+            "later",
+            "",
+            "list the orders for later",
+            Command.Argument.NONE,
+            none ->
+                OrderText.list(
+                    screen(),
+                    api()
+                        .send(firstPage(Requests.inbox(restaurant, "later")))
+                        .asPageOf(Order.class))));
+    add(moves().plain("collect", "mark it as collected by the customer"));
+    add(dish("stock", "DISH 10|unlimited", "set how many portions are left", this::stock));
+    add(dish("off", "DISH", "mark a dish as out of stock", dish -> turn(dish, false)));
+    add(dish("on", "DISH", "mark it as in stock again", dish -> turn(dish, true)));
+    add(
+        new Command(
+            "pause",
+            "45m|tomorrow",
+            "take no orders for a while",
+            Command.Argument.NONE,
+            this::pause));
+    add(new Command("resume", "", "take orders again", Command.Argument.NONE, none -> until(null)));
+  }
+
+  private static Request firstPage(Request list) {
+    return Requests.page(list, Requests.PAGE_MAX, null);
+  }
+
+  private static Command dish(
+      String name, String usage, String description, Command.Action action) {
+    return new Command(name, usage, description, Command.Argument.DISH, action);
+  }
+
+  @Override
+  String name() {
+    return "kitchen";
+  }
+
+  @Override
+  String title() {
+    return "The kitchen of " + Printable.clean(restaurant);
+  }
+
+  @Override
+  void open() {
+    orders.both(list("open"), later());
+    dishes.addAll(api().send(Requests.dishes(restaurant)).asPageOf(Dish.class).items());
+    printing.ifPresent(tickets -> tickets.learnMenu(dishes));
+  }
+
+  private Page<Order> list(String status) {
+    return whole(Requests.inbox(restaurant, status));
+  }
+
+  private Page<Order> later() {
+    try {
+      return list("later");
+    } catch (GrapevineException failure) {
+      if (failure.status() != 400) {
+        throw failure;
+      }
+      // A front end of the first release knows no orders for later.
+      return Page.of(List.of(), false);
+    }
+  }
+
+  private void see(Page<Order> page) {
+    into("orders").accept(page);
+    printing.ifPresent(tickets -> tickets.see(page));
+    askWhyGone();
+  }
+
+  /**
+   * The stream does not say why an order has left it. This asks on the stream's thread, so that no
+   * later page overtakes the answer. After a failure it asks again with the next page.
+   */
+  private void askWhyGone() {
+    for (Order left : board().unexplained()) {
+      Order order = left;
+      try {
+        order = api().send(Requests.order(left.id())).as(Order.class);
+        if (order.isForLater() && !order.isFinal()) {
+          board().expect(left); // it is due now, and on its way from one list to the other
+          continue;
+        }
+      } catch (GrapevineException failure) {
+        if (!OrderActions.isDefinite(failure.status())) {
+          String number = OrderText.number(left);
+          print(
+              "%s has left the list, and may be cancelled. Type show %s to find out."
+                  .formatted(number, number));
+          return;
+        }
+      }
+      board().explain(screen(), order).ifPresent(this::print);
+      if (printing.isPresent()) {
+        printing.get().ended(order);
+      }
+    }
+  }
+
+  @Override
+  Subscription follow() {
+    Subscription stream = api().followKitchen(restaurant, orders::open, orders::later, this::ended);
+    messages.start();
+    return stream;
+  }
+
+  @Override
+  void stop() {
+    messages.close();
+  }
+
+  @Override
+  List<String> dishes() {
+    return dishes.stream().map(this::withHeadingIfNeeded).toList();
+  }
+
+  private String withHeadingIfNeeded(Dish dish) {
+    String name = dish.name();
+    long alike = dishes.stream().filter(other -> other.name().equals(dish.name())).count();
+    return alike > 1 ? name + " (" + dish.category() + ")" : name;
+  }
+
+  private String dishId(String typed) {
+    Selection chosen = Selection.of(typed.strip(), dishes());
+    if (chosen.index().isPresent()) {
+      return dishes.get(chosen.index().getAsInt()).id();
+    }
+    return dishes.stream()
+        .map(dish -> dish.id())
+        .filter(typed.strip()::equals)
+        .findFirst()
+        .orElseThrow(() -> new Command.UsageError(chosen.advice("a dish", dishes.size())));
+  }
+
+  private List<String> stock(String arguments) {
+    int space = arguments.lastIndexOf(' ');
+    String count = arguments.substring(space + 1);
+    if (space < 0 || !Requests.isPortions(count)) {
+      throw new Command.UsageError("How many are left?");
+    }
+    String id = dishId(arguments.substring(0, space));
+
+    return moves()
+        .write(
+            Requests.stock(restaurant, id, count),
+            answer -> List.of(KitchenText.stock(screen(), answer)));
+  }
+
+  private List<String> turn(String dish, boolean inStock) {
+    String id = dishId(dish);
+    return moves()
+        .write(
+            Requests.availability(restaurant, id, inStock, null),
+            answer -> KitchenText.dish(screen(), answer.as(Dish.class)));
+  }
+
+  private List<String> pause(String time) {
+    return until(
+        RelativeTime.isTomorrow(time)
+            ? RelativeTime.untilWord(time)
+            : OrderActions.time(time, PAUSE_MAX).toString());
+  }
+
+  /**
+   * @param instant the end of the pause; null for no pause
+   */
+  private List<String> until(String instant) {
+
+    return moves()
+        .write(
+            Requests.changeSetting(restaurant, "pause", Codec.write("until", instant)),
+            answer ->
+                AffectedOrdersText.below(KitchenText.pause(screen(), answer), screen(), answer));
+  }
+}

@@ -1,0 +1,240 @@
+package grapevine.client.console;
+
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
+import grapevine.client.request.Requests.Move;
+import grapevine.client.text.OrderText;
+import grapevine.client.text.RelativeTime;
+import grapevine.client.text.Screen;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Carries out commands. Keeps a write without an answer, so that it can be repeated with its key.
+ */
+final class OrderActions {
+  private static final Duration LONGEST = Duration.ofDays(1);
+
+  /** A write, how to send it, and how to format its answer. */
+  private record Write(
+      Request request, Function<Request, Answer> send, Function<Answer, List<String>> show) {}
+
+  private final Connection api;
+  private final Board board;
+  private final Screen screen;
+  private Optional<Write> unknown = Optional.empty();
+
+  OrderActions(Connection api, Board board, Screen screen) {
+    this.api = api;
+    this.board = board;
+    this.screen = screen;
+  }
+
+  List<String> show(String number) {
+    return OrderText.lines(screen, fetch(number));
+  }
+
+  /** A command that only needs the number of an order. */
+  Command plain(String name, String description) {
+    return new Command(
+        name,
+        "N",
+        description,
+        Command.Argument.ORDER,
+        number -> move(name, id(number), Move.PLAIN));
+  }
+
+  Command claim() {
+    return new Command(
+        "claim",
+        "N",
+        "claim a delivery",
+        Command.Argument.ORDER,
+        number -> {
+          String id = id(number);
+          return write(
+              new Write(
+                  Requests.move(id, "claim", Move.PLAIN),
+                  request -> claim(id, request),
+                  this::moved));
+        });
+  }
+
+  private Answer claim(String id, Request request) {
+    board.claiming(id);
+    try {
+      return api.send(request);
+    } catch (GrapevineException failure) {
+      board.notClaimed(id);
+      throw failure;
+    }
+  }
+
+  Command withReason(String name, String description) {
+    return new Command(
+        name,
+        "N REASON",
+        description,
+        Command.Argument.ORDER,
+        arguments -> {
+          String reason = rest(arguments);
+          if (reason.isEmpty()) {
+            throw new Command.UsageError("Give a reason; the customer sees it.");
+          }
+          return move(name, id(first(arguments)), new Move(null, reason));
+        });
+  }
+
+  Command withTime(String name, String description, boolean isNeeded) {
+    return new Command(
+        name,
+        isNeeded ? "N 25m" : "N [25m]",
+        description,
+        Command.Argument.ORDER,
+        arguments -> {
+          String time = rest(arguments);
+          String readyAt = isNeeded || !time.isEmpty() ? time(time, LONGEST).toString() : null;
+          return move(name, id(first(arguments)), new Move(readyAt, null));
+        });
+  }
+
+  /** Takes a dish off an order. */
+  Command less() {
+    return new Command(
+        "less",
+        "N LINE LEFT",
+        "take a dish off: less 3 2 0 leaves none of line 2",
+        Command.Argument.ORDER,
+        arguments -> {
+          String line = rest(arguments);
+          if (!line.matches("[1-9][0-9]? +[0-9]{1,2}")) {
+            throw new Command.UsageError("Give a line of the order and how many are left of it.");
+          }
+          String[] numbers = line.split(" +", -1);
+          Map<Integer, Integer> left =
+              Map.of(Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1]));
+          return write(Requests.shorten(id(first(arguments)), left, null), this::moved);
+        });
+  }
+
+  static Instant time(String text, Duration longest) {
+    return RelativeTime.instant(text, longest, Instant.now())
+        .orElseThrow(() -> new Command.UsageError("Give a time like 25m or 1h10m."));
+  }
+
+  private List<String> move(String name, String id, Move body) {
+    return write(Requests.move(id, name, body), this::moved);
+  }
+
+  private List<String> moved(Answer answer) {
+    Order order = answer.as(Order.class);
+    board.put(order);
+    return List.of(screen.good(OrderText.progress(order)));
+  }
+
+  List<String> write(Request request, Function<Answer, List<String>> show) {
+    return write(new Write(request, api::send, show));
+  }
+
+  private List<String> write(Write write) {
+    if (isUnknown()) {
+      throw new Command.UsageError("First type again, to repeat the unanswered command.");
+    }
+    return send(write);
+  }
+
+  List<String> again(String nothing) {
+    return unknown.map(this::send).orElse(List.of("There is nothing to repeat."));
+  }
+
+  private List<String> send(Write attempt) {
+    try {
+      Answer answer = attempt.send().apply(attempt.request());
+      unknown = Optional.empty();
+      return attempt.show().apply(answer);
+    } catch (GrapevineException failure) {
+      if (failure.code().equals("OUTCOME_UNKNOWN")) {
+        unknown = Optional.of(attempt);
+      } else if (isDefinite(failure.status())) {
+        unknown = Optional.empty();
+      }
+      throw failure;
+    }
+  }
+
+  /**
+   * Whether a refusal proves that a repeated write was never carried out: otherwise its key would
+   * have made it succeed again. 401, 408 and 429 prove nothing, because they come before the key is
+   * looked up.
+   */
+  static boolean isDefinite(int status) {
+    return status >= 400 && status < 500 && status != 401 && status != 408 && status != 429;
+  }
+
+  boolean isUnknown() {
+    return unknown.isPresent();
+  }
+
+  List<String> unknownOutcome() {
+    return unknown
+        .map(
+            attempt ->
+                List.of(
+                    "We do not know whether this was done.",
+                    "Type again to repeat it with its key:",
+                    "  " + attempt.request().key().orElseThrow()))
+        .orElse(List.of());
+  }
+
+  private Order fetch(String number) {
+    return api.send(Requests.order(id(number))).as(Order.class);
+  }
+
+  private String id(String number) {
+    return board
+        .order(number.strip())
+        .map(Order::id)
+        .orElseThrow(() -> new Command.UsageError("There is no order with this number."));
+  }
+
+  /** Prints an order again, as the kitchen needs it, or for the bag. */
+  Command print(TicketDispatcher printing) {
+    return new Command(
+        "print",
+        "N [bag]",
+        "print an order again, for the kitchen or for the bag",
+        Command.Argument.ORDER,
+        arguments -> {
+          Order order = fetch(first(arguments));
+          boolean isForBag = rest(arguments).equals("bag");
+          if (isForBag) {
+            printing.printForBag(order);
+          } else {
+            printing.print(order);
+          }
+          return List.of("Printing " + OrderText.number(order) + ".");
+        });
+  }
+
+  /** People type a number as they see it, with its space. */
+  private static String[] split(String arguments) {
+    return arguments.replaceFirst("(?i)^([a-z]{2}) +([0-9]{3})(?= |$)", "$1$2").split(" +", 2);
+  }
+
+  private static String first(String arguments) {
+    return split(arguments)[0];
+  }
+
+  private static String rest(String arguments) {
+    String[] parts = split(arguments);
+    return parts.length == 2 ? parts[1].strip() : "";
+  }
+}

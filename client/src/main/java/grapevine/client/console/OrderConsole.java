@@ -1,0 +1,224 @@
+package grapevine.client.console;
+
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.api.Subscription;
+import grapevine.client.dialogue.Interrupted;
+import grapevine.client.dialogue.Prompt;
+import grapevine.client.dialogue.Question;
+import grapevine.client.dialogue.Reply;
+import grapevine.client.json.Order;
+import grapevine.client.json.Page;
+import grapevine.client.request.Connection;
+import grapevine.client.request.ExitCode;
+import grapevine.client.request.Requests;
+import grapevine.client.text.ProblemText;
+import grapevine.client.text.Screen;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The live view of a kitchen or courier: orders appear by themselves, and the user types commands
+ * to change them. It stays open after a failed command.
+ */
+public abstract class OrderConsole {
+  /** A stream sends 1,000 orders of a list at most, and a page has 100. */
+  private static final int PAGES_MAX = 10;
+
+  private final Connection api;
+  private final Prompt prompt;
+  private final Screen screen;
+  private final Board board;
+  private final OrderActions moves;
+  private final List<Command> commands = new ArrayList<>();
+  private boolean isOver;
+
+  OrderConsole(Connection api, Prompt prompt, Screen screen, Board board) {
+    this.api = api;
+    this.board = board;
+    this.prompt = prompt;
+    this.screen = screen;
+    this.moves = new OrderActions(api, board, screen);
+    commands.add(
+        new Command(
+            "list", "", "list the orders", Command.Argument.NONE, a -> board.lines(screen)));
+    commands.add(
+        new Command("show", "N", "show all of an order", Command.Argument.ORDER, moves::show));
+  }
+
+  /** The heading. */
+  abstract String title();
+
+  /** Loads the first pages. Fails if the user has no access. */
+  abstract void open();
+
+  /** Opens the stream that keeps the board up to date. */
+  abstract Subscription follow();
+
+  /** Stops what {@link #follow} has started beside the stream. */
+  void stop() {}
+
+  /** The names of dishes, to complete arguments. */
+  List<String> dishes() {
+    return List.of();
+  }
+
+  final Connection api() {
+    return api;
+  }
+
+  final Screen screen() {
+    return screen;
+  }
+
+  final Board board() {
+    return board;
+  }
+
+  final OrderActions moves() {
+    return moves;
+  }
+
+  final void add(Command command) {
+    commands.add(command);
+  }
+
+  /** Returns a consumer that puts pages of this list on the board and prints the changes. */
+  final Consumer<Page<Order>> into(String list) {
+    return page -> board.update(screen, list, page).forEach(this::print);
+  }
+
+  /**
+   * Reads as much of a list as its stream will send. Otherwise the rest would come as news, and its
+   * tickets would be printed again.
+   */
+  final Page<Order> whole(Request list) {
+    List<Order> orders = new ArrayList<>();
+    Page<Order> page = null;
+    int pages = 0;
+    do {
+      String cursor = page == null ? null : page.nextCursor();
+      page = api.send(Requests.page(list, Requests.PAGE_MAX, cursor)).asPageOf(Order.class);
+      orders.addAll(page.items());
+    } while (page.isCut() && ++pages < PAGES_MAX);
+    return Page.of(orders, page.isCut());
+  }
+
+  /** Warns at once: without new orders, the user would see no reason to type anything. */
+  final synchronized void ended() {
+    isOver = true;
+    print("Live updates have stopped. Are you still logged in? Press Enter, then start again.");
+  }
+
+  /** Waits while the warning is printed, so that it comes before the last words. */
+  private synchronized boolean isOver() {
+    return isOver;
+  }
+
+  final void print(String news) {
+    screen.wrap(news).forEach(prompt::print);
+  }
+
+  public final ExitCode run() {
+    commands.add(
+        new Command(
+            "again", "", "repeat an unanswered command", Command.Argument.NONE, moves::again));
+    open();
+    screen.line(screen.bold(title()));
+    screen.paragraph("New orders appear by themselves. Type ? for help, q to quit. Tab completes.");
+    board.lines(screen).forEach(screen::line);
+    Subscription stream = follow();
+    try {
+      return talk();
+    } catch (Interrupted e) {
+      return end(ExitCode.INTERRUPTED);
+    } finally {
+      stream.close();
+      stop();
+    }
+  }
+
+  private ExitCode talk() {
+    Question question = new Question(name(), help(), this::completions, true);
+    while (true) {
+      Reply reply = prompt.ask(question);
+      if (reply.isBack()) {
+        screen.paragraph("You cannot go back from here. Type q to quit.");
+      } else if (!reply.isText()) {
+        return end(ExitCode.DONE);
+      } else if (!reply.text().isEmpty()) {
+        execute(reply.text());
+      }
+      if (isOver()) {
+        return end(ExitCode.FAILED);
+      }
+    }
+  }
+
+  /** The text of the prompt. */
+  abstract String name();
+
+  private ExitCode end(ExitCode otherwise) {
+    if (moves.isUnknown()) {
+      moves.unknownOutcome().forEach(screen::line);
+      return otherwise == ExitCode.INTERRUPTED ? otherwise : ExitCode.OUTCOME_UNKNOWN;
+    }
+    return otherwise;
+  }
+
+  private void execute(String typed) {
+    String[] parts = typed.split(" +", 2);
+    List<Command> found =
+        commands.stream().filter(each -> each.name().equalsIgnoreCase(parts[0])).toList();
+    if (found.isEmpty()) {
+      found = commands.stream().filter(each -> each.name().startsWith(parts[0])).toList();
+    }
+    if (found.size() != 1) {
+      screen.paragraph("Unknown command: " + parts[0] + ". Type ? for help.");
+      return;
+    }
+    Command command = found.get(0);
+    boolean wasUnknown = moves.isUnknown();
+    try {
+      command.action().run(parts.length == 2 ? parts[1] : "").forEach(screen::line);
+    } catch (Command.UsageError e) {
+      screen.paragraph(e.getMessage() + " Use: " + command.name() + " " + command.usage());
+    } catch (GrapevineException failure) {
+      ProblemText.lines(screen, failure).forEach(screen::line);
+      moves.unknownOutcome().forEach(screen::line);
+      if (wasUnknown && !moves.isUnknown()) {
+        screen.paragraph("This also settles the unanswered command. You need not repeat it.");
+      }
+    }
+  }
+
+  private String help() {
+    StringBuilder help = new StringBuilder();
+    for (Command command : commands) {
+      help.append((command.name() + " " + command.usage()).strip())
+          .append(": ")
+          .append(command.description())
+          .append(".\n");
+    }
+    return help.append("You can shorten commands. q quits.").toString();
+  }
+
+  private List<String> completions(String typed) {
+    List<String> lines = new ArrayList<>();
+    for (Command command : commands) {
+      if (!typed.startsWith(command.name() + " ")) {
+        lines.add(command.name());
+        continue;
+      }
+      List<String> arguments =
+          switch (command.argument()) {
+            case ORDER -> board.numbers();
+            case DISH -> dishes();
+            case NONE -> List.of();
+          };
+      arguments.forEach(argument -> lines.add(command.name() + " " + argument));
+    }
+    return lines;
+  }
+}

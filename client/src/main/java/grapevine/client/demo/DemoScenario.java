@@ -1,0 +1,373 @@
+package grapevine.client.demo;
+
+import grapevine.api.GrapevineException;
+import grapevine.api.Request;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Cluster;
+import grapevine.client.json.Codec;
+import grapevine.client.json.Dish;
+import grapevine.client.json.Menu;
+import grapevine.client.json.Order;
+import grapevine.client.json.Quote;
+import grapevine.client.json.Restaurant;
+import grapevine.client.request.Requests;
+import grapevine.client.text.Screen;
+import grapevine.ordering.Service;
+import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.OrderRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The story of the demo: a customer, a kitchen and two couriers use two front ends, while a replica
+ * manager is killed and restarted. Each step also checks what Grapevine promises.
+ */
+public final class DemoScenario {
+  private static final String POSTCODE = "DH1 3LE";
+
+  /** The only cuisine that is always open, so that the demo works at any time. */
+  private static final String OPEN_24_HOURS = "burger";
+
+  private static final String VICTIM = "rm2";
+  private static final String PASSWORD = "correct horse battery";
+  private static final String ANNS_DEVICE = "ann";
+  private static final int POSTS = 10;
+
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long POLL_MILLIS = 50;
+
+  private final DemoCluster stage;
+  private final Narrator narrator;
+  private final Person ann;
+  private final Person bella;
+  private final Person rita;
+  private final Person tom;
+
+  private Restaurant restaurant;
+  private String orderId;
+
+  /**
+   * @param pace the pause after each line
+   */
+  public DemoScenario(DemoCluster stage, Screen screen, Duration pace) {
+    this.stage = stage;
+    this.narrator = new Narrator(screen, pace);
+    ann = person("Ann", 1, ANNS_DEVICE);
+    bella = person("Bella", 2, "bella");
+    rita = person("Rita", 1, "rita");
+    tom = person("Tom", 2, "tom");
+  }
+
+  private Person person(String name, int frontEnd, String device) {
+    return Person.on(stage, name, frontEnd, device, narrator);
+  }
+
+  /** Throws {@link DemoFailed} or {@link GrapevineException} if Grapevine breaks a promise. */
+  public void tell() {
+    beforeTheEvening();
+    annOrders();
+    try (OrderScreen screen = new OrderScreen(ann, orderId, narrator)) {
+      screen.await("PLACED");
+      theKitchenAnswers(screen);
+      aReplicaManagerDies(screen);
+      twoCouriers(screen);
+    }
+    annReviews();
+    theReplicaManagerRestarts();
+    aMessageWaits();
+    theEnd();
+  }
+
+  private void beforeTheEvening() {
+    narrator.act("Before the evening");
+    Duration took = awaitConverged();
+    narrator.tells(
+        "cluster",
+        cluster().replicaManagers().size()
+            + " replica managers and "
+            + stage.frontEnds().size()
+            + " front ends are running; all have the same data ("
+            + took.toMillis()
+            + " ms).");
+    Request search =
+        Requests.restaurants(POSTCODE)
+            .withParameter("cuisine", OPEN_24_HOURS)
+            .withParameter("openNow", "true");
+    restaurant =
+        ann.send(search).asPageOf(Restaurant.class).items().stream()
+            .findFirst()
+            .orElseThrow(() -> new DemoFailed("No restaurant is open near " + POSTCODE));
+    signUp(bella, "RESTAURANT");
+    bella.send(
+        Requests.changeSetting(id(), "owner", Codec.write("account", bella.name()))
+            .withCredential(stage.credential()));
+    narrator.tells("Bella", "gets an account and runs " + restaurantName() + ".");
+    signUp(rita, "COURIER");
+    signUp(tom, "COURIER");
+    narrator.tells("Rita, Tom", "sign up as couriers, each at a different front end.");
+  }
+
+  private void signUp(Person person, String role) {
+    Request create = Requests.createAccount(person.name(), PASSWORD, role);
+    person.send("RESTAURANT".equals(role) ? create.withCredential(stage.credential()) : create);
+    person.api().logIn(person.name(), PASSWORD);
+  }
+
+  private void annOrders() {
+    narrator.act("Ann is hungry");
+    Dish dish = plainDish(ann.send(Requests.menu(id())).as(Menu.class));
+    long price = dish.pricePence();
+    int quantity = (int) (restaurant.minimumOrderPence() / price) + 1;
+    OrderRequest basket = basket(dish.id(), quantity);
+    Quote quote = ann.send(Requests.quote(basket.toQuoteRequest())).as(Quote.class);
+    DemoFailed.unless(quote.orderable(), "Not orderable: " + quote);
+    narrator.tells(
+        "Ann",
+        "orders as a guest at front end 1: %d x %s, delivered to %s, for %s."
+            .formatted(
+                quantity, dish.name(), POSTCODE, narrator.screen().money(quote.totalPence())));
+    own(ann); // gives her a guest identity
+    orderId = postedAtOnce(basket);
+    signUp(ann, null);
+    DemoFailed.unless(own(ann).equals(List.of(orderId)), "Her account lacks her order");
+    narrator.tells("Ann", "signs up; the order she placed as a guest now belongs to her account.");
+  }
+
+  /** Sends the same order many times with one key. Returns the id of the only order. */
+  private String postedAtOnce(OrderRequest basket) {
+    Request place = Requests.place(basket, "demo-" + UUID.randomUUID());
+    List<Callable<Order>> posts = new ArrayList<>();
+    for (int i = 0; i < POSTS; i++) {
+      // All tabs share one session, so she is one guest.
+      Person tab = person(ann.name(), 1 + i % 2, ANNS_DEVICE);
+      posts.add(() -> tab.send(place).as(Order.class));
+    }
+    long start = System.nanoTime();
+    List<Order> answers = Concurrently.all(posts);
+    Set<String> ids = new HashSet<>();
+    answers.forEach(answer -> ids.add(answer.id()));
+    DemoFailed.unless(ids.size() == 1, POSTS + " posts made the orders " + ids);
+    String id = ids.iterator().next();
+    Order placed = answers.get(0);
+    DemoFailed.unless(own(ann).equals(List.of(id)), "Ann does not have exactly one order");
+    narrator.tells(
+        "Ann",
+        "is impatient: her device sends the order %d times at once, to both front ends, with one key. One order is placed (%d ms), and it is on %d disks before she gets an answer."
+            .formatted(POSTS, millisSince(start), placed.durability()));
+    return id;
+  }
+
+  private void theKitchenAnswers(OrderScreen screen) {
+    narrator.act("In the kitchen");
+    List<String> inbox = ids(bella.send(Requests.inbox(id(), "open")));
+    DemoFailed.unless(inbox.equals(List.of(orderId)), "The inbox has " + inbox);
+    narrator.tells("Bella", "finds the order in her inbox at front end 2.");
+    ann.send(Requests.text("No onions, please", "/v1/orders/{id}/messages", orderId));
+    narrator.tells("Ann", "writes: No onions, please");
+    List<String> read = awaitTexts(bella, Requests.orderMessages(orderId), 1);
+    DemoFailed.unless(read.equals(List.of("No onions, please")), "Bella reads " + read);
+    bella.send(Requests.text("None it is", "/v1/orders/{id}/messages", orderId));
+    List<String> both = awaitTexts(ann, Requests.orderMessages(orderId), 2);
+    DemoFailed.unless(both.equals(List.of("No onions, please", "None it is")), "Ann reads " + both);
+    narrator.tells("Bella", "answers: None it is. Nobody can see this answer before the question.");
+    Instant readyAt = Instant.now().plus(25, ChronoUnit.MINUTES).truncatedTo(ChronoUnit.MINUTES);
+    bella.send(Requests.move(orderId, "accept", new Requests.Move(readyAt.toString(), null)));
+    narrator.tells("Bella", "accepts.");
+    screen.await("ACCEPTED");
+    move(bella, "prepare");
+    narrator.tells("Bella", "begins to cook.");
+    screen.await("PREPARING");
+  }
+
+  private void aReplicaManagerDies(OrderScreen screen) {
+    narrator.act("A replica manager is killed");
+    stage.kill(VICTIM);
+    narrator.tells(VICTIM, "is killed without warning (kill -9).");
+    long start = System.nanoTime();
+    Order seen = ann.send(Requests.order(orderId)).as(Order.class);
+    DemoFailed.unless(seen.status().equals("PREPARING"), "Ann sees " + seen.status());
+    narrator.tells("Ann", "looks again: her order is still there (" + millisSince(start) + " ms).");
+    start = System.nanoTime();
+    move(bella, "ready");
+    narrator.tells(
+        "Bella", "has the food ready; this is on two disks after " + millisSince(start) + " ms.");
+    screen.await("READY");
+  }
+
+  private void twoCouriers(OrderScreen screen) {
+    narrator.act("Two couriers, one delivery");
+    List<Person> couriers = List.of(rita, tom);
+    List<Callable<Boolean>> claims = new ArrayList<>();
+    couriers.forEach(courier -> claims.add(() -> isClaimedBy(courier)));
+    List<Boolean> won = Concurrently.all(claims);
+    DemoFailed.unless(!won.get(0).equals(won.get(1)), "The claims were answered " + won);
+    Person winner = couriers.get(won.indexOf(true));
+    Person loser = couriers.get(won.indexOf(false));
+    narrator.tells(
+        winner.name(),
+        "and %s claim the delivery at the same moment, at two front ends, while %s is down: %s gets it, and %s is refused."
+            .formatted(loser.name(), VICTIM, winner.name(), loser.name()));
+    move(winner, "pick-up");
+    narrator.tells(winner.name(), "picks it up.");
+    screen.await("OUT_FOR_DELIVERY");
+    move(winner, "deliver");
+    narrator.tells(winner.name(), "rings at 1 North Road.");
+    screen.await("COMPLETED");
+    List<String> shown =
+        List.of("PLACED", "ACCEPTED", "PREPARING", "READY", "OUT_FOR_DELIVERY", "COMPLETED");
+    DemoFailed.unless(screen.statuses().equals(shown), "The screen showed " + screen.statuses());
+  }
+
+  private boolean isClaimedBy(Person courier) {
+    try {
+      move(courier, "claim");
+      return true;
+    } catch (GrapevineException e) {
+      if (!e.code().equals("CLAIM_LOST")) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private void annReviews() {
+    narrator.act("Ann writes a review");
+    record Reviews(int reviewCount) {}
+    ann.send(Requests.review(orderId, 5, "Warm, and no onions"));
+    Reviews reviews = ann.send(Request.get("/v1/restaurants/{id}/reviews", id())).as(Reviews.class);
+    DemoFailed.unless(reviews.reviewCount() == 1, "Reviews: " + reviews);
+    narrator.tells("Ann", "gives five stars; " + restaurantName() + " has its first review.");
+  }
+
+  private void theReplicaManagerRestarts() {
+    narrator.act("The replica manager restarts");
+    stage.bringBack(VICTIM);
+    Duration took = awaitConverged();
+    narrator.tells(
+        VICTIM,
+        "restarts with its old disk and catches up: %d ms later, it has the same data as the others."
+            .formatted(took.toMillis()));
+  }
+
+  private void aMessageWaits() {
+    narrator.act("A message waits for Ann");
+    ann.api().logOut();
+    narrator.tells("Ann", "logs out.");
+    bella.send(Requests.message(ann.name(), "You forgot your voucher"));
+    bella.send(Requests.text("Closed on Monday", "/v1/notices"));
+    narrator.tells("Bella", "writes to her anyway, and posts on the notice board.");
+    Person phone = person(ann.name(), 2, "ann-phone");
+    phone.api().logIn(ann.name(), PASSWORD);
+    List<String> unread = awaitTexts(phone, Request.get("/v1/messages?unread=true"), 1);
+    DemoFailed.unless(
+        unread.contains("You forgot your voucher"), "The message did not wait: " + unread);
+    narrator.tells("Ann", "logs in on her phone, at the other front end: the message has waited.");
+    List<String> board = awaitTexts(phone, Request.get("/v1/notices"), 1);
+    DemoFailed.unless(board.contains("Closed on Monday"), "The board has " + board);
+    narrator.tells("Ann", "reads the notice board: Closed on Monday");
+  }
+
+  private void theEnd() {
+    narrator.act("The end");
+    Order order = ann.send(Requests.order(orderId)).as(Order.class);
+    DemoFailed.unless(order.status().equals("COMPLETED"), "Ann sees " + order);
+    DemoFailed.unless(own(ann).equals(List.of(orderId)), "Ann does not have exactly one order");
+    narrator.tells("cluster", "One order, one courier, nothing lost, nothing twice.");
+  }
+
+  private void move(Person person, String word) {
+    person.send(Requests.move(orderId, word, Requests.Move.PLAIN));
+  }
+
+  private String id() {
+    return restaurant.id();
+  }
+
+  private String restaurantName() {
+    return restaurant.name();
+  }
+
+  private OrderRequest basket(String dishId, int quantity) {
+    return new OrderRequest(
+        id(),
+        Service.DELIVERY,
+        POSTCODE,
+        List.of(new BasketLine(dishId, quantity, List.of())),
+        null,
+        0,
+        new DeliverTo("Ann", "1 North Road", null, "0191 496 0000"),
+        null,
+        null);
+  }
+
+  private static Dish plainDish(Menu menu) {
+    return menu.dishes().stream()
+        .filter(dish -> dish.isInStock() && dish.options().isEmpty())
+        .findFirst()
+        .orElseThrow(() -> new DemoFailed("Every dish has options"));
+  }
+
+  private static List<String> own(Person person) {
+    return ids(person.send(Request.get("/v1/orders")));
+  }
+
+  private static List<String> ids(Answer orders) {
+    return orders.asPageOf(Order.class).items().stream().map(Order::id).toList();
+  }
+
+  /** Waits until gossip has brought what others wrote. */
+  private static List<String> awaitTexts(Person reader, Request list, int count) {
+    record Written(String text) {}
+    Supplier<List<Written>> items = () -> reader.send(list).asPageOf(Written.class).items();
+    await(() -> items.get().size() >= count, "A message never came");
+    return items.get().stream().map(Written::text).toList();
+  }
+
+  private Duration awaitConverged() {
+    long start = System.nanoTime();
+    await(this::isConverged, "The replica managers never agreed");
+    return Duration.ofMillis(millisSince(start));
+  }
+
+  private Cluster cluster() {
+    return ann.send(Request.get("/v1/cluster")).as(Cluster.class);
+  }
+
+  private boolean isConverged() {
+    Cluster cluster = cluster();
+    Set<String> digests = new HashSet<>();
+    boolean areAllThere = true;
+    for (Cluster.Replica replica : cluster.replicaManagers()) {
+      digests.add(replica.stateDigest());
+      areAllThere &= replica.status().equals("ACTIVE");
+    }
+    return areAllThere && cluster.converged() && digests.size() == 1;
+  }
+
+  private static void await(BooleanSupplier holds, String otherwise) {
+    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    try {
+      while (!holds.getAsBoolean()) {
+        DemoFailed.unless(System.nanoTime() < deadline, otherwise);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      throw DemoFailed.interrupted();
+    }
+  }
+
+  private static long millisSince(long startNanos) {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+  }
+}

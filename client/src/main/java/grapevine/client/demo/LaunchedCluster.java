@@ -1,0 +1,138 @@
+package grapevine.client.demo;
+
+import grapevine.api.GrapevineException;
+import grapevine.client.json.Codec;
+import grapevine.common.security.ClusterKey;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A cluster of processes on this machine, started by {@code launch.sh} in a folder of its own. */
+public final class LaunchedCluster implements DemoCluster, AutoCloseable {
+  private static final long LAUNCH_SECONDS_MAX = 600;
+  private static final long END_SECONDS_MAX = 10;
+
+  /** A process as {@code launch.sh --status --json} lists it. */
+  private record Launched(String name, String kind, String url, long pid) {}
+
+  private final Path launcher;
+  private final Path data;
+  private final String[] size;
+  private final List<String> frontEnds = new ArrayList<>();
+
+  /**
+   * @param launcher the path of {@code launch.sh}
+   * @param data the cluster's directory; everything in it is deleted
+   * @param port the first port of the front ends
+   */
+  public LaunchedCluster(Path launcher, Path data, int port) {
+    this.launcher = launcher;
+    this.data = data;
+    this.size = new String[] {"--port", Integer.toString(port), "2", "3", "0"};
+  }
+
+  /** Starts the cluster and waits until all processes are ready. */
+  public void start() {
+    launch("--fresh");
+    for (Launched process : processes()) {
+      if (process.kind().equals("frontend")) {
+        frontEnds.add(process.url());
+      }
+    }
+  }
+
+  @Override
+  public List<String> frontEnds() {
+    return List.copyOf(frontEnds);
+  }
+
+  @Override
+  public String credential() {
+    try {
+      return ClusterKey.read(data.resolve("cluster.key")).linkCredential();
+    } catch (IOException e) {
+      throw new DemoFailed("The cluster's key cannot be read: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public Path folder() {
+    return data.resolve("people");
+  }
+
+  @Override
+  public void kill(String replicaManager) {
+    for (Launched process : processes()) {
+      if (process.name().equals(replicaManager)) {
+        end(process.pid());
+        return;
+      }
+    }
+    throw new DemoFailed(replicaManager + " does not run");
+  }
+
+  private static void end(long pid) {
+    ProcessHandle process =
+        ProcessHandle.of(pid).orElseThrow(() -> new DemoFailed("Process " + pid + " does not run"));
+    process.destroyForcibly();
+    try {
+      process.onExit().get(END_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      throw DemoFailed.interrupted();
+    } catch (java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
+      throw new DemoFailed("Process " + pid + " did not end");
+    }
+  }
+
+  @Override
+  public void bringBack(String replicaManager) {
+    // launch.sh only starts the missing processes.
+    launch();
+  }
+
+  @Override
+  public void close() {
+    if (Files.exists(data.resolve("cluster.conf"))) {
+      run(List.of("--stop", "--data", data.toString()));
+    }
+  }
+
+  private void launch(String... more) {
+    List<String> arguments = new ArrayList<>(List.of("--detach", "--data", data.toString()));
+    arguments.addAll(List.of(more));
+    arguments.addAll(List.of(size));
+    run(arguments);
+  }
+
+  private Launched[] processes() {
+    String status = run(List.of("--status", "--json", "--data", data.toString()));
+    try {
+      return Codec.read(status, Launched[].class);
+    } catch (GrapevineException e) {
+      throw new DemoFailed("launch.sh --status --json said: " + status);
+    }
+  }
+
+  private String run(List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(launcher.toString()));
+    command.addAll(arguments);
+    try {
+      Process process =
+          new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+      String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (!process.waitFor(LAUNCH_SECONDS_MAX, TimeUnit.SECONDS) || process.exitValue() != 0) {
+        process.destroy();
+        throw new DemoFailed(String.join(" ", command) + " failed: " + out.strip());
+      }
+      return out;
+    } catch (IOException e) {
+      throw new DemoFailed(launcher + " cannot be run: " + e.getMessage());
+    } catch (InterruptedException e) {
+      throw DemoFailed.interrupted();
+    }
+  }
+}

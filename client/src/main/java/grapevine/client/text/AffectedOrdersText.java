@@ -1,0 +1,43 @@
+package grapevine.client.text;
+
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names the orders that a changed setting would refuse, and says what the owner can do. */
+public final class AffectedOrdersText {
+  private record Affected(List<Order> affectedOrders) {}
+
+  private AffectedOrdersText() {}
+
+  /** The lines of the setting, and below them the orders that the answer names, if any. */
+  public static List<String> below(List<String> setting, Screen screen, Answer answer) {
+    List<Order> orders = answer.as(Affected.class).affectedOrders();
+    if (orders.isEmpty()) {
+      return setting;
+    }
+    List<String> lines = new ArrayList<>(setting);
+    lines.add("");
+    String heading =
+        orders.size() == 1
+            ? "This order would no longer be taken, but its customer still expects it:"
+            : "These "
+                + orders.size()
+                + " orders would no longer be taken, but their customers still expect them:";
+    screen.wrap(heading).forEach(line -> lines.add(screen.bad(line)));
+    for (Order order : orders) {
+      String wanted = order.wantedAt();
+      lines.add(
+          "  %s  %-16s  %s"
+              .formatted(
+                  order.number(),
+                  wanted.isEmpty() ? "for now" : LondonTime.dated(wanted),
+                  order.id()));
+    }
+    lines.add("To keep one:                    grapevine accept ORDER");
+    lines.add("To turn it down:                grapevine reject ORDER --reason TEXT");
+    lines.add("If you have accepted it before: grapevine cancel ORDER --reason TEXT");
+    return lines;
+  }
+}

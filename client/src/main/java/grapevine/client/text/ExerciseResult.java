@@ -1,0 +1,97 @@
+package grapevine.client.text;
+
+import grapevine.client.json.Answer;
+import grapevine.client.json.Cluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Judges the exercises of course/README.md by what the cluster says.
+ *
+ * @param isSolved whether the cluster is as the exercise wants it
+ * @param text what was found, or what is still missing
+ */
+public record ExerciseResult(boolean isSolved, String text) {
+  /** A replica manager is silent if it has not reported for so long. */
+  private static final long SILENT_MILLIS = 2_000;
+
+  /** 1: an order outlives one of the replica managers that took it. */
+  public static ExerciseResult survives(Answer answer) {
+    record Place(String name, boolean answered, boolean received) {}
+    record Places(List<Place> replicaManagers) {}
+    List<String> dead = new ArrayList<>();
+    List<String> holders = new ArrayList<>();
+    for (Place place : answer.as(Places.class).replicaManagers()) {
+      if (!place.answered()) {
+        dead.add(place.name());
+      } else if (place.received()) {
+        holders.add(place.name());
+      }
+    }
+    String where = "the order is on the disks of " + String.join(", ", holders);
+    return dead.isEmpty()
+        ? new ExerciseResult(false, "All replica managers answer: kill one. Now " + where + ".")
+        : new ExerciseResult(
+            true, String.join(", ", dead) + " does not answer, but " + where + ".");
+  }
+
+  /** 2: neither of two timestamps covers the other. */
+  public static ExerciseResult differs(Cluster cluster) {
+    List<Cluster.Replica> replicas = cluster.replicaManagers();
+    for (int i = 0; i < replicas.size(); i++) {
+      for (int j = i + 1; j < replicas.size(); j++) {
+        String first = missing(replicas.get(i), replicas.get(j));
+        String second = missing(replicas.get(j), replicas.get(i));
+        if (!first.isEmpty() && !second.isEmpty()) {
+          return new ExerciseResult(true, first + " " + second);
+        }
+      }
+    }
+    return new ExerciseResult(
+        false, "Of any two replica managers, one has all records of the other.");
+  }
+
+  /** 4: causal updates succeed without a majority. */
+  public static ExerciseResult decidesAlone(Answer answer) {
+    record Placed(String restaurantId) {}
+    return answer.as(Placed.class).restaurantId().isEmpty()
+        ? new ExerciseResult(
+            false, "A name was registered, so there is a majority: cut more links.")
+        : new ExerciseResult(true, "No name can be registered, but an order was accepted.");
+  }
+
+  /** 5: a log keeps what a silent member lacks. */
+  public static ExerciseResult keeps(Cluster cluster) {
+    for (Cluster.Replica keeper : cluster.replicaManagers()) {
+      for (Cluster.Replica other : cluster.replicaManagers()) {
+        String lacks = missing(other, keeper);
+        boolean isSilent =
+            other.lastHeardMillis() != null && other.lastHeardMillis() > SILENT_MILLIS;
+        if (isSilent && !lacks.isEmpty() && keeper.logLength() != null && keeper.logLength() > 0) {
+          String log = keeper.name() + " keeps " + keeper.logLength();
+          return new ExerciseResult(true, log + " records in its log. " + lacks);
+        }
+      }
+    }
+    return new ExerciseResult(
+        false, "No replica manager is silent and lacks records of another one.");
+  }
+
+  /** Which records of the other one a replica manager lacks; empty if it lacks none. */
+  private static String missing(Cluster.Replica one, Cluster.Replica other) {
+    TreeSet<String> missing = new TreeSet<>();
+    other
+        .replicaTimestamp()
+        .forEach(
+            (origin, count) -> {
+              long known = one.replicaTimestamp().getOrDefault(origin, 0L);
+              if (known < count) {
+                missing.add(origin + " " + (known + 1) + ".." + count);
+              }
+            });
+    return missing.isEmpty()
+        ? ""
+        : one.name() + " lacks " + String.join(", ", missing) + ", which " + other.name() + " has.";
+  }
+}

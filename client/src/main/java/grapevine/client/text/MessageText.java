@@ -1,0 +1,72 @@
+package grapevine.client.text;
+
+import grapevine.client.json.Answer;
+import grapevine.client.json.FreeText;
+import grapevine.client.json.Message;
+import grapevine.client.json.Page;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats notices, messages and reviews: a line about each, with its text below. */
+public final class MessageText {
+  public record Notice(String at, String by, FreeText text) {}
+
+  public record Review(String at, String by, int stars, FreeText text) {}
+
+  private record Reviews(Double rating, int reviewCount, List<Review> items, String nextCursor) {}
+
+  private MessageText() {}
+
+  public static List<String> notices(Screen screen, Page<Notice> page) {
+    List<String> lines = new ArrayList<>();
+    page.items().forEach(notice -> lines.addAll(notice(screen, notice)));
+    return ended(lines, "There are no notices.", page.nextCursor());
+  }
+
+  public static List<String> notice(Screen screen, Notice notice) {
+    return entry(screen, notice.at + "  " + notice.by, notice.text);
+  }
+
+  public static List<String> messages(Screen screen, Page<Message> page) {
+    List<String> lines = new ArrayList<>();
+    page.items().forEach(message -> lines.addAll(message(screen, message)));
+    return ended(lines, "No messages.", page.nextCursor());
+  }
+
+  public static List<String> message(Screen screen, Message message) {
+    String mark = Boolean.FALSE.equals(message.read()) ? "* " : "";
+    String about = message.about().isEmpty() ? "" : ", about " + message.about();
+    String head = mark + message.at() + "  " + message.from() + ", " + message.role() + about;
+    List<String> lines = entry(screen, head, message.text());
+    lines.add("  id " + message.id());
+    return lines;
+  }
+
+  public static List<String> reviews(Screen screen, Answer answer) {
+    Reviews page = answer.as(Reviews.class);
+    List<String> lines = new ArrayList<>();
+    if (page.rating != null) {
+      String plural = page.reviewCount == 1 ? "" : "s";
+      lines.add(
+          screen.bold(
+              "%.1f of 5 stars in %d review%s".formatted(page.rating, page.reviewCount, plural)));
+    }
+    page.items.forEach(review -> lines.addAll(review(screen, review)));
+    return ended(lines, "No reviews yet.", page.nextCursor);
+  }
+
+  public static List<String> review(Screen screen, Review review) {
+    String head = "%s  %s, %d of 5 stars".formatted(review.at, review.by, review.stars);
+    return entry(screen, head, review.text);
+  }
+
+  private static List<String> entry(Screen screen, String head, FreeText text) {
+    List<String> lines = new ArrayList<>(screen.wrap(head));
+    text.lines().forEach(line -> lines.addAll(screen.wrap("  " + line)));
+    return lines;
+  }
+
+  private static List<String> ended(List<String> lines, String ifEmpty, String cursor) {
+    return PageText.withCursor(lines.isEmpty() ? List.of(ifEmpty) : lines, "older ones", cursor);
+  }
+}

@@ -167,12 +167,18 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <!-- NonApiType would have Map where a TreeMap promises the order that the protocol lives on. -->
-            <arg>-Xplugin:ErrorProne -Xep:NonApiType:OFF -Xep:MissingSummary:OFF</arg>
+            <arg>-Xep:NonApiType:OFF</arg>
+            <arg>-Xep:MissingSummary:OFF</arg>
+            <!-- JMH writes a class around each benchmark. -->
+            <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-          </annotationProcessorPaths>
-        </configuration></plugin>
+          <!-- As a plugin of javac, Error Prone would be loaded and warmed up again for each of the compilations. -->
+          <compilerId>javac-with-errorprone</compilerId>
+        </configuration>
+        <dependencies>
+          <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-compiler-javac-errorprone</artifactId><version>2.15.0</version></dependency>
+          <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
+        </dependencies></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.6</version>
         <configuration>
           <!-- What a test prints goes to target/surefire-reports; the console keeps one line a class. -->

@@ -28,17 +28,10 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- JMH writes a class around each benchmark; Error Prone and the format look at ours only. -->
+      <!-- JMH writes a class around each benchmark. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <compilerArgs combine.self="override">
-            <arg>-Xlint:all,-processing</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -Xep:NonApiType:OFF -Xep:MissingSummary:OFF -XepExcludedPaths:.*/generated-sources/.*</arg>
-          </compilerArgs>
-          <annotationProcessorPaths combine.children="append">
+          <annotationProcessorPaths>
             <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
           </annotationProcessorPaths>
         </configuration></plugin>

@@ -113,7 +113,7 @@ class LimitedBasketTest {
     QuoteRequest welcome = basket("welcome10", 20);
     assertThat(prepared(welcome).voucherUse()).isNull();
     assertThat(prepared(welcome).mustBeForced()).isFalse();
-    decide(new RaiseLevel(FeatureLevel.FIFTH));
+    decide(new RaiseLevel(FeatureLevel.ABOVE_FIRST));
     OrderQuery.Prepared prepared = prepared(welcome);
     assertThat(prepared.voucherUse()).isEqualTo(new VoucherUse(null, 1));
     assertThat(prepared.mustBeForced()).isTrue();

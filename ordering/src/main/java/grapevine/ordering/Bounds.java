@@ -185,7 +185,7 @@ public final class Bounds {
   public static int levelOf(int charsMax, String... texts) {
     for (String text : texts) {
       if (text != null && text.length() > charsMax) {
-        return FeatureLevel.FIFTH;
+        return FeatureLevel.ABOVE_FIRST;
       }
     }
     return FeatureLevel.FIRST;

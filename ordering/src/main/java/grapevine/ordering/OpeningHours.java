@@ -248,7 +248,7 @@ public record OpeningHours(
 
   public int level() {
     boolean isFirst = dates.isEmpty() && lastOrdersMinutes == null;
-    return isFirst ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
+    return isFirst ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
   }
 
   private static String clock(int minute) {

@@ -47,7 +47,7 @@ public sealed interface Watched {
     /** The query for one page of it. A cluster of a lower feature level has no orders for later. */
     public OrderQuery.ListInbox query(Viewer viewer, String cursor, long nowMillis, int level) {
       boolean isOpenOnly = status != Status.ALL;
-      if (level < FeatureLevel.FIFTH) {
+      if (level < FeatureLevel.ABOVE_FIRST) {
         return new OrderQuery.ListInbox(restaurantId, viewer, isOpenOnly, limit, cursor);
       }
       Boolean later = status == Status.LATER ? Boolean.TRUE : null;

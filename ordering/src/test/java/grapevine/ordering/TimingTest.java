@@ -22,7 +22,7 @@ class TimingTest {
         .isEqualTo(NOON + (180 - 30 - 10) * MINUTE);
     assertThat(Timing.placed(quoted, "2026-12-24T12:40:00Z", NOON).dueAtMillis()).isNull();
     assertThat(Timing.placed(quoted, null, NOON)).isEqualTo(now);
-    assertThat(Timing.placed(null, null, NOON)).as("below feature level 5").isNull();
+    assertThat(Timing.placed(null, null, NOON)).as("at feature level 1").isNull();
   }
 
   @Test

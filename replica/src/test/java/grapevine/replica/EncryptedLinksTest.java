@@ -80,7 +80,7 @@ class EncryptedLinksTest {
   @Test
   void a_listener_on_the_network_reads_no_order() throws Exception {
     assertThat(heardOfAnOrder(FeatureLevel.KNOWN)).isFalse();
-    assertThat(heardOfAnOrder(FeatureLevel.FIRST)).isTrue();
+    assertThat(heardOfAnOrder(ClusterTls.LEVEL - 1)).isTrue();
   }
 
   private boolean heardOfAnOrder(int level) throws Exception {

@@ -112,7 +112,7 @@ class InvitationsTest {
   void an_older_release_in_the_cluster_rules_invitations_out() {
 
     try (TestCluster cluster =
-        new TestCluster(directory).withLevel("rm1", FeatureLevel.FIRST).start("rm1")) {
+        new TestCluster(directory).withLevel("rm1", ClusterTls.INVITATION_LEVEL - 1).start("rm1")) {
       assertThatThrownBy(() -> invited(cluster.address("rm1"), FE3))
           .hasMessageContaining("restart them with this one");
     }

@@ -66,7 +66,7 @@ public sealed interface LinkMessage {
    */
   record Releases(ProcessRelease sender, int agreed, List<ProcessRelease> frontEnds)
       implements LinkMessage {
-    public static final int LEVEL = FeatureLevel.FIFTH;
+    public static final int LEVEL = FeatureLevel.ABOVE_FIRST;
 
     public Releases {
       frontEnds = List.copyOf(frontEnds);

@@ -21,9 +21,13 @@ public final class FeatureLevel {
   public static final int FIRST = 1;
 
   /**
-   * The level of the second release. Levels 2 to 4 were never released, and allow no more than
-   * level 1.
+   * What the additions of the second release need, apart from encryption and invitations. Only
+   * {@code --level-max} holds a cluster at 2, 3 or 4, and then all its processes understand level
+   * 5.
    */
+  public static final int ABOVE_FIRST = 2;
+
+  /** The level of the second release. */
   public static final int FIFTH = 5;
 
   /** The highest that this release knows. */
@@ -45,7 +49,7 @@ public final class FeatureLevel {
 
   /** The fields that processes of this level read. Every higher level reads more. */
   public static Class<?> viewOf(int level) {
-    // Every release that can be at level 2, 3 or 4 reads the fields of level 5.
+
     return level <= FIRST ? First.class : level <= FIFTH ? Fifth.class : Sixth.class;
   }
 

@@ -27,13 +27,13 @@ import okhttp3.tls.HeldCertificate;
  * {@linkplain ClusterKey#isEncrypted marked} key rules that out from the start. Thread-safe.
  */
 public final class ClusterTls {
-  /**
-   * From this feature level on, processes refuse connections that are not encrypted, and can be
-   * invited.
-   */
-  public static final int LEVEL = FeatureLevel.FIFTH;
+  /** From this feature level on, processes refuse connections that are not encrypted. */
+  public static final int LEVEL = 4;
 
   public static final String PROTOCOL = "TLSv1.3";
+
+  /** From this feature level on, processes can be invited. */
+  public static final int INVITATION_LEVEL = 5;
 
   /** For lessons and measurements: with this system property, nothing is encrypted. */
   private static final String PLAIN = "grapevine.plainLinks";

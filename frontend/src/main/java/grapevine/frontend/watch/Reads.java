@@ -121,10 +121,11 @@ final class Reads {
               }
               if (answer instanceof OrderQuery.FoundOrders found
                   && thing instanceof Watched.Board of) {
-                // Below level 3 there are no orders for later, and the query asks for the open
+                // At level 1 there are no orders for later, and the query asks for the open
                 // ones.
                 boolean isNone =
-                    of.status() == Watched.Status.LATER && level.getAsInt() < FeatureLevel.FIFTH;
+                    of.status() == Watched.Status.LATER
+                        && level.getAsInt() < FeatureLevel.ABOVE_FIRST;
                 OrderPage page = isNone ? new OrderPage(List.of(), null) : found.page();
                 return parties(of.restaurantId(), null, null, answered)
                     .thenApply(parties -> seen(page, parties, answered));

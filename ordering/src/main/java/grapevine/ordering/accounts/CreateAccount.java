@@ -42,7 +42,7 @@ public record CreateAccount(
 
   @Override
   public int level() {
-    return UniqueName.isKnownAtFirst(name, key) ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
+    return UniqueName.isKnownAtFirst(name, key) ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
   }
 
   @Override

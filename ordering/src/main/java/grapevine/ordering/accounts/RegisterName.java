@@ -35,7 +35,7 @@ public record RegisterName(NameKind kind, String name, String key, String owner)
 
   @Override
   public int level() {
-    return UniqueName.isKnownAtFirst(name, key) ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
+    return UniqueName.isKnownAtFirst(name, key) ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
   }
 
   @Override

@@ -1,6 +1,6 @@
 package grapevine.ordering.cluster;
 
-import grapevine.common.release.FeatureLevel;
+import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedResult;
@@ -23,7 +23,7 @@ public record RetireProcess(ProcessIdentity.Role role, String name, long atMilli
 
   @Override
   public int level() {
-    return FeatureLevel.FIFTH;
+    return ClusterTls.INVITATION_LEVEL;
   }
 
   @Override

@@ -20,7 +20,7 @@ import java.util.Map;
  *
  * @param wantedAt null, and then not written, for as soon as possible
  * @param arrival null, and then not written, when it is not on its way any more, and for orders
- *     that were placed below feature level 5
+ *     that were placed at feature level 1
  * @param courierName null, and then not written, while no courier has it
  */
 public record Order(

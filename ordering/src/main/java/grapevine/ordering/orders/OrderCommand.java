@@ -56,7 +56,7 @@ public record OrderCommand(
   @Override
   public int level() {
     boolean isNew = dueAtMillis != null || kind == OrderCommandKind.DECLINE || by == Actor.OPERATOR;
-    return isNew ? FeatureLevel.FIFTH : Bounds.levelOf(Bounds.NOTE_CHARS, reason);
+    return isNew ? FeatureLevel.ABOVE_FIRST : Bounds.levelOf(Bounds.NOTE_CHARS, reason);
   }
 
   @Override

@@ -29,7 +29,7 @@ import java.util.Optional;
  *
  * @param voucherUse how often the order's built-in voucher may be used; null, and then not written,
  *     if it has no limit or is not built in
- * @param timing null, and then not written, below feature level 5
+ * @param timing null, and then not written, at feature level 1
  * @param pickUp where the restaurant is; null, and then not written, for a collection and below
  *     feature level 6
  */
@@ -70,7 +70,7 @@ public record PlaceOrder(
     }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);
     if (timing != null || voucherUse != null) {
-      return Math.max(ofLines, FeatureLevel.FIFTH);
+      return Math.max(ofLines, FeatureLevel.ABOVE_FIRST);
     }
     DeliverTo to = deliverTo;
     return to == null

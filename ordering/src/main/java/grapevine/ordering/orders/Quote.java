@@ -11,7 +11,7 @@ import java.util.List;
  * when there is none.
  *
  * @param arrival null, and then not written, while the restaurant takes no orders for that time,
- *     and below feature level 5
+ *     and at feature level 1
  */
 public record Quote(
     List<QuotedLine> lines,

@@ -76,6 +76,6 @@ public record QuoteRequest(
   /** The feature level that the cluster must have to understand this (R26). */
   public int level() {
     boolean isNew = wantedAt != null || lines.stream().anyMatch(line -> line.note() != null);
-    return isNew ? FeatureLevel.FIFTH : FeatureLevel.FIRST;
+    return isNew ? FeatureLevel.ABOVE_FIRST : FeatureLevel.FIRST;
   }
 }

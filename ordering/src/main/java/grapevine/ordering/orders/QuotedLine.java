@@ -77,6 +77,6 @@ public record QuotedLine(
       return HEADING_LEVEL;
     }
     boolean isFirst = note == null && diet == null && allergens == null;
-    return isFirst ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
+    return isFirst ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
   }
 }

@@ -24,7 +24,7 @@ public record SetQuarterLimit(String restaurantId, Integer perQuarter) implement
 
   @Override
   public int level() {
-    return FeatureLevel.FIFTH;
+    return FeatureLevel.ABOVE_FIRST;
   }
 
   @Override

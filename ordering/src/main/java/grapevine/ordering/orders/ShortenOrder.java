@@ -44,7 +44,7 @@ public record ShortenOrder(
 
   @Override
   public int level() {
-    return FeatureLevel.FIFTH;
+    return FeatureLevel.ABOVE_FIRST;
   }
 
   @Override

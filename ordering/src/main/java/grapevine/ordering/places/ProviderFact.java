@@ -266,7 +266,7 @@ public sealed interface ProviderFact extends Operation {
 
     @Override
     public int level() {
-      return only == null ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
+      return only == null ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
     }
 
     @Override

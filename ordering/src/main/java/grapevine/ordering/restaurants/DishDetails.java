@@ -102,6 +102,6 @@ public record DishDetails(
 
   int level() {
     boolean isFirst = description == null && allergensStated == null && options == null;
-    return isFirst ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
+    return isFirst ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
   }
 }

@@ -41,7 +41,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return FeatureLevel.FIFTH;
+      return FeatureLevel.ABOVE_FIRST;
     }
 
     private static Optional<IndexEntry> index(IndexedFields fields) {
@@ -65,7 +65,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return FeatureLevel.FIFTH;
+      return FeatureLevel.ABOVE_FIRST;
     }
   }
 
@@ -85,7 +85,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return FeatureLevel.FIFTH;
+      return FeatureLevel.ABOVE_FIRST;
     }
   }
 
@@ -178,7 +178,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return untilMillis == null ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
+      return untilMillis == null ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
     }
   }
 
@@ -250,7 +250,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return zones.isEmpty() ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
+      return zones.isEmpty() ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
     }
   }
 

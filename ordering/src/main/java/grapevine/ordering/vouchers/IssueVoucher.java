@@ -48,7 +48,7 @@ public record IssueVoucher(
     if (spelled != null) {
       return SPELLED_LEVEL;
     }
-    return each == null ? FeatureLevel.FIRST : FeatureLevel.FIFTH;
+    return each == null ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class VoucherReader {
    */
   public Optional<String> meant(String typed) throws CommittedState.Outdated {
     Optional<String> code = VoucherCode.parse(typed);
-    if (code.isEmpty() || committed.level() < FeatureLevel.FIFTH || isVoucher(code.get())) {
+    if (code.isEmpty() || committed.level() < FeatureLevel.ABOVE_FIRST || isVoucher(code.get())) {
       return Optional.empty();
     }
     Optional<VoucherSpelling> kept =
@@ -58,6 +58,8 @@ public final class VoucherReader {
   /** The limits of a built-in voucher. They apply only from a certain feature level on (R26). */
   public Optional<VoucherUse> use(String typed) throws CommittedState.Outdated {
     Optional<VoucherUse> use = catalogue.voucherUse(typed);
-    return use.isPresent() && committed.level() >= FeatureLevel.FIFTH ? use : Optional.empty();
+    return use.isPresent() && committed.level() >= FeatureLevel.ABOVE_FIRST
+        ? use
+        : Optional.empty();
   }
 }

@@ -49,11 +49,11 @@ class ProviderFactTest {
 
   /** R26: the earlier releases would not read the field. */
   @Test
-  void the_only_service_of_a_place_is_left_out_below_level_5() {
+  void the_only_service_of_a_place_is_left_out_at_level_1() {
     RestaurantFound both = restaurant("osm-node-1", 1);
     RestaurantFound one = both.serving(Service.COLLECTION);
-    assertThat(one.level()).isEqualTo(5);
-    assertThat(one.forLevel(5)).isEqualTo(one);
+    assertThat(one.level()).isEqualTo(2);
+    assertThat(one.forLevel(2)).isEqualTo(one);
     assertThat(one.forLevel(1)).isEqualTo(both);
     assertThat(Json.text(both)).doesNotContain("only");
   }

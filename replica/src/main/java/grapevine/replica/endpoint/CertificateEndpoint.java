@@ -43,7 +43,7 @@ public final class CertificateEndpoint {
           "this replica manager was invited itself: ask one that has the cluster key",
           response,
           callback);
-    } else if (tls.level().agreed() < ClusterTls.LEVEL) {
+    } else if (tls.level().agreed() < ClusterTls.INVITATION_LEVEL) {
       refuse(
           409,
           "RELEASE_TOO_OLD",

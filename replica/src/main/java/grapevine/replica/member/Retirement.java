@@ -33,7 +33,7 @@ public final class Retirement implements AutoCloseable {
 
   /** Whether all members know what an invitation is. */
   boolean isPossible() {
-    return tls.level().agreed() >= ClusterTls.LEVEL;
+    return tls.level().agreed() >= ClusterTls.INVITATION_LEVEL;
   }
 
   /** Acts on what the members have agreed since the last call. */

@@ -62,7 +62,7 @@ record Placement(
    */
   PlaceOrder toOperation(
       Quote quote, String restaurantName, String voucher, VoucherUse voucherUse, Position pickUp) {
-    if (basket.level() >= FeatureLevel.FIFTH && quote.arrival() == null) {
+    if (basket.level() >= FeatureLevel.ABOVE_FIRST && quote.arrival() == null) {
       // R26: the replica manager that made the quote has not executed the rise yet. It left out the
       // time and the notes, so the order would be another one.
       throw Problem.of(ProblemCode.UPGRADE_UNDER_WAY).refused();

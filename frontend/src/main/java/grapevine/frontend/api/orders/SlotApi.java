@@ -98,7 +98,7 @@ final class SlotApi {
     return calls.answer(
         request,
         call ->
-            call.whenOn(FeatureLevel.FIFTH)
+            call.whenOn(FeatureLevel.ABOVE_FIRST)
                 .thenCompose(ready -> call.ask(query))
                 .thenApply(
                     seen -> {

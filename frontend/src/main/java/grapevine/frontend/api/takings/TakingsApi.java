@@ -195,7 +195,7 @@ public final class TakingsApi {
         call -> {
           CallerRights.requireAccount(call);
           Takings.Sum sum = new Takings.Sum();
-          return call.whenOn(FeatureLevel.FIFTH)
+          return call.whenOn(FeatureLevel.ABOVE_FIRST)
               .thenCompose(ready -> add(call, restaurantId, days, sum))
               .thenApply(
                   done -> Reply.json(200, ShownTakings.of(restaurantId, days, sum.takings())));

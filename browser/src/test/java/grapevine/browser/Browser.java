@@ -5,31 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.logging.Level;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.logging.LoggingPreferences;
 
 /**
- * A headless Chromium with its own profile. The variables CHROMIUM and CHROMEDRIVER give the paths
- * of the programs if they are not where Debian installs them. Methods that look for something wait
- * until it appears.
+ * A headless Chromium that one test has to itself, with empty storage. Methods that look for
+ * something wait until it appears. Those that find, click and type take a CSS selector, or an XPath
+ * that begins with two slashes.
  */
 final class Browser implements AutoCloseable {
   static final Dimension PHONE = new Dimension(390, 844);
@@ -40,62 +43,99 @@ final class Browser implements AutoCloseable {
 
   private static final Duration SEEN_MAX = Duration.ofSeconds(15);
 
-  /** Folder for pictures; {@code -Dgrapevine.pictures=../docs/pictures} updates the docs. */
-  private static final Path PICTURES =
-      Path.of(System.getProperty("grapevine.pictures", "target/pictures"));
+  /** The folder for pictures. Without one, none are taken. */
+  private static final String PICTURES = System.getProperty("grapevine.pictures");
+
+  /** The rules of axe-core whose result depends on colours. */
+  private static final List<String> COLOUR_RULES = List.of("color-contrast", "link-in-text-block");
+
+  /**
+   * Finds the first visible match in one step. Selenium needs a request for each match, and a dozen
+   * for a click, which would be most of a test's time.
+   */
+  private static final String FIRST_SHOWN =
+      """
+      const [wanted] = arguments;
+      const found = wanted.startsWith('//') && document.evaluate(wanted, document, null, XPathResult.ORDERED_NODE_SNAPSHOT_TYPE);
+      const all = found ? Array.from({length: found.snapshotLength}, (_, i) => found.snapshotItem(i))
+        : [...document.querySelectorAll(wanted)];
+      const hasSize = (it, box = it.getBoundingClientRect()) => it instanceof SVGElement
+        ? box.width + box.height > 0 : box.width * box.height > 0;
+      const isShown = it => it.checkVisibility({checkOpacity: true, checkVisibilityCSS: true})
+        && (hasSize(it) || [...it.children].some(isShown));
+      const first = all.find(it => isShown(it.closest('option')?.closest('select') ?? it)) ?? null;
+      """;
+
+  /** Returns null until it is visible and enabled, and its view is not about to be replaced. */
+  private static final String FIRST_USABLE =
+      FIRST_SHOWN + "if (!first || first.matches(':disabled, main[aria-busy] *')) { return null; }";
+
+  /**
+   * Returns where to click, or null while something covers it. An option has no place of its own.
+   */
+  private static final String AIM =
+      FIRST_USABLE
+          + """
+          if (first.matches('option')) {
+            return first;
+          }
+          const aim = () => {
+            const box = first.getClientRects()[0];
+            const point = {x: box.x + box.width / 2, y: box.y + box.height / 2};
+            return first.contains(document.elementFromPoint(point.x, point.y)) ? point : null;
+          };
+          window.missed?.abort();
+          window.missed = new AbortController();
+          addEventListener('click', event => {
+            if (first.contains(event.target)) {
+              window.missed = null;
+            } else {
+              event.preventDefault();
+              event.stopImmediatePropagation();
+            }
+          }, {capture: true, once: true, signal: missed.signal});
+          return aim() ?? (first.scrollIntoView({block: 'center', inline: 'center', behavior: 'instant'}), aim());
+          """;
+
+  private static final String SELECT_TEXT =
+      FIRST_USABLE
+          + "first.focus(); first.select(); return first === document.activeElement || null;";
 
   private final ChromeDriver driver;
 
-  private Browser(ChromeDriver driver) {
+  private final Set<String> origins = new TreeSet<>();
+  private final Dimension size;
+
+  private Browser(ChromeDriver driver, Dimension size) {
     this.driver = driver;
+    this.size = size;
   }
 
   static Browser open(Dimension size) {
-    ChromeOptions options = new ChromeOptions();
-    options.setBinary(program("CHROMIUM", "/usr/bin/chromium"));
-    // Chromium's sandbox does not work in containers, and the tests open only our own pages.
-    options.addArguments(
-        "--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--force-color-profile=srgb");
-    options.addArguments("--window-size=" + size.width + "," + size.height);
-    options.addArguments(
-        "--no-proxy-server", "--host-resolver-rules=MAP " + PLAIN_HOST + " 127.0.0.1");
-    LoggingPreferences logs = new LoggingPreferences();
-    logs.enable(LogType.BROWSER, Level.WARNING);
-    options.setCapability("goog:loggingPrefs", logs);
-    ChromeDriverService service =
-        new ChromeDriverService.Builder()
-            .usingDriverExecutable(
-                Path.of(program("CHROMEDRIVER", "/usr/bin/chromedriver")).toFile())
-            .usingAnyFreePort()
-            .build();
-    Browser browser = new Browser(new ChromeDriver(service, options));
-    // Sets the size of the page itself, without the window's borders.
-    browser.driver.executeCdpCommand(
-        "Emulation.setDeviceMetricsOverride",
-        Map.of(
-            "width", size.width, "height", size.height, "deviceScaleFactor", 1, "mobile", false));
+    Browser browser = new Browser(Chromium.borrow(), size);
+    browser.resize(size);
     return browser;
   }
 
-  private static String program(String variable, String usual) {
-    String path = System.getenv().getOrDefault(variable, usual);
-    if (!Files.isExecutable(Path.of(path))) {
-      throw new IllegalStateException(
-          path
-              + " is missing: apt-get install chromium chromium-driver, or set "
-              + variable
-              + " to its path");
-    }
-    return path;
+  /** Sets the size of the page itself, without the window's borders. */
+  void resize(Dimension page) {
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of(
+            "width", page.width, "height", page.height, "deviceScaleFactor", 1, "mobile", false));
   }
 
   void visit(String url) {
+    URI uri = URI.create(url.split("#", -1)[0]);
+    origins.add(uri.getScheme() + "://" + uri.getAuthority());
     driver.get(url);
   }
 
   /** Opens an empty tab in front of the others, and returns its handle. */
   String newTab() {
-    return driver.switchTo().newWindow(WindowType.TAB).getWindowHandle();
+    String tab = driver.switchTo().newWindow(WindowType.TAB).getWindowHandle();
+    resize(size);
+    return tab;
   }
 
   void toTab(String handle) {
@@ -107,11 +147,29 @@ final class Browser implements AutoCloseable {
     driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
   }
 
+  /**
+   * Lets the timers of this length ring every few moments in this tab, from its next page on. So a
+   * test need not wait for a page that polls or retries.
+   *
+   * @param timer {@code setInterval} or {@code setTimeout}
+   */
+  void hurry(String timer, int millis) {
+    beforePages(
+        "{ const set = %1$s; %1$s = (work, millis) => set(work, millis === %2$d ? 250 : millis); }"
+            .formatted(timer, millis));
+  }
+
+  /** Looks at once, because a test waits hundreds of times for what is there already. */
+  private static ConditionFactory waitFor(String what) {
+    return Awaitility.await(what)
+        .atMost(SEEN_MAX)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(80));
+  }
+
   /** Waits until the JavaScript expression is true. */
   void awaitTrue(String expression) {
-    Awaitility.await(expression)
-        .atMost(SEEN_MAX)
-        .until(() -> Boolean.TRUE.equals(run("return " + expression)));
+    waitFor(expression).until(() -> Boolean.TRUE.equals(run("return " + expression)));
   }
 
   String url() {
@@ -124,39 +182,69 @@ final class Browser implements AutoCloseable {
 
   /** The first match that is visible. */
   WebElement find(String css) {
-    return Awaitility.await(css)
-        .atMost(SEEN_MAX)
-        .ignoreExceptions()
-        .until(
-            () ->
-                driver.findElements(By.cssSelector(css)).stream()
-                    .filter(WebElement::isDisplayed)
-                    .findFirst()
-                    .orElse(null),
-            it -> it != null);
+    return (WebElement) result(FIRST_SHOWN + "return first;", css, "is visible");
+  }
+
+  /** Waits until the script returns something. It fails while the page is being replaced. */
+  private Object result(String script, String css, String state) {
+    return waitFor(css + " " + state)
+        .ignoreExceptionsInstanceOf(WebDriverException.class)
+        .until(() -> run(script, css), Objects::nonNull);
   }
 
   /** Waits until there is a match, even if a dialog covers it. */
   void await(String css) {
-    Awaitility.await(css).atMost(SEEN_MAX).ignoreExceptions().until(() -> count(css) > 0);
+    waitFor(css).ignoreExceptions().until(() -> count(css) > 0);
   }
 
   boolean isShown(String css) {
-    return driver.findElements(By.cssSelector(css)).stream().anyMatch(WebElement::isDisplayed);
+    return (Boolean) run(FIRST_SHOWN + "return first !== null;", css);
   }
 
   int count(String css) {
     return driver.findElements(By.cssSelector(css)).size();
   }
 
+  /** Clicks with the mouse, as soon as a person could. */
   void click(String css) {
-    find(css).click();
+    waitFor(css + " takes a click").until(() -> tryClick(css));
   }
 
-  void type(String css, String text) {
-    WebElement field = find(css);
-    field.clear();
-    field.sendKeys(text);
+  private boolean tryClick(String css) {
+    Object target = run(AIM, css);
+    if (target instanceof Map<?, ?> point) {
+      for (String type : List.of("mousePressed", "mouseReleased")) {
+        driver.executeCdpCommand(
+            "Input.dispatchMouseEvent",
+            Map.of(
+                "type",
+                type,
+                "x",
+                point.get("x"),
+                "y",
+                point.get("y"),
+                "button",
+                "left",
+                "clickCount",
+                1));
+      }
+      return (Boolean) run("return !window.missed");
+    }
+    if (target instanceof WebElement option) {
+      option.click();
+    }
+    return target != null;
+  }
+
+  /**
+   * Replaces the text of a field in one piece, as a phone's keyboard does, and then presses keys.
+   */
+  void type(String css, String text, Keys... keys) {
+    result(SELECT_TEXT, css, "takes text");
+    driver.executeCdpCommand("Input.insertText", Map.of("text", text));
+    if (keys.length > 0) {
+      press(keys);
+    }
   }
 
   /** Waits until the text is anywhere on the page. */
@@ -165,10 +253,7 @@ final class Browser implements AutoCloseable {
   }
 
   void awaitGone(String css) {
-    Awaitility.await(css + " is gone")
-        .atMost(SEEN_MAX)
-        .ignoreExceptions()
-        .until(() -> !isShown(css));
+    waitFor(css + " is gone").ignoreExceptions().until(() -> !isShown(css));
   }
 
   Object run(String script, Object... arguments) {
@@ -198,7 +283,7 @@ final class Browser implements AutoCloseable {
     driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", timeZone));
   }
 
-  void dark(boolean isDark) {
+  private void dark(boolean isDark) {
     driver.executeCdpCommand(
         "Emulation.setEmulatedMedia",
         Map.of(
@@ -211,7 +296,7 @@ final class Browser implements AutoCloseable {
   }
 
   void awaitText(String css, String text, Duration max) {
-    Awaitility.await(css + " says " + text)
+    waitFor(css + " says " + text)
         .atMost(max)
         .ignoreExceptions()
         .untilAsserted(
@@ -220,9 +305,12 @@ final class Browser implements AutoCloseable {
 
   /** Saves a picture of the visible part of the page. */
   void picture(String name) {
+    if (PICTURES == null) {
+      return;
+    }
     try {
-      Files.createDirectories(PICTURES);
-      Files.write(PICTURES.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
+      Path folder = Files.createDirectories(Path.of(PICTURES));
+      Files.write(folder.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -236,20 +324,35 @@ final class Browser implements AutoCloseable {
   }
 
   /** The serious and critical findings of axe-core: each rule with its elements. */
-  @SuppressWarnings("unchecked")
   List<String> barriers() {
-    driver.executeScript(axe());
+    return barriers(Map.of());
+  }
+
+  /** The same in the dark scheme, which changes only colours. The page is light afterwards. */
+  List<String> barriersInTheDark() {
+    dark(true);
+    List<String> found = barriers(Map.of("runOnly", COLOUR_RULES));
+    dark(false);
+    return found;
+  }
+
+  @SuppressWarnings("unchecked")
+  private List<String> barriers(Map<String, Object> options) {
+    if (run("return 'axe' in window").equals(false)) {
+      run(axe());
+    }
     Object found =
         driver.executeAsyncScript(
             """
-            const done = arguments[arguments.length - 1];
-            axe.run(document, {resultTypes: ['violations']}).then(
+            const [options, done] = arguments;
+            axe.run(document, {...options, resultTypes: ['violations']}).then(
               found => done(found.violations
                 .filter(it => ['serious', 'critical'].includes(it.impact))
                 .map(it => it.id + ': ' + it.nodes.map(node =>
                   node.html + ' ' + node.any.map(check => check.message)).join(' | '))),
               failure => done(['axe failed: ' + failure]));
-            """);
+            """,
+            options);
     return (List<String>) found;
   }
 
@@ -263,6 +366,6 @@ final class Browser implements AutoCloseable {
 
   @Override
   public void close() {
-    driver.quit();
+    Chromium.giveBack(driver, origins);
   }
 }

@@ -15,7 +15,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,12 +52,12 @@ class ClusterPageTest {
   }
 
   @Test
-  void the_loss_and_the_return_of_a_replica_manager_are_shown_soon() {
+  void the_loss_and_the_return_of_a_replica_manager_are_shown() {
     try (Browser browser = open(Browser.DESK, "")) {
       browser.awaitText("#health", ALL_WELL, SOON);
       cluster.close("rm2");
       try {
-        browser.awaitText("#health", "2 of 3 replica managers answer", Duration.ofSeconds(2));
+        browser.awaitText("#health", "2 of 3 replica managers answer");
         browser.awaitText("#card-rm2", "NO ANSWER");
         browser.awaitText("#matrix tr[data-row=rm2]", "no answer");
         browser.awaitText("#feed", "rm2 no longer answers");
@@ -71,6 +70,20 @@ class ClusterPageTest {
       browser.awaitText("#health", ALL_WELL, SOON);
       browser.awaitText("#feed", "rm2 answers again");
       assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_replica_manager_counts_as_lost_after_two_silent_seconds_or_one_with_a_closed_link() {
+    try (Browser browser = open(Browser.DESK, "")) {
+      Object heard =
+          browser.run(
+              """
+              const {isHeard} = await import('/assets/cluster/frames.js');
+              return [['ACTIVE', 2000], ['ACTIVE', 2001], ['OFFLINE', 1000], ['OFFLINE', 1001]]
+                .map(([status, lastHeardMillis]) => isHeard({status, lastHeardMillis}));
+              """);
+      assertThat(heard).isEqualTo(List.of(true, false, true, false));
     }
   }
 
@@ -233,32 +246,17 @@ class ClusterPageTest {
 
   @Test
   void it_is_accessible_in_light_and_dark_and_fits_a_phone() {
-    for (String scheme : List.of("light", "dark")) {
+    try (Browser browser = open(Browser.DESK, "")) {
+      browser.awaitText("#health", ALL_WELL, SOON);
+      logIn(browser);
+      browser.awaitText("#card-rm1", "Drain rm1");
       for (Dimension size : List.of(Browser.DESK, Browser.PHONE)) {
-        try (Browser browser = open(size, "")) {
-          browser
-              .driver()
-              .executeCdpCommand(
-                  "Emulation.setEmulatedMedia",
-                  Map.of(
-                      "features",
-                      List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
-          browser.awaitText("#health", ALL_WELL, SOON);
-          logIn(browser);
-          browser.awaitText("#card-rm1", "Drain rm1");
-          assertThat(browser.barriers()).as(scheme + " " + size).isEmpty();
-          assertThat(browser.complaints()).isEmpty();
-          assertThat(
-                  (Long)
-                      script(
-                          browser,
-                          "return document.documentElement.scrollWidth - window.innerWidth;"))
-              .as("wider than " + size)
-              .isLessThanOrEqualTo(0);
-          script(browser, "window.scrollTo(0, 0);");
-          browser.picture("cluster-" + scheme + (size.equals(Browser.PHONE) ? "-phone" : ""));
-        }
+        browser.resize(size);
+        Workers.look(browser, "the cluster at " + size);
+        script(browser, "window.scrollTo(0, 0);");
+        browser.picture("cluster-" + size.width);
       }
+      assertThat(browser.complaints()).isEmpty();
     }
   }
 

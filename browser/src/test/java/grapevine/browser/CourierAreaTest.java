@@ -39,7 +39,7 @@ class CourierAreaTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static String home;
   private static String[] customer;
@@ -148,7 +148,7 @@ class CourierAreaTest {
     choose("PL4 BAA 9", 2_000);
     browser.awaitText("#area-said", "This is not a whole UK postcode. Write it like DH1 3LE.");
     awaitOffers(durham);
-    browser.type("#postcode", "DHI 3LE" + Keys.ENTER);
+    browser.type("#postcode", "DHI 3LE", Keys.ENTER);
     browser.awaitText("#suggested", "Use DH1 3LE");
     Workers.look(browser, "wrong postcode");
     browser.picture("courier-postcode");

@@ -11,14 +11,18 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.WindowType;
 
 /** The couriers' page: only one courier gets a delivery, and then delivers it. */
 class CourierPageTest {
   private static final Duration SEEN_MAX = Duration.ofSeconds(15);
 
-  /** Both browsers click at the same time of the same clock, this long from now. */
-  private static final int TOGETHER_MILLIS = 1_500;
+  /** Keeps a claim in the page until {@code send()} is called. */
+  private static final String HOLD_CLAIM =
+      """
+      const real = window.fetch;
+      const held = new Promise(send => (window.send = send));
+      window.fetch = async (url, options) => (String(url).endsWith('/claim') && await held, real(url, options));
+      """;
 
   @TempDir static Path folder;
 
@@ -50,14 +54,11 @@ class CourierPageTest {
       Workers.move(home, order, "accept", owner);
       List<Browser> both = List.of(one, two);
       both.forEach(each -> each.find("#free " + Workers.card(order)));
-      long at = System.currentTimeMillis() + TOGETHER_MILLIS;
-      both.forEach(
-          each ->
-              each.run(
-                  "setTimeout(() => document.querySelector(arguments[0]).click(),"
-                      + " arguments[1] - Date.now())",
-                  Workers.press(order, "claim"),
-                  at));
+      for (Browser each : both) {
+        each.run(HOLD_CLAIM);
+        each.click(Workers.press(order, "claim"));
+      }
+      both.forEach(each -> each.run("send()"));
       both.forEach(each -> each.find("#said .notice"));
       assertThat(both.stream().filter(each -> each.isShown("#said .good"))).hasSize(1);
       assertThat(both.stream().filter(each -> each.isShown("#said .bad"))).hasSize(1);
@@ -177,11 +178,11 @@ class CourierPageTest {
     try (Browser browser = Browser.open(Browser.DESK)) {
       Workers.logIn(browser, home + "/courier", "Tess");
       String first = browser.driver().getWindowHandle();
-      browser.driver().switchTo().newWindow(WindowType.TAB);
+      browser.newTab();
       browser.visit(home + "/courier");
       browser.click(".who button");
       Workers.logIn(browser, home + "/courier", "Uma");
-      browser.driver().switchTo().window(first);
+      browser.toTab(first);
       browser.awaitText(".who", "Uma");
     }
   }

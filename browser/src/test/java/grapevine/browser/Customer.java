@@ -22,6 +22,9 @@ final class Customer {
   /** A restaurant that never closes, so that the tests also work at night. */
   static final String RESTAURANT = "dh1-3le-burger";
 
+  static final String KNOWS_TWO_FRONT_ENDS =
+      "JSON.parse(localStorage.getItem('grapevine.frontEnds'))?.length === 2";
+
   private static final Duration SEEN_MAX = Duration.ofSeconds(15);
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -36,6 +39,8 @@ final class Customer {
   static void addDishes(Browser browser) {
     browser.find(".dish");
     await("enough in the basket")
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(1))
         .atMost(SEEN_MAX)
         .ignoreExceptions()
         .until(

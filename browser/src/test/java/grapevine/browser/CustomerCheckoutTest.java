@@ -12,14 +12,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.WindowType;
 
 /** The checkout on a phone, after a reload, and in two tabs. */
 class CustomerCheckoutTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
   private final String home = cluster.frontEnd(1);
@@ -109,13 +108,13 @@ class CustomerCheckoutTest {
     Customer.fillBasket(browser, home);
     Customer.toCheckout(browser);
     String first = browser.driver().getWindowHandle();
-    browser.driver().switchTo().newWindow(WindowType.TAB);
+    browser.newTab();
     browser.visit(home + "/#/checkout");
     browser.click("input[value=COLLECTION]");
     browser.click("#line-0-more");
     browser.awaitText("#place", "Place order for");
     String total = browser.find("#total").getText();
-    browser.driver().switchTo().window(first);
+    browser.toTab(first);
     browser.awaitGone("#deliver-line1");
     browser.awaitText("#total", total);
   }

@@ -18,6 +18,8 @@ class CustomerFailureTest {
   @BeforeEach
   void start() throws Exception {
     cluster = new RunningCluster(folder, 3, 2);
+    cluster.awaitConvergence();
+    Workers.awaitTwoFrontEnds(cluster.frontEnd(1));
   }
 
   @Test
@@ -37,6 +39,7 @@ class CustomerFailureTest {
     Customer.fillBasket(browser, cluster.frontEnd(1));
     Customer.toCheckout(browser);
     Customer.sayWhere(browser);
+    browser.awaitTrue(Customer.KNOWS_TWO_FRONT_ENDS);
     cluster.closeFrontEnd(1);
     browser.click("#place");
 
@@ -55,6 +58,7 @@ class CustomerFailureTest {
     Kitchen kitchen = Kitchen.open(cluster.frontEnd(2));
     String order = Customer.order(browser, cluster.frontEnd(1));
     browser.awaitText("#live", "Live");
+    browser.awaitTrue(Customer.KNOWS_TWO_FRONT_ENDS);
     cluster.closeFrontEnd(1);
     kitchen.does("accept", order);
 

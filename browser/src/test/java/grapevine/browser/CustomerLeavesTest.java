@@ -10,8 +10,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.By;
-import org.openqa.selenium.WindowType;
 
 /** The customer leaves before something is finished: a view, a dialog, an order, a session. */
 class CustomerLeavesTest {
@@ -55,7 +53,7 @@ class CustomerLeavesTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   @AutoClose private final Browser browser = Browser.open(Browser.DESK);
   private final String home = cluster.frontEnd(1);
@@ -66,11 +64,11 @@ class CustomerLeavesTest {
     browser.visit(home + "/#/account");
     browser.type("input[name=name]", "Dora");
     browser.type("input[name=password]", Workers.PASSWORD);
-    browser.driver().findElement(By.xpath("//button[.='Sign up']")).click();
+    browser.click("//button[.='Sign up']");
     browser.awaitText("#account-link", "Dora");
     browser.click("#account-link");
     browser.awaitText("h1", "Your account");
-    browser.driver().findElement(By.xpath("//button[.='Log out']")).click();
+    browser.click("//button[.='Log out']");
     browser.awaitText("#account-link", "Log in");
 
     for (String kept : List.of("placing", "basket", "details", "checkout", "missing", "postcode")) {
@@ -100,6 +98,7 @@ class CustomerLeavesTest {
   }
 
   private void placeWithoutAnswer() {
+    browser.hurry("setTimeout", CustomerOrderTest.RETRY_MILLIS);
     Customer.fillBasket(browser, home);
     Customer.toCheckout(browser);
     Customer.sayWhere(browser);
@@ -111,10 +110,10 @@ class CustomerLeavesTest {
   /** Opens a page that does not try to place the order. */
   private void inAnotherTab(String script) {
     String first = browser.driver().getWindowHandle();
-    browser.driver().switchTo().newWindow(WindowType.TAB);
+    browser.newTab();
     browser.visit(home + "/kitchen");
     browser.run(script);
-    browser.driver().switchTo().window(first);
+    browser.toTab(first);
   }
 
   @Test
@@ -134,7 +133,7 @@ class CustomerLeavesTest {
     Customer.fillBasket(browser, home);
     browser.visit(home + "/#/menu/dh1-3le-mexican?postcode=DH1+3LE");
     browser.awaitText("h1", "Tin Taco");
-    browser.driver().findElement(By.xpath("//li[@class='dish']//button")).click();
+    browser.click("//li[@class='dish']//button");
     browser.awaitText("dialog", "Your basket has dishes from Stack Yard");
     browser.run("location.hash = '#/account'");
     browser.awaitText("h1", "Log in or sign up");

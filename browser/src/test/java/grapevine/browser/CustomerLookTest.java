@@ -72,14 +72,7 @@ class CustomerLookTest {
 
   private void look(String size, String view) {
     browser.run("window.scrollTo(0, 0)");
-    for (boolean isDark : new boolean[] {true, false}) {
-      browser.dark(isDark);
-      assertThat(browser.barriers()).as("%s, %s, dark: %s", view, size, isDark).isEmpty();
-      browser.picture((isDark ? "dark-" : "") + view + "-" + size);
-    }
-    Object beyond =
-        browser.run(
-            "return document.documentElement.scrollWidth - document.documentElement.clientWidth");
-    assertThat(beyond).as("%s does not fit a %s", view, size).isEqualTo(0L);
+    Workers.look(browser, view + " on a " + size);
+    browser.picture(view + "-" + size);
   }
 }

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
-import org.openqa.selenium.WindowType;
 import org.openqa.selenium.interactions.Actions;
 
 /**
@@ -35,11 +34,9 @@ class CustomerOrderTest {
       };
       """;
 
-  /** Both tabs click at the same time, this long from now. */
-  private static final int TOGETHER_MILLIS = 1_500;
+  /** How long the checkout waits before it repeats an order that got no answer. */
+  static final int RETRY_MILLIS = 3_000;
 
-  private static final String PRESS_AT =
-      "setTimeout(() => document.getElementById('place').click(), arguments[0] - Date.now())";
   private static final String IS_PLACING = "return localStorage.getItem('grapevine.placing')";
 
   /** A malicious name for a restaurant or a dish. */
@@ -59,7 +56,7 @@ class CustomerOrderTest {
     browser.visit(home + "/");
     browser.type("#postcode", "dh1 3");
     await("suggestions").until(() -> browser.count("#postcodes option") > 0);
-    browser.type("#postcode", "dh1 3le" + Keys.ENTER);
+    browser.type("#postcode", "dh1 3le", Keys.ENTER);
     browser.awaitText("h1", "Restaurants around DH1 3LE");
     chooseBurgers();
     browser.click("a[href*='" + Customer.RESTAURANT + "']");
@@ -94,7 +91,7 @@ class CustomerOrderTest {
   }
 
   private void chooseADish() {
-    browser.driver().findElement(By.xpath("//li[@class='dish']//button[.='Choose']")).click();
+    browser.click("//li[@class='dish']//button[.='Choose']");
     browser.find("dialog");
     for (WebElement group : browser.driver().findElements(By.cssSelector("dialog fieldset"))) {
       group.findElement(By.cssSelector("label")).click();
@@ -124,8 +121,9 @@ class CustomerOrderTest {
 
   @Test
   void a_lost_answer_and_a_reload_make_one_order() {
+    browser.hurry("setTimeout", RETRY_MILLIS);
     readyToPlace();
-    browser.type("#tip", "2" + Keys.TAB);
+    browser.type("#tip", "2", Keys.TAB);
     browser.awaitText(".quote", "Tip");
     browser.run(LOSE_ANSWERS);
     browser.click("#place");
@@ -146,7 +144,7 @@ class CustomerOrderTest {
     browser.run(LOSE_ANSWERS);
     browser.click("#place");
     browser.awaitText("#said", "We do not know yet");
-    browser.driver().switchTo().newWindow(WindowType.TAB);
+    browser.newTab();
     browser.visit(home + "/");
 
     Customer.placed(browser);
@@ -156,15 +154,10 @@ class CustomerOrderTest {
   @Test
   void clicks_in_two_tabs_at_once_make_one_order() {
     readyToPlace();
-    String first = browser.driver().getWindowHandle();
-    browser.driver().switchTo().newWindow(WindowType.TAB);
-    browser.visit(home + "/#/checkout");
-    browser.awaitText("#place", "Place order for");
-    long at = System.currentTimeMillis() + TOGETHER_MILLIS;
-    browser.run(PRESS_AT, at);
-    browser.driver().switchTo().window(first);
-    browser.run(PRESS_AT, at);
-
+    browser.run("window.second = open('/#/checkout')");
+    browser.awaitTrue(
+        "second.document.querySelector('#place:enabled')?.textContent.startsWith('Place order for')");
+    browser.run("[second, window].forEach(tab => tab.document.getElementById('place').click())");
     browser.awaitGone("#place");
     await("answered").until(() -> browser.run(IS_PLACING) == null);
     assertThat(Customer.orders(browser, home)).isEqualTo(1);
@@ -180,14 +173,14 @@ class CustomerOrderTest {
     browser.awaitText("h1", "Tin Taco");
     addTheFirst();
     browser.awaitText("dialog", "Your basket has dishes from Stack Yard");
-    browser.driver().findElement(By.xpath("//dialog//button[.='Keep it']")).click();
+    browser.click("//dialog//button[.='Keep it']");
     browser.awaitGone("dialog");
     assertThat(browser.find(".basket").getText()).contains("Basket from Stack Yard");
     assertThat(browser.find(".basket .line").getText()).isEqualTo(dish);
   }
 
   private void addTheFirst() {
-    browser.driver().findElement(By.xpath("//li[@class='dish']//button")).click();
+    browser.click("//li[@class='dish']//button");
   }
 
   /** Uses only Tab, Enter and letters. */

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.By;
 
 /**
  * A customer who comes back: to order the same again, on another device, or after Safari has
@@ -122,7 +121,7 @@ class CustomerReturnsTest {
     browser.visit(home + "/#/account");
     browser.type("input[name=name]", name);
     browser.type("input[name=password]", Workers.PASSWORD);
-    browser.driver().findElement(By.xpath("//button[.='" + button + "']")).click();
+    browser.click("//button[.='" + button + "']");
   }
 
   private String value(String css) {

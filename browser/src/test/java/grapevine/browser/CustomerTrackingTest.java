@@ -9,7 +9,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.By;
 
 /** What customers see after they have placed an order. */
 class CustomerTrackingTest {
@@ -29,6 +28,7 @@ class CustomerTrackingTest {
 
   @Test
   void the_page_follows_the_order_until_it_is_reviewed() {
+    browser.hurry("setInterval", Workers.TALK_MILLIS);
     Customer.fillBasket(browser, home);
     Customer.toCheckout(browser);
     browser.click("input[value=COLLECTION]");
@@ -86,7 +86,7 @@ class CustomerTrackingTest {
       other.awaitText("#status", "Accepted");
       browser.awaitText("#status", "Accepted");
       other.click("#cancel");
-      other.driver().findElement(By.xpath("//dialog//button[.='Cancel order']")).click();
+      other.click("//dialog//button[.='Cancel order']");
       other.awaitText("#status", "Cancelled");
     }
     browser.awaitText("#status", "Cancelled");
@@ -95,6 +95,7 @@ class CustomerTrackingTest {
   /** A page of messages always has fifty, so its size does not show that there is a new one. */
   @Test
   void the_message_after_the_fiftieth_is_shown_too() {
+    browser.hurry("setInterval", Workers.TALK_MILLIS);
     String order = Customer.order(browser, home);
     for (int i = 1; i <= 50; i++) {
       kitchen.writes("Number " + i + ".", order);
@@ -108,7 +109,7 @@ class CustomerTrackingTest {
     browser.visit(home + "/#/account");
     browser.type("input[name=name]", name);
     browser.type("input[name=password]", "correct horse");
-    browser.driver().findElement(By.xpath("//button[.='Sign up']")).click();
+    browser.click("//button[.='Sign up']");
     browser.awaitText("#account-link", name);
   }
 
@@ -118,7 +119,7 @@ class CustomerTrackingTest {
     String order = Customer.order(browser, home);
     signUp("Bea");
     browser.find("#orders a[href*='" + order + "']");
-    browser.driver().findElement(By.xpath("//ul[@id='orders']//button")).click();
+    browser.click("//ul[@id='orders']//button");
     browser.awaitText("#place", "Place order for");
     browser.click("#place");
     browser.awaitText("#status", "Placed");
@@ -127,7 +128,7 @@ class CustomerTrackingTest {
     assertThat(browser.count("#orders > li")).isEqualTo(2);
     browser.click("#account-link");
     browser.awaitText("h1", "Your account");
-    browser.driver().findElement(By.xpath("//button[.='Log out']")).click();
+    browser.click("//button[.='Log out']");
     browser.awaitText("#account-link", "Log in");
     browser.click("header a[href='#/orders']");
     browser.awaitShown("None yet");

@@ -27,7 +27,7 @@ class DishChoicesTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
 

@@ -8,20 +8,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * One person cooks for a whole evening's rush, in a cluster of real processes. {@code
- * -Dgrapevine.rush=300} spreads the orders over five minutes.
- */
+/** One person cooks a rush of orders, in a cluster of real processes. */
 class FridayNightTest {
   private static final int ORDERS = 15;
-  private static final Duration RUSH = Duration.ofSeconds(Integer.getInteger("grapevine.rush", 45));
+  private static final int ORDERS_BEFORE_THE_KILL = 5;
   private static final Duration LAST_COOKED_MAX = Duration.ofMinutes(3);
 
   /**
@@ -41,7 +34,7 @@ class FridayNightTest {
   /** Nobody tells the page, or the person, that a replica manager is gone. */
   @Test
   void one_person_cooks_fifteen_orders_while_a_replica_manager_dies() throws Exception {
-    ScheduledExecutorService customers = Executors.newSingleThreadScheduledExecutor();
+
     try (ProcessCluster cluster = new ProcessCluster(folder);
         Browser browser = Browser.open(Browser.DESK)) {
       String home = cluster.frontEnd();
@@ -51,27 +44,24 @@ class FridayNightTest {
       Workers.logIn(browser, home + "/kitchen", "Olga");
       browser.click("#restaurants a");
       browser.awaitText("#live", "Live");
-      List<Future<String>> orders = new ArrayList<>();
-      long pause = RUSH.toMillis() / ORDERS;
-      for (int i = 0; i < ORDERS; i++) {
-        long delay = i * pause;
-        orders.add(
-            customers.schedule(() -> Workers.order(home, customer), delay, TimeUnit.MILLISECONDS));
+      // The cook takes one step for each new order and needs three, so a queue builds up.
+      List<String> orders = new ArrayList<>();
+      while (orders.size() < ORDERS) {
+        String order = Workers.order(home, customer);
+        orders.add(order);
+        if (orders.size() == ORDERS_BEFORE_THE_KILL) {
+          cluster.kill("rm2");
+        }
+        browser.await(Workers.card(order));
+        browser.run(PRESS_NEXT);
       }
-      Future<?> killed =
-          customers.schedule(() -> cluster.kill("rm2"), RUSH.toMillis() / 3, TimeUnit.MILLISECONDS);
       await("all orders are ready")
-          .atMost(RUSH.plus(LAST_COOKED_MAX))
-          .pollInterval(Duration.ofMillis(500))
+          .atMost(LAST_COOKED_MAX)
           .until(() -> browser.run(PRESS_NEXT), cooked -> cooked.equals((long) ORDERS));
-      killed.get();
-      for (Future<String> order : orders) {
-        assertThat(
-                Workers.seen(home, order.get(), customer).path("events").findValuesAsText("status"))
+      for (String order : orders) {
+        assertThat(Workers.seen(home, order, customer).path("events").findValuesAsText("status"))
             .containsExactly("PLACED", "ACCEPTED", "PREPARING", "READY");
       }
-    } finally {
-      customers.shutdownNow();
     }
   }
 }

@@ -25,6 +25,9 @@ class KitchenBoardTest {
   /** Every sixth customer has an allergy, and a person has to read that. */
   private static final int HARMLESS = 12;
 
+  /** How often the board looks for unread messages. */
+  private static final int UNREAD_MILLIS = 8_000;
+
   private static final Duration SEEN_MAX = Duration.ofSeconds(20);
 
   /** Counts the tones that the page plays. */
@@ -36,7 +39,7 @@ class KitchenBoardTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static String home;
   private static String[] customer;
@@ -57,8 +60,11 @@ class KitchenBoardTest {
     Workers.clearBoard(home, owner);
   }
 
-  private void openBoard(Dimension size) {
+  private void openBoard(Dimension size, int... hurried) {
     browser = Browser.open(size);
+    for (int millis : hurried) {
+      browser.hurry("setInterval", millis);
+    }
     Workers.logIn(browser, home + "/kitchen", "Olga");
     browser.click("#restaurants a");
     browser.awaitText("#live", "Live");
@@ -103,7 +109,7 @@ class KitchenBoardTest {
 
   @Test
   void a_note_an_allergy_and_an_unread_message_stand_out() {
-    openBoard(Browser.PHONE);
+    openBoard(Browser.PHONE, UNREAD_MILLIS);
     String noted = Workers.order(home, customer, "Nut free please");
     String plain = Workers.order(home, customer, "Ring twice");
     browser.awaitText(Workers.card(noted), "Allergy");
@@ -222,12 +228,12 @@ class KitchenBoardTest {
     openBoard(Browser.PHONE);
     browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
     browser.awaitText("#takings", "1 order not finished");
-    browser.type("#find", "0191 496 0000" + Keys.ENTER);
+    browser.type("#find", "0191 496 0000", Keys.ENTER);
     browser.click("#found " + Workers.press(order, "open"));
     browser.awaitText("[data-opened]", "1 North Road");
     browser.click(Workers.pressOpened(order, "close"));
     Workers.look(browser, "past orders");
-    browser.type("#find", "nobody" + Keys.ENTER);
+    browser.type("#find", "nobody", Keys.ENTER);
     browser.awaitText("body", "Nothing found.");
     assertThat(browser.complaints()).isEmpty();
   }

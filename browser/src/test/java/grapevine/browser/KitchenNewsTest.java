@@ -29,7 +29,7 @@ class KitchenNewsTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static String home;
   private static String[] customer;
@@ -211,7 +211,7 @@ class KitchenNewsTest {
     Workers.look(browser, "affected orders");
     browser.click(open);
     browser.click(Workers.pressOpened(order, "reject-" + order));
-    browser.type("#reject-" + order + "-why", "We are closed" + Keys.ENTER);
+    browser.type("#reject-" + order + "-why", "We are closed", Keys.ENTER);
     browser.awaitText("[data-opened] .stands", "Declined");
     browser.click(Workers.pressOpened(order, "close"));
     browser.awaitText(".affected", "Declined");

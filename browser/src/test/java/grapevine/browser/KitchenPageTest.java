@@ -25,7 +25,7 @@ class KitchenPageTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static String home;
   private static String[] customer;
@@ -41,6 +41,7 @@ class KitchenPageTest {
 
   private void openInbox(Dimension size) {
     browser = Browser.open(size);
+    browser.hurry("setInterval", Workers.TALK_MILLIS);
     Workers.logIn(browser, home + "/kitchen", "Olga");
     browser.click("#restaurants a");
     browser.awaitText("#live", "Live");

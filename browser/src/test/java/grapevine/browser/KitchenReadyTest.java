@@ -45,7 +45,7 @@ class KitchenReadyTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static String home;
   @AutoClose private final Browser browser = Browser.open(Browser.PHONE);

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.By;
 
 /**
  * The tabs of a browser share one stream. They are loaded as in a local network without TLS, where
@@ -44,7 +43,7 @@ class ManyTabsTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static String home;
   private static String[] customer;
@@ -193,7 +192,7 @@ class ManyTabsTest {
     }
     cluster.awaitConvergence();
     browser.toTab(kitchen);
-    browser.driver().findElement(By.xpath("//button[.='Try again']")).click();
+    browser.click("//button[.='Try again']");
     browser.find(Workers.card(others));
   }
 

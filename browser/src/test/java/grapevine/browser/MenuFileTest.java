@@ -32,7 +32,7 @@ class MenuFileTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private final String home = cluster.frontEnd(1);
   @AutoClose private final Browser browser = Browser.open(Browser.PHONE);

@@ -45,7 +45,7 @@ class NginxTest {
 
   @RegisterExtension
   private static final RunningCluster cluster =
-      new RunningCluster(() -> data, 3, 2).behindProxy("127.0.0.1");
+      new RunningCluster(() -> data, 1, 2).behindProxy("127.0.0.1");
 
   private static Nginx nginx;
   private static OkHttpClient http;

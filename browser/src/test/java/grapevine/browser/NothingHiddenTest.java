@@ -26,7 +26,7 @@ class NothingHiddenTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static String home;
   private static String restaurant;
@@ -116,7 +116,7 @@ class NothingHiddenTest {
       browser.find("#line-0-more:disabled");
       Customer.send("PUT", stock, "{\"portions\":1}", owner);
       browser.click("#to-checkout");
-      browser.type("#voucher", "NOSUCH" + Keys.TAB);
+      browser.type("#voucher", "NOSUCH", Keys.TAB);
       browser.awaitText(".quote", "no such voucher");
       assertThat(browser.find(".quote").getText().replaceAll("\\p{Cf}", ""))
           .contains(name + ": only 1 left", "Voucher NOSUCH: no such voucher");

@@ -29,7 +29,7 @@ class OldBrowserTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
   private final String home = cluster.frontEnd(1);

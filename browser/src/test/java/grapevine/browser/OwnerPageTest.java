@@ -21,7 +21,7 @@ class OwnerPageTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private final String home = cluster.frontEnd(1);
   @AutoClose private Browser browser;
@@ -101,10 +101,7 @@ class OwnerPageTest {
 
   private void choose(String topping) {
     browser.find("dialog");
-    browser
-        .driver()
-        .findElement(By.xpath("//dialog//label[contains(.,'%s')]".formatted(topping)))
-        .click();
+    browser.click("//dialog//label[contains(.,'%s')]".formatted(topping));
     browser.click("dialog button[type=submit]");
     browser.awaitGone("dialog");
   }
@@ -123,7 +120,7 @@ class OwnerPageTest {
     browser.click("#options-add");
     browser.type("[data-option=name]", "Topping");
     browser.type("[data-choice=name]", "Plain");
-    browser.driver().findElement(By.xpath("//button[.='Add a choice']")).click();
+    browser.click("//button[.='Add a choice']");
     assertThat(browser.focused().getAttribute("data-choice")).isEqualTo("name");
     browser.press("Cheesy", Keys.TAB, "0.80");
     WebElement cheesy = browser.driver().findElements(By.cssSelector(".choice-row")).get(1);

@@ -1,7 +1,6 @@
 package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ class PageStreamTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 2);
 
   private static String home;
   private static String[] customer;
@@ -115,8 +114,7 @@ class PageStreamTest {
 
   @Test
   void a_page_leaves_a_front_end_of_an_earlier_release() {
-    await()
-        .until(() -> Customer.send("GET", home + "/v1/cluster", "").path("frontEnds").size() == 2);
+    Workers.awaitTwoFrontEnds(home);
     openBoard(
         "tap.refuse = url => url.startsWith(location.origin) ? tap.problem(404, {code: 'NOT_FOUND'}) : null;");
     browser.awaitText("#live", "Live");

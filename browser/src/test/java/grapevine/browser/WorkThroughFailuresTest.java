@@ -24,10 +24,11 @@ class WorkThroughFailuresTest {
       Workers.owner(first, "Olga");
       Workers.account(first, "Ann", "CUSTOMER");
       String[] customer = Workers.session(first, "Ann");
-      awaitKnown(first);
+      Workers.awaitTwoFrontEnds(first);
       Workers.logIn(browser, first + "/kitchen", "Olga");
       browser.click("#restaurants a");
       browser.awaitText("#live", "Live");
+      browser.awaitTrue(Customer.KNOWS_TWO_FRONT_ENDS);
       cluster.closeFrontEnd(1);
       browser.awaitText("#banner", "now uses another server", SEEN_MAX);
       String order = Workers.order(second, customer);
@@ -41,13 +42,5 @@ class WorkThroughFailuresTest {
       // The browser itself logs each failed connection.
       assertThat(browser.complaints()).filteredOn(it -> !it.contains("net::ERR_")).isEmpty();
     }
-  }
-
-  /** The page reads the list of front ends when it loads, so both must be in it. */
-  private static void awaitKnown(String frontEnd) {
-    await()
-        .atMost(SEEN_MAX)
-        .until(
-            () -> Customer.send("GET", frontEnd + "/v1/cluster", "").path("frontEnds").size() == 2);
   }
 }

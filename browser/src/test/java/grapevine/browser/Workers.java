@@ -14,6 +14,10 @@ import java.util.stream.StreamSupport;
 /** Helpers for restaurants, couriers and a customer, who use the API. */
 final class Workers {
   private static final Duration DONE_MAX = Duration.ofSeconds(20);
+
+  /** How often an open order looks for messages. */
+  static final int TALK_MILLIS = 5_000;
+
   static final String PASSWORD = "correct horse";
   private static final String[] OPERATOR = {
     "Grapevine-Credential", RunningCluster.KEY.linkCredential()
@@ -136,15 +140,22 @@ final class Workers {
     browser.awaitText(".who", name);
   }
 
+  /** Checks that the view is accessible, in light and dark, and no wider than the screen. */
   static void look(Browser browser, String view) {
-    for (boolean isDark : new boolean[] {true, false}) {
-      browser.dark(isDark);
-      assertThat(browser.barriers()).as("%s, dark: %s", view, isDark).isEmpty();
-    }
+    assertThat(browser.barriers()).as(view).isEmpty();
+    assertThat(browser.barriersInTheDark()).as("%s in the dark", view).isEmpty();
     Object beyond =
         browser.run(
             "return document.documentElement.scrollWidth - document.documentElement.clientWidth");
     assertThat(beyond).as("%s does not fit", view).isEqualTo(0L);
+  }
+
+  /** Waits until this front end knows of a second one, so that the pages it serves do too. */
+  static void awaitTwoFrontEnds(String frontEnd) {
+    await()
+        .atMost(DONE_MAX)
+        .until(
+            () -> Customer.send("GET", frontEnd + "/v1/cluster", "").path("frontEnds").size() == 2);
   }
 
   static String card(String order) {

@@ -1,0 +1,97 @@
+package grapevine.browser;
+
+import java.io.File;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.logging.Level;
+import org.openqa.selenium.WindowType;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.logging.LoggingPreferences;
+
+/**
+ * Lends running Chromiums to tests, because starting one costs more than most tests. A test gets
+ * one with a new tab, and without the cookies, storage and log of the test before. The variables
+ * CHROMIUM and CHROMEDRIVER give the paths of the programs if they are not where Debian puts them.
+ */
+final class Chromium {
+  private static final Queue<ChromeDriver> IDLE = new ConcurrentLinkedQueue<>();
+
+  private Chromium() {}
+
+  static ChromeDriver borrow() {
+    ChromeDriver idle = IDLE.poll();
+    return idle == null ? start() : idle;
+  }
+
+  /**
+   * Removes all that a test has left, at these origins. A Chromium that fails here is not lent
+   * again.
+   */
+  static void giveBack(ChromeDriver driver, Set<String> origins) {
+    Set<String> used = driver.getWindowHandles();
+    for (String tab : used) {
+      // Otherwise a page could still write to the storage while it closes.
+      driver.switchTo().window(tab);
+      driver.executeCdpCommand("Emulation.setScriptExecutionDisabled", Map.of("value", true));
+    }
+    String empty = driver.switchTo().newWindow(WindowType.TAB).getWindowHandle();
+    used.forEach(tab -> driver.switchTo().window(tab).close());
+    driver.switchTo().window(empty);
+    for (String origin : origins) {
+      driver.executeCdpCommand(
+          "Storage.clearDataForOrigin", Map.of("origin", origin, "storageTypes", "all"));
+    }
+    driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+    driver.manage().logs().get(LogType.BROWSER);
+    IDLE.add(driver);
+  }
+
+  private static ChromeDriver start() {
+    ChromeOptions options = new ChromeOptions();
+    options.setBinary(program("CHROMIUM", "/usr/bin/chromium"));
+    // Chromium's sandbox does not work in containers, and the tests open only our own pages.
+    options.addArguments(
+        "--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--force-color-profile=srgb");
+    options.addArguments("--window-size=" + Browser.DESK.width + "," + Browser.DESK.height);
+    options.addArguments(
+        "--no-proxy-server", "--host-resolver-rules=MAP " + Browser.PLAIN_HOST + " 127.0.0.1");
+    // These save time: Chromium would imitate a graphics card, and draw its own tabs and bars.
+    options.addArguments(
+        "--disable-gpu",
+        "--kiosk",
+        "--disable-extensions",
+        "--disable-component-update",
+        "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI");
+    // What one test has typed must not be offered to the next.
+    options.setExperimentalOption(
+        "prefs", Map.of("credentials_enable_service", false, "autofill.profile_enabled", false));
+    LoggingPreferences logs = new LoggingPreferences();
+    logs.enable(LogType.BROWSER, Level.WARNING);
+    options.setCapability("goog:loggingPrefs", logs);
+    ChromeDriverService service =
+        new ChromeDriverService.Builder()
+            .usingDriverExecutable(program("CHROMEDRIVER", "/usr/bin/chromedriver"))
+            .usingAnyFreePort()
+            .build();
+    ChromeDriver driver = new ChromeDriver(service, options);
+    Runtime.getRuntime().addShutdownHook(new Thread(driver::quit));
+    return driver;
+  }
+
+  private static File program(String variable, String usual) {
+    File file = new File(System.getenv().getOrDefault(variable, usual));
+    if (!file.canExecute()) {
+      throw new IllegalStateException(
+          file
+              + " is missing: apt-get install chromium chromium-driver, or set "
+              + variable
+              + " to its path");
+    }
+    return file;
+  }
+}

@@ -72,6 +72,8 @@ final class Browser implements AutoCloseable {
 
   /**
    * Returns where to click, or null while something covers it. An option has no place of its own.
+   * The page can change before the click arrives. Such a click is swallowed, and {@code missed}
+   * stays set.
    */
   private static final String AIM =
       FIRST_USABLE

@@ -99,6 +99,14 @@ final class Browser implements AutoCloseable {
           return aim() ?? (first.scrollIntoView({block: 'center', inline: 'center', behavior: 'instant'}), aim());
           """;
 
+  /** The visible text of the first match, in one line. One step, because pages replace elements. */
+  private static final String TEXT =
+      """
+      const it = document.querySelector(arguments[0]);
+      const isShown = (it.closest('select') ?? it).checkVisibility({checkOpacity: true, checkVisibilityCSS: true});
+      return isShown ? it.innerText.replace(/[\\u200b\\u200e\\u200f]/g, '').replace(/\\s+/g, ' ') : '';
+      """;
+
   private static final String SELECT_TEXT =
       FIRST_USABLE
           + "first.focus(); first.select(); return first === document.activeElement || null;";
@@ -159,6 +167,15 @@ final class Browser implements AutoCloseable {
     beforePages(
         "{ const set = %1$s; %1$s = (work, millis) => set(work, millis === %2$d ? 250 : millis); }"
             .formatted(timer, millis));
+  }
+
+  /**
+   * Timers of this length that the page sets from now on never ring, so a test cannot be too slow.
+   */
+  void stopTimers(int millis) {
+    run(
+        "const set = setTimeout; setTimeout = (work, millis) => millis === arguments[0] ? 0 : set(work, millis);",
+        millis);
   }
 
   /** Looks at once, because a test waits hundreds of times for what is there already. */
@@ -301,8 +318,7 @@ final class Browser implements AutoCloseable {
     waitFor(css + " says " + text)
         .atMost(max)
         .ignoreExceptions()
-        .untilAsserted(
-            () -> assertThat(driver.findElement(By.cssSelector(css)).getText()).contains(text));
+        .untilAsserted(() -> assertThat((String) run(TEXT, css)).contains(text));
   }
 
   /** Saves a picture of the visible part of the page. */

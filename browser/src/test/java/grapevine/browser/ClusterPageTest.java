@@ -28,6 +28,10 @@ class ClusterPageTest {
   private static final Duration SOON = Duration.ofSeconds(15);
   private static final String ALL_WELL =
       "3 of 3 replica managers answer; all have the same state; nothing held back";
+
+  /** How long a button waits for the second click that confirms it. */
+  static final int CONFIRM_MILLIS = 4_000;
+
   private static final String PASSWORD = "correct horse battery";
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -210,6 +214,7 @@ class ClusterPageTest {
       browser.awaitText("#health", ALL_WELL, SOON);
       browser.awaitText("#feed", "rm1 is healed");
 
+      browser.stopTimers(CONFIRM_MILLIS);
       browser.click("#card-rm2 button.kill");
       assertThat(cluster.halted()).isEmpty();
       browser.awaitText("#card-rm2 button.kill", "Really kill rm2?");

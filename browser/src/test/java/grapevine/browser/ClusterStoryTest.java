@@ -43,7 +43,7 @@ class ClusterStoryTest {
       assertThat(browser.find("#story-next").isEnabled()).isFalse();
       act(browser, "the customer heard that it is confirmed");
       next(browser, "Who knows what?");
-      act(browser, "took order 2");
+      act(browser, "took order ");
       next(browser, "Cut the lines");
       browser.click("[data-target='rm1 rm2']");
       browser.click("[data-target='rm1 rm3']");
@@ -92,7 +92,7 @@ class ClusterStoryTest {
       browser.awaitText("#story", "You need to know nothing about it", SOON);
       browser.click("#story-next");
       act(browser, "the customer heard that it is confirmed");
-      assertThat(browser.find("#story").getText()).containsPattern("order 1 to rm. and rm.");
+      assertThat(browser.find("#story").getText()).containsPattern("order \\d+ to rm. and rm.");
       browser.click("#story-next");
       act(browser, "but gossip reached rm");
     }
@@ -108,9 +108,21 @@ class ClusterStoryTest {
     assertThat(browser.run(follow)).as("the link to the rule of '%s'", title).isEqualTo(200L);
   }
 
+  /**
+   * If a replica manager is slow, an order gets only one disk. The story then asks for another try.
+   */
   private static void act(Browser browser, String result) {
     browser.click("#story-act");
-    browser.awaitText("#story", result, SOON);
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () -> {
+              String story = browser.find("#story").getText();
+              if (story.contains("try again") && !story.contains(result)) {
+                browser.click("#story-act");
+              }
+              assertThat(story).contains(result);
+            });
   }
 
   /** Front ends choose two of three for each order, so it can take more than one try. */
@@ -127,6 +139,7 @@ class ClusterStoryTest {
 
   /** In this test nothing ends the process, so the test does what the operating system would. */
   private void kill(Browser browser) {
+    browser.stopTimers(ClusterPageTest.CONFIRM_MILLIS);
     browser.click("[data-target='rm2']");
     browser.click("#chosen .kill");
     browser.awaitText("#chosen .kill", "Really kill rm2?");

@@ -1,6 +1,6 @@
 package grapevine.browser;
 
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
@@ -9,11 +9,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import org.openqa.selenium.By;
-import org.openqa.selenium.WebElement;
 
 /** The steps of customers on their page, and helpers for calls to the API. */
 final class Customer {
@@ -25,7 +22,7 @@ final class Customer {
   static final String KNOWS_TWO_FRONT_ENDS =
       "JSON.parse(localStorage.getItem('grapevine.frontEnds'))?.length === 2";
 
-  private static final Duration SEEN_MAX = Duration.ofSeconds(15);
+  private static final int DISHES_MAX = 20;
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private Customer() {}
@@ -37,25 +34,13 @@ final class Customer {
 
   /** Adds a dish without choices until the minimum for a delivery is reached. */
   static void addDishes(Browser browser) {
-    browser.find(".dish");
-    await("enough in the basket")
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(1))
-        .atMost(SEEN_MAX)
-        .ignoreExceptions()
-        .until(
-            () -> {
-              WebElement add =
-                  browser.driver().findElement(By.xpath("//li[@class='dish']//button[.='Add']"));
-              // On a phone, the bar at the bottom could cover the button.
-              browser.run("arguments[0].scrollIntoView({block: 'center'})", add);
-              add.click();
-              return !browser
-                  .driver()
-                  .findElement(By.cssSelector(".basket"))
-                  .getText()
-                  .contains("to get a delivery");
-            });
+    int added = 0;
+    do {
+      assertThat(added++).as("dishes in the basket").isLessThan(DISHES_MAX);
+      browser.click("//li[@class='dish']//button[.='Add']");
+    } while ((Boolean)
+        browser.run(
+            "return document.querySelector('.basket').textContent.includes('to get a delivery')"));
   }
 
   static void toCheckout(Browser browser) {

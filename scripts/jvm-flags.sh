@@ -9,7 +9,7 @@ find_flags() { # part; sets flags
     faults) flags="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
     # The JVM's second compiler would take processor time from the cluster that is measured.
     benchmark) flags="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
-    # A larger young generation would leave too little for menus (docs/operations.md, Memory).
+    # A larger young generation would leave too little for menus (docs/operations/limits.md).
     replica) flags="-Xms320m -Xmx512m -Xmn128m $(server_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
     # With as little inlining as a replica manager, a front end would stay a tenth slower.
     frontend) flags="-Xms256m -Xmx256m $(server_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;

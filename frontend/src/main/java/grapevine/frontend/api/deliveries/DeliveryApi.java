@@ -3,26 +3,43 @@ package grapevine.frontend.api.deliveries;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.IdempotencyKey;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.orders.OrderApi;
+import grapevine.frontend.api.orders.ReadRetry;
 import grapevine.frontend.api.orders.ShownOrder;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PostcodeField;
 import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Service;
+import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.Position;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/deliveries}: the offers for couriers, and a courier's own deliveries. */
+/**
+ * Couriers list offers and their own deliveries, and claim or release one. Only one courier can
+ * have a delivery.
+ */
 public final class DeliveryApi {
   private final CallHandler calls;
   private final OpenDataQueries openData;
@@ -32,8 +49,11 @@ public final class DeliveryApi {
     this.calls = calls;
   }
 
-  void addTo(Router router) {
-    router.get("/v1/deliveries", this::deliveries);
+  public void addTo(Router router) {
+    router
+        .get("/v1/deliveries", this::deliveries)
+        .post("/v1/orders/{id}/claim", request -> claimOrRelease(request, true))
+        .post("/v1/orders/{id}/release", request -> claimOrRelease(request, false));
   }
 
   /** The area around a postcode, as it was typed. */
@@ -101,5 +121,63 @@ public final class DeliveryApi {
                           new DeliveryQuery.ListOffersNear(area, limit, cursor, calls.nowMillis())))
               .thenApply(seen -> Reply.json(200, ShownOrder.of(seen.answer(), seen.durability())));
         });
+  }
+
+  private CompletableFuture<Reply> claimOrRelease(ApiRequest request, boolean isClaim) {
+    IdempotencyKey key = IdempotencyKey.of(request);
+    return calls.answerFirst(
+        request,
+        key,
+        call -> {
+          NoFields body = JsonBody.readOr(request, NoFields.class, new NoFields());
+          String courier = CallerRights.requireCourier(call);
+          String orderId = PathIds.order(request);
+          return ReadRetry.ask(call, new DeliveryQuery.GetClaim(orderId), found -> false)
+              .thenCompose(
+                  seen -> {
+                    DeliveryQuery.FoundClaim found = seen.answer();
+                    if (isClaim) {
+                      requireClaimable(found, courier);
+                    }
+                    return decide(call, key, body, found, courier, isClaim);
+                  });
+        });
+  }
+
+  /** The courier who has the delivery may claim it again at any time, so that retries succeed. */
+  private static void requireClaimable(DeliveryQuery.FoundClaim found, String courier) {
+    boolean isOver = found.service() != Service.DELIVERY || found.status().isFinal();
+    if (isOver && !courier.equals(found.courier())) {
+      throw Problem.of(ProblemCode.ILLEGAL_MOVE)
+          .with("orderStatus", found.status().publicName())
+          .refused();
+    }
+  }
+
+  private static CompletableFuture<Reply> decide(
+      ClusterCall call,
+      IdempotencyKey key,
+      NoFields body,
+      DeliveryQuery.FoundClaim found,
+      String courier,
+      boolean isClaim) {
+    Operation operation =
+        isClaim
+            ? new ClaimDelivery(found.orderId(), courier)
+            : new ReleaseDelivery(found.orderId(), courier);
+    return ForcedCall.decide(
+        call,
+        key,
+        body,
+        operation,
+        () -> Reply.json(200, claimed(found, isClaim ? courier : null)));
+  }
+
+  private static Map<String, Object> claimed(DeliveryQuery.FoundClaim found, String courier) {
+    Map<String, Object> claimed = new LinkedHashMap<>();
+    claimed.put("id", found.orderId());
+    claimed.put("status", found.status().publicName());
+    claimed.put("courier", courier);
+    return claimed;
   }
 }

@@ -2,6 +2,7 @@ package grapevine.frontend.api.events;
 
 import grapevine.frontend.api.Authenticator.Customer;
 import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
@@ -18,7 +19,16 @@ import grapevine.frontend.watch.LiveStreams;
 import grapevine.frontend.watch.OpeningQueue;
 import grapevine.frontend.watch.Watch;
 import grapevine.ordering.Query;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.Watched;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.OfferArea;
+import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,14 +49,14 @@ public final class WatchApi {
 
   private final CallHandler calls;
   private final LiveStreams streams;
-  private final WatchRights rights;
+  private final DeliveryApi deliveryApi;
   private final OpeningQueue openings;
 
-  public WatchApi(CallHandler calls, LiveStreams streams, DeliveryApi deliveries) {
+  public WatchApi(CallHandler calls, LiveStreams streams, DeliveryApi deliveryApi) {
     this.calls = calls;
     this.openings = new OpeningQueue(calls.clock()::nanos);
     this.streams = streams;
-    this.rights = new WatchRights(deliveries);
+    this.deliveryApi = deliveryApi;
   }
 
   /** Checks that the caller may watch something, and says what that is. */
@@ -63,13 +73,13 @@ public final class WatchApi {
 
   private CompletableFuture<Reply> order(ApiRequest request) {
     request.parameters().requireOnly(List.of());
-    return whole(request, "order", call -> rights.order(call, PathIds.order(request)));
+    return whole(request, "order", call -> checkOrder(call, PathIds.order(request)));
   }
 
   private CompletableFuture<Reply> orders(ApiRequest request) {
     request.parameters().requireOnly(List.of("status", "limit"));
     Watched.Board board = OrderApi.board(request);
-    return whole(request, "orders", call -> rights.board(call, board));
+    return whole(request, "orders", call -> checkBoard(call, board));
   }
 
   private CompletableFuture<Reply> deliveries(ApiRequest request) {
@@ -79,14 +89,14 @@ public final class WatchApi {
     return whole(
         request,
         "deliveries",
-        call -> isMine ? rights.claimed(call, limit) : rights.offers(call, limit));
+        call -> isMine ? checkClaimed(call, limit) : checkOffers(call, limit));
   }
 
   private CompletableFuture<Reply> messages(ApiRequest request) {
     request.parameters().requireOnly(List.of("unread", "limit"));
     boolean isUnread = request.parameters().flag("unread");
     int limit = Paging.limit(request.parameters());
-    return whole(request, "messages", call -> rights.messages(call, isUnread, limit));
+    return whole(request, "messages", call -> checkMessages(call, isUnread, limit));
   }
 
   private CompletableFuture<Reply> whole(
@@ -121,19 +131,19 @@ public final class WatchApi {
   private CompletableFuture<Watch> watch(ClusterCall call, String name) {
     String[] parts = name.split(":", -1);
     if (parts.length == 3 && parts[0].equals("offers")) {
-      return rights.area(call, parts[1], parts[2]).thenApply(area -> Watch.nearest(name, area));
+      return checkArea(call, parts[1], parts[2]).thenApply(area -> Watch.nearest(name, area));
     }
     String kind = parts.length == 2 && !parts[0].equals("messages") ? parts[0] + ":" : name;
     String id = parts[parts.length - 1];
     CompletableFuture<Watched> thing =
         switch (kind) {
-          case "order:" -> rights.order(call, PathIds.order(id));
-          case "orders:" -> rights.board(call, board(id, Watched.Status.OPEN));
-          case "later:" -> rights.board(call, board(id, Watched.Status.LATER));
-          case "offers" -> rights.offers(call, Watch.OFFERS_MAX);
-          case "claimed" -> rights.claimed(call, Watched.LIST_MAX);
-          case "messages" -> rights.messages(call, false, Query.DEFAULT_LIMIT);
-          case "messages:unread" -> rights.messages(call, true, Query.DEFAULT_LIMIT);
+          case "order:" -> checkOrder(call, PathIds.order(id));
+          case "orders:" -> checkBoard(call, board(id, Watched.Status.OPEN));
+          case "later:" -> checkBoard(call, board(id, Watched.Status.LATER));
+          case "offers" -> checkOffers(call, Watch.OFFERS_MAX);
+          case "claimed" -> checkClaimed(call, Watched.LIST_MAX);
+          case "messages" -> checkMessages(call, false, Query.DEFAULT_LIMIT);
+          case "messages:unread" -> checkMessages(call, true, Query.DEFAULT_LIMIT);
           default -> throw QueryParameters.refusal(KINDS).refused();
         };
     return thing.thenApply(it -> Watch.changes(name, it));
@@ -160,5 +170,64 @@ public final class WatchApi {
           Token seen = call.token().orElseThrow();
           return streams.open(new Client(customer.viewer(), customer.session(), seen), watches);
         });
+  }
+
+  // Each check makes the query that a GET would make. So the refusals are the same, and the
+  // caller's token is known to be one that the cluster can cover.
+
+  private static CompletableFuture<Watched> checkOrder(ClusterCall call, String orderId) {
+    return call.ask(new OrderQuery.GetOrder(orderId, call.customer().viewer()))
+        .thenApply(seen -> new Watched.OneOrder(seen.answer().order().id()));
+  }
+
+  private static CompletableFuture<Watched> checkBoard(ClusterCall call, Watched.Board board) {
+    CallerRights.requireAccount(call);
+    // Without a time, so that thousands of kitchens do not all have their past takings added up.
+    return call.ask(
+            new OrderQuery.ListInbox(board.restaurantId(), call.customer().viewer(), true, 1, null))
+        .thenApply(seen -> board);
+  }
+
+  private static CompletableFuture<Watched> checkOffers(ClusterCall call, int limit) {
+    return checkClaimed(call, limit).thenApply(own -> new Watched.Offers(limit));
+  }
+
+  private CompletableFuture<OfferArea> checkArea(ClusterCall call, String postcode, String metres) {
+    CallerRights.requireCourier(call);
+    int within =
+        QueryParameters.number("The distance", metres, OfferArea.METRES_MIN, OfferArea.METRES_MAX);
+    return deliveryApi.area(call, postcode, within);
+  }
+
+  private static CompletableFuture<Watched> checkClaimed(ClusterCall call, int limit) {
+    String courier = CallerRights.requireCourier(call);
+    return call.ask(new DeliveryQuery.ListClaimed(courier, 1, null))
+        .thenApply(seen -> new Watched.Claimed(courier, limit));
+  }
+
+  private static CompletableFuture<Watched> checkMessages(
+      ClusterCall call, boolean isUnread, int limit) {
+    CallerRights.requireAccount(call);
+    Viewer viewer = call.customer().viewer();
+    Query<?> inbox = new MessageQuery.ListMessages(viewer, isUnread, limit, null);
+    return call.ask(new OrderQuery.ListOrders(viewer.customerId(), Query.MAX_LIMIT, null))
+        .thenApply(
+            ordered -> new Watched.AnswerTo(inbox, inboxes(viewer, ordered.answer().page())));
+  }
+
+  /** The inboxes to watch. Restaurants where the customer orders later are found by the checks. */
+  private static List<Long> inboxes(Viewer viewer, OrderPage ordered) {
+    List<Long> keys = new ArrayList<>();
+    String own = Threads.inboxOf(viewer.accountId());
+    keys.add(Subjects.ofInbox(own));
+    keys.add(Subjects.ofReads(own));
+    if (viewer.is(Role.COURIER)) {
+      keys.add(Subjects.ofInbox(Threads.TO_COURIERS));
+    }
+    ordered.items().stream()
+        .map(order -> Subjects.ofInbox(Threads.toCustomersOf(order.restaurantId())))
+        .distinct()
+        .forEach(keys::add);
+    return keys;
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.client;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -62,9 +63,16 @@ class ModuleBoundariesTest {
         "client");
   }
 
+  /**
+   * The shared packages of ordering join its features. Its own ArchitectureTest has their rules.
+   */
   @Test
   void no_two_packages_know_each_other() {
-    slices().matching("grapevine.(**)").should().beFreeOfCycles().check(GRAPEVINE);
+    slices()
+        .matching("grapevine.(**)")
+        .should()
+        .beFreeOfCycles()
+        .check(GRAPEVINE.that(resideOutsideOfPackage("grapevine.ordering..")));
   }
 
   private static void isIgnorantOf(String module, String... others) {

@@ -1,5 +1,7 @@
 package grapevine.ordering;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,6 +51,28 @@ class ArchitectureTest {
       }
       later.removeAll(row);
     }
+  }
+
+  @Test
+  void the_state_and_the_catalogue_do_not_know_their_readers() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(packageOf("state"), packageOf("catalogue"), packageOf("text"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(packageOf("answer"))
+        .check(CLASSES);
+  }
+
+  @Test
+  void reading_text_needs_no_other_part() {
+    noClasses()
+        .that()
+        .resideInAPackage(packageOf("text"))
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("grapevine.ordering..").and(resideOutsideOfPackage(packageOf("text"))))
+        .check(CLASSES);
   }
 
   @Test

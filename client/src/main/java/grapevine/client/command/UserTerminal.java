@@ -86,7 +86,20 @@ public record UserTerminal(
       String target = Files.readSymbolicLink(link).toString();
       return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");
     } catch (IOException | UnsupportedOperationException e) {
-      return false; // without /proc, treat it as a pipe
+      return isTerminalByShell(descriptor);
+    }
+  }
+
+  /** For systems without /proc. It is slower, because it starts a process. */
+  private static boolean isTerminalByShell(int descriptor) {
+    try {
+      return new ProcessBuilder("sh", "-c", "test -t " + descriptor).inheritIO().start().waitFor()
+          == 0;
+    } catch (IOException e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
     }
   }
 

@@ -31,7 +31,9 @@ class LoadGeneratorTest {
   @Test
   void a_stall_shows_in_every_request_that_came_due_during_it() throws Exception {
     frontEnd.stall(100, 300); // lasts half a second at 400 requests per second
-    StepResult step = open(400, settings(Mix.PLACE, 300));
+    // A connection for each request, so that a late generator still sends the one that ends the
+    // stall.
+    StepResult step = open(400, settings(Mix.PLACE, 400));
     RequestCounts total = step.total();
     assertThat(total.offered()).isEqualTo(400);
     assertThat(total.succeeded()).isEqualTo(400);

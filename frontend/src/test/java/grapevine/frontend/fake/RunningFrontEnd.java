@@ -166,10 +166,13 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
     time.step(virtual -> virtual.jump(Duration.ofMillis(millis)));
   }
 
-  /** Does something when this much time has passed, perhaps while a request waits. */
+  /**
+   * Does something when this much time has passed, perhaps while a request waits. No client steps
+   * to this time by itself: it could do so before its request has arrived.
+   */
   public void after(Duration delay, Runnable action) {
     var unused =
-        time.scheduler().executor("pauses").schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
+        time.scheduler().executor("test").schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** No time passes for requests that pause, until the action has returned. */

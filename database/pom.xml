@@ -6,6 +6,8 @@
   <artifactId>database</artifactId>
   <name>Grapevine database</name>
   <description>SQLite: the replicated value, the update log; the built-in catalogue</description>
+  <!-- The pairs of operations ask millions of queries, so the second compiler pays off. -->
+  <properties><test.compilers/></properties>
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>

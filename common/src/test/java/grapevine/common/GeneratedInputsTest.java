@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Everything that crosses a process boundary is read or refused, whatever it is. */
@@ -183,14 +184,19 @@ class GeneratedInputsTest {
 
   @Test
   void invitation_codes() {
-    Fuzz.texts(
-            ROUNDS,
-            random ->
-                Invitation.code(
-                    KEY,
-                    ProcessIdentity.frontEnd("fe" + random.nextInt(100)),
-                    Duration.ofMinutes(1 + random.nextInt(100)),
-                    random.nextInt(1_000_000)))
+    // Making a code takes a key pair, which is slow.
+    SplittableRandom made = new SplittableRandom(1);
+    List<String> codes =
+        Stream.generate(
+                () ->
+                    Invitation.code(
+                        KEY,
+                        ProcessIdentity.frontEnd("fe" + made.nextInt(100)),
+                        Duration.ofMinutes(1 + made.nextInt(100)),
+                        made.nextInt(1_000_000)))
+            .limit(20)
+            .toList();
+    Fuzz.texts(ROUNDS, random -> codes.get(random.nextInt(codes.size())))
         .drive(
             Invitation::parse,
             IllegalArgumentException.class,

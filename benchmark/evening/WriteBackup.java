@@ -1,6 +1,6 @@
+import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.database.ReplicaDatabase;
-import grapevine.ordering.RaiseLevel;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
@@ -52,7 +52,7 @@ final class WriteBackup {
   }
 
   private void executeAll(DataInputStream in) throws IOException {
-    decide(new RaiseLevel(FeatureLevel.KNOWN).toUpdate());
+    raiseLevel();
     commit();
     for (int kind = in.readByte(); kind != END; kind = in.readByte()) {
       CallId callId = new CallId(in.readLong(), in.readLong());
@@ -68,6 +68,13 @@ final class WriteBackup {
       }
     }
     commit();
+  }
+
+  /** As JSON, because the releases have the operation's class in different packages. */
+  private void raiseLevel() {
+    Payload operation = Payload.of("{\"op\":\"raise-level\",\"to\":" + FeatureLevel.KNOWN + "}");
+    Hash128 hash = Hash128.of("grapevine/feature-level/1", operation.bytes());
+    decide(new Update(new CallId(hash.high(), hash.low()), Token.EMPTY, 1, hash.low(), operation));
   }
 
   private void decide(Update update) {

@@ -247,7 +247,15 @@ public final class ClusterCall {
     CompletableFuture<Void> reached = loop.level().reached(wanted);
     var unused =
         loop.after(Duration.ofSeconds(RISE_SECONDS_MAX))
-            .thenRun(() -> reached.completeExceptionally(new TimeoutException()));
+            .thenRun(
+                () -> {
+                  // Another thread tells of a rise, and may not have done so yet.
+                  if (wanted <= level()) {
+                    reached.complete(null);
+                  } else {
+                    reached.completeExceptionally(new TimeoutException());
+                  }
+                });
     return reached;
   }
 

@@ -19,11 +19,7 @@ public enum PageCursor {
 
   /** The cursor with which the list continues after this row. */
   public String after(OperationRow row) {
-    return letter + position(row).encode();
-  }
-
-  public static ListCursor position(OperationRow row) {
-    return new ListCursor(row.indexEntry().atMillis(), row.callId());
+    return letter + ListCursor.at(row).encode();
   }
 
   /**

@@ -60,9 +60,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
   record ListOffersNear(OfferArea area, int limit, String cursor, long atMillis)
       implements DeliveryQuery<FoundOffers> {
     public ListOffersNear {
-      if (area == null) {
-        throw new IllegalArgumentException("area is required");
-      }
+      Bounds.present("area", area);
       Bounds.number("limit", limit, 1, MAX_LIMIT);
       Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
     }

@@ -21,9 +21,7 @@ public record OfferArea(Position centre, int metres) {
   private static final int TIME_BITS = 44;
 
   public OfferArea {
-    if (centre == null) {
-      throw new IllegalArgumentException("centre is required");
-    }
+    Bounds.present("centre", centre);
     Bounds.number("metres", metres, METRES_MIN, METRES_MAX);
   }
 

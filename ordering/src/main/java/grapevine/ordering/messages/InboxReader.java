@@ -159,7 +159,7 @@ final class InboxReader {
       if (isAll) {
         break;
       }
-      at = PageCursor.position(marks.get(marks.size() - 1));
+      at = ListCursor.at(marks.get(marks.size() - 1));
     }
     return read;
   }

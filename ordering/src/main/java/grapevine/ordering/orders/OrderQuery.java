@@ -80,9 +80,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   /** If the viewer may not see the order, the answer is the same as for an unknown order. */
   record GetOrder(String orderId, Viewer viewer) implements OrderQuery<FoundOrder> {
     public GetOrder {
-      if (viewer == null) {
-        throw new IllegalArgumentException("viewer is required");
-      }
+      Bounds.present("viewer", viewer);
     }
 
     /** Asks as a customer without an account. */
@@ -138,9 +136,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
     public ListInbox {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
-      if (viewer == null) {
-        throw new IllegalArgumentException("viewer is required");
-      }
+      Bounds.present("viewer", viewer);
       Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
       Bounds.limit(limit);
       if (later != null && atMillis == null) {

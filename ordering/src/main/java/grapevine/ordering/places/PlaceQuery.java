@@ -10,9 +10,7 @@ public sealed interface PlaceQuery<A extends Answer> extends Query<A> {
 
   record GetPostcode(Postcode postcode, long atMillis) implements PlaceQuery<FoundPostcode> {
     public GetPostcode {
-      if (postcode == null) {
-        throw new IllegalArgumentException("postcode is required");
-      }
+      Bounds.present("postcode", postcode);
     }
   }
 

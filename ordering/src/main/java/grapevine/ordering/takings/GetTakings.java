@@ -19,9 +19,7 @@ public record GetTakings(String restaurantId, Viewer viewer, String from, int da
 
   public GetTakings {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
-    if (viewer == null) {
-      throw new IllegalArgumentException("viewer is required");
-    }
+    Bounds.present("viewer", viewer);
     Bounds.required("from", from, Bounds.NAME_CHARS);
     if (days < 1 || days > DAYS_MAX) {
       throw new IllegalArgumentException("days must be from 1 to " + DAYS_MAX);

@@ -250,7 +250,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Only the simulator's tests, with all seeds and all mutants instead of a sample. -->
+    <!-- Only the tests that take a sample otherwise: all seeds, all mutants, all pairs of operations. -->
     <profile>
       <id>all-seeds</id>
       <build>

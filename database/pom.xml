@@ -6,8 +6,6 @@
   <artifactId>database</artifactId>
   <name>Grapevine database</name>
   <description>SQLite: the replicated value, the update log; the built-in catalogue</description>
-  <!-- The pairs of operations ask millions of queries, so the second compiler pays off. -->
-  <properties><test.compilers/></properties>
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>
@@ -15,4 +13,20 @@
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <id>all-seeds</id>
+      <!-- The pairs of operations ask millions of queries, so the second compiler pays off. -->
+      <properties><test.compilers/></properties>
+      <build>
+        <plugins>
+          <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>false</skipTests>
+              <test>ConcurrentOperationsTest#every_pair_of_operations_commutes_with_many_seeds*</test>
+            </configuration></plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -33,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * everybody. Forced ones have one order; a causal one may come before, between or after them.
  */
 class ConcurrentOperationsTest {
-  private static final int ROUNDS = 6;
+  private static final int ROUNDS = 5;
   private static final int BEFORE = 8;
   private static final int MANY = 14;
   private static final int INTERLEAVINGS = 200;
@@ -88,8 +90,8 @@ class ConcurrentOperationsTest {
   @Test
   void what_each_operation_does_is_seen() {
     TreeSet<String> unseen = new TreeSet<>();
-    for (Side side : Side.all()) {
-      if (side.isUsual() && !isSeen(side)) {
+    for (Side side : Side.usual()) {
+      if (!isSeen(side)) {
         unseen.add(side.toString());
       }
     }
@@ -110,23 +112,32 @@ class ConcurrentOperationsTest {
     return false;
   }
 
+  /** {@code -Pall-seeds} adds more rounds, and operations that come as they never should. */
   @Test
   void every_pair_of_operations_commutes() {
-    requirePairs(OneReplica::new, ROUNDS);
+    requirePairs(OneReplica::new, Side.usual(), 1);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "grapevine.all", matches = "true")
+  void every_pair_of_operations_commutes_with_many_seeds_and_however_it_comes() {
+    requirePairs(OneReplica::new, Side.all(), 1);
+    requirePairs(OneReplica::new, Side.usual(), ROUNDS);
   }
 
   @Test
   void a_value_in_which_the_first_of_a_call_id_stays_is_found_out() {
-    assertThatThrownBy(() -> requirePairs(OneReplica.FirstStays::new, FEW_ROUNDS))
+    assertThatThrownBy(() -> requirePairs(OneReplica.FirstStays::new, Side.usual(), FEW_ROUNDS))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("seed");
+        .hasStackTraceContaining(", or as generated");
   }
 
   @Test
   void a_value_that_lists_what_came_last_first_is_found_out() {
-    assertThatThrownBy(() -> requirePairs(OneReplica.ListsAsTheyCame::new, FEW_ROUNDS))
+    assertThatThrownBy(
+            () -> requirePairs(OneReplica.ListsAsTheyCame::new, Side.usual(), FEW_ROUNDS))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("seed");
+        .hasStackTraceContaining(", or as generated");
   }
 
   @Test
@@ -142,22 +153,15 @@ class ConcurrentOperationsTest {
     }
   }
 
-  private static void requirePairs(Supplier<OneReplica> newReplica, int rounds) {
-    TreeSet<String> pairs = new TreeSet<>();
-    long seed = 0;
-    for (int round = 1; round <= rounds; round++) {
-      for (Side first : Side.all()) {
-        for (Side second : Side.all()) {
-          // What comes as it never should is of no meaning: once is enough.
-          if (round == 1 || (first.isUsual() && second.isUsual())) {
-            pairs.add(first + " " + second);
-            requirePair(newReplica, ++seed, first, second);
-          }
-        }
-      }
-    }
-    int sides = 2 * OperationKinds.all().size();
-    assertThat(pairs).hasSize(sides * sides);
+  /** A round has a seed for each pair, so the seed says which pair it is. */
+  private static void requirePairs(Supplier<OneReplica> newReplica, List<Side> sides, int rounds) {
+    int count = sides.size();
+    IntStream.range(0, rounds * count * count)
+        .parallel()
+        .forEach(
+            seed ->
+                requirePair(
+                    newReplica, seed, sides.get(seed / count % count), sides.get(seed % count)));
   }
 
   private static void requirePair(

@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 final class GeneratedRecords {
   private static final List<MemberId> ORIGINS = List.of(Samples.ME, Samples.OTHER);
   private static final int LAMPORT_MAX = 6;
-  private static final List<Side> USUAL = Side.all().stream().filter(Side::isUsual).toList();
+  private static final List<Side> USUAL = Side.usual();
 
   private final SplittableRandom random;
   private final Universe universe;
@@ -36,6 +36,10 @@ final class GeneratedRecords {
         all.add(new Side(kind, true));
       }
       return all;
+    }
+
+    static List<Side> usual() {
+      return all().stream().filter(Side::isUsual).toList();
     }
 
     /** As operations of this kind are made. */

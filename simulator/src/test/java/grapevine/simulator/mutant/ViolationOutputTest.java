@@ -54,7 +54,7 @@ class ViolationOutputTest {
   @Test
   void a_campaign_stops_after_ten_violations() throws ReflectiveOperationException {
     int exitCode =
-        runBroken("queries-ignore-their-token", "--seeds", "1..300", "--threads", "1", "--json");
+        runBroken("acknowledged-before-synced", "--seeds", "1..300", "--threads", "1", "--json");
 
     assertThat(exitCode).isEqualTo(1);
     assertThat(err.toString().split("VIOLATION in seed", -1)).hasSize(11);

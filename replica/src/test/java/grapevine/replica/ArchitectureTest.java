@@ -2,6 +2,7 @@ package grapevine.replica;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -17,11 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Rules for all that a replica manager's process has besides the protocol and the ordering. */
 class ArchitectureTest {
   private static final JavaClasses HOST =
-      new ClassFileImporter()
-          .withImportOption(new ImportOption.DoNotIncludeTests())
-          .withImportOption(location -> !location.contains("-tests.jar"))
-          .importPackages("grapevine.replica", "grapevine.database", "grapevine.common");
-
+      ArchConfiguration.withThreadLocalScope(ArchitectureTest::importHost);
   private static final Pattern SYSTEM_TIME =
       Pattern.compile(
           "java.lang.System.(nanoTime|currentTimeMillis)|java.time.\\w+.(now|system\\w*)"
@@ -99,6 +96,18 @@ class ArchitectureTest {
         .check(HOST);
   }
 
+  /**
+   * Reading the libraries' classes too would take most of the time, and the rules need only their
+   * names.
+   */
+  private static JavaClasses importHost(ArchConfiguration configuration) {
+    configuration.setResolveMissingDependenciesFromClassPath(false);
+    return new ClassFileImporter()
+        .withImportOption(new ImportOption.DoNotIncludeTests())
+        .withImportOption(location -> !location.contains("-tests.jar"))
+        .importPackages("grapevine.replica", "grapevine.database", "grapevine.common");
+  }
+
   private static boolean isSystemTime(JavaAccess<?> access) {
     return SYSTEM_TIME
         .matcher(access.getTargetOwner().getName() + "." + access.getName())
@@ -109,8 +118,8 @@ class ArchitectureTest {
     JavaClass owner = access.getTargetOwner();
     return owner.isEquivalentTo(Executors.class)
         || (access.getName().equals("<init>")
-            && (owner.isAssignableTo(Thread.class)
-                || owner.isAssignableTo(ThreadPoolExecutor.class)));
+            && (Thread.class.isAssignableFrom(owner.reflect())
+                || ThreadPoolExecutor.class.isAssignableFrom(owner.reflect())));
   }
 
   /** A name also stands for its nested classes. */

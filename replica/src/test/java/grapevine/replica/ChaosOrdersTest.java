@@ -102,6 +102,9 @@ class ChaosOrdersTest {
 
   @Test
   void the_status_counts_calls_and_gossip() {
+    await().until(() -> status("rm2").at("/peers/0/gossipHeard").asLong() > 0);
+    assertThat(status("rm1").at("/peers/0/recordsSent").asLong()).isZero();
+    assertThat(status("rm2").at("/peers/0/recordsHeard").asLong()).isZero();
     TestFrontEnd link = cluster.link("rm1");
     link.report(new LinkMessage.FrontEndReport("test", "http://fe7", VectorTimestamp.ZERO));
     link.place(FIRST, Token.EMPTY);
@@ -109,8 +112,9 @@ class ChaosOrdersTest {
     assertThat(status.at("/callsAnswered/updates").asLong()).isEqualTo(1);
     assertThat(status.path("p95Micros").isNumber()).isTrue();
     assertThat(status.at("/callsOfFrontEnds/test").asLong()).isEqualTo(1);
-    await().until(() -> status("rm1").at("/peers/0/recordsSent").asLong() == 1);
-    await().until(() -> status("rm2").at("/peers/0/recordsHeard").asLong() == 1);
+    // A record counts twice if its answer is late and it is sent again.
+    await().until(() -> status("rm1").at("/peers/0/recordsSent").asLong() >= 1);
+    await().until(() -> status("rm2").at("/peers/0/recordsHeard").asLong() >= 1);
     // The order, and the rise to the first feature level.
     await().until(() -> status("rm2").path("executed").asLong() == 2);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import grapevine.common.Json;
+import grapevine.common.time.VirtualTime;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Member.State;
 import grapevine.protocol.Outcome;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,7 +84,7 @@ class MembersTest {
       Files.writeString(cluster.directory("rm3").resolve("join.wanted"), "abc");
       Files.writeString(cluster.directory("rm3").resolve("snapshot.download"), "half of it");
       String asked = "{\"name\":\"rm3\",\"incarnation\":\"abc\",\"address\":\"127.0.0.1:9\"}";
-      assertThat(cluster.post("rm1", "/admin/join", asked).statusCode()).isEqualTo(200);
+      assertThat(cluster.postWithMajority("rm1", "/admin/join", asked).statusCode()).isEqualTo(200);
       assertThat(cluster.state("rm1", "rm3")).contains(State.JOINING);
       cluster.join("rm3", "rm1");
 
@@ -244,7 +246,15 @@ class MembersTest {
       cluster.stop("rm3");
       Files.writeString(vote(cluster.directory("rm3")), "");
 
-      cluster.restart("rm3");
+      // It fails only after it has waited some seconds for the news that it was retired.
+      VirtualTime time = new VirtualTime();
+      cluster.stepping("forced-open", time).restart("rm3");
+      await()
+          .until(
+              () -> {
+                time.jump(Duration.ofSeconds(1));
+                return cluster.replica("rm3").failure().isDone();
+              });
       ReplicaFailure failure = cluster.awaitFailure("rm3");
       assertThat(failure.exitCode()).isEqualTo(ExitCode.FORCED_LOG_DAMAGED);
       assertThat(failure)
@@ -255,7 +265,7 @@ class MembersTest {
       assertThat(
               cluster.postWithMajority("rm1", "/admin/retire", "{\"name\":\"rm3\"}").statusCode())
           .isEqualTo(200);
-      cluster.restart("rm3");
+      cluster.inRealTime().restart("rm3");
       assertThat(cluster.awaitFailure("rm3").exitCode()).isEqualTo(ExitCode.RETIRED);
       cluster.stop("rm3");
       cluster.restart("rm3");

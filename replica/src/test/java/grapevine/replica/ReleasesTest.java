@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,19 +70,22 @@ class ReleasesTest {
   @Test
   void r26_the_level_rises_when_the_last_member_and_the_last_front_end_know_it() {
     try (TestCluster cluster = new TestCluster(directory).withLevel("rm3", 1).start(NAMES);
-        Scheduler scheduler = new ThreadScheduler("fe9")) {
+        Scheduler scheduler = new ThreadScheduler("test")) {
       TestFrontEnd watcher = cluster.link("rm1");
       TestFrontEnd older = new TestFrontEnd(cluster.address("rm2"), TestCluster.KEY, 1);
+      TestFrontEnd newer = cluster.link("rm2");
+      AtomicReference<TestFrontEnd> running = new AtomicReference<>(older);
       // Like a real front end it reports again and again, because a silent one is forgotten.
-      var report = new LinkMessage.FrontEndReport("fe9", "http://fe9", VectorTimestamp.ZERO);
-      scheduler.repeat("report", Duration.ZERO, Duration.ofMillis(200), () -> older.report(report));
-      TestFrontEnd listener = cluster.link("rm2");
-      listener.await(() -> !listener.releases().frontEnds().isEmpty());
+      var report = new LinkMessage.FrontEndReport("test", "http://test", VectorTimestamp.ZERO);
+      scheduler.repeat(
+          "report", Duration.ZERO, Duration.ofMillis(200), () -> running.get().report(report));
+      newer.await(() -> !newer.releases().frontEnds().isEmpty());
 
       cluster.replace("rm3", FeatureLevel.KNOWN);
-      assertThat(listener.releases().frontEnds()).containsExactly(ProcessRelease.first("fe9"));
+      assertThat(newer.releases().frontEnds()).containsExactly(ProcessRelease.first("test"));
       assertThat(watcher.releases().agreed()).isEqualTo(FeatureLevel.FIRST);
 
+      running.set(newer);
       older.close();
       awaitLevel(watcher, FeatureLevel.KNOWN);
       awaitLevel(cluster.link("rm3"), FeatureLevel.KNOWN);

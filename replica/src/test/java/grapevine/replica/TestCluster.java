@@ -13,16 +13,23 @@ import grapevine.common.time.Scheduler;
 import grapevine.common.time.ThreadScheduler;
 import grapevine.common.time.VirtualTime;
 import grapevine.protocol.Member;
-import grapevine.replica.forced.ForcedLogFactory;
+import grapevine.protocol.MemberId;
+import grapevine.replica.forced.ForcedLog;
+import grapevine.replica.forced.ForcedSettings;
+import grapevine.replica.forced.ForcedTransport;
+import grapevine.replica.forced.RatisForcedLog;
 import grapevine.replica.member.MembersPage;
 import grapevine.replica.opendata.LiveProviders;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.provider.ProviderSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,6 +103,12 @@ public final class TestCluster implements AutoCloseable {
   /** This job runs only when the test steps the time, which is also the time of day of all. */
   public TestCluster stepping(String job, VirtualTime time) {
     schedulers = name -> new SteppedJob(job, time, name);
+    return this;
+  }
+
+  /** Those that start from now on run all jobs in real time. */
+  TestCluster inRealTime() {
+    schedulers = ThreadScheduler::new;
     return this;
   }
 
@@ -300,8 +313,8 @@ public final class TestCluster implements AutoCloseable {
   HttpResponse<String> send(HttpRequest.Builder request) {
     try {
       return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    } catch (java.io.IOException e) {
-      throw new java.io.UncheckedIOException(e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
@@ -329,11 +342,40 @@ public final class TestCluster implements AutoCloseable {
     Replica replica =
         Replica.listen(
             configuration(name, new HostPort("127.0.0.1", port)),
-            ForcedLogFactory.ratis(KEY),
+            TestCluster::openForcedLog,
             providers.apply(name),
             schedulers.apply(name));
     running.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));
+  }
+
+  /** The only founder of a new log has no rival, so it need not wait before it elects itself. */
+  private static ForcedLog openForcedLog(
+      Path directory,
+      MemberId me,
+      List<MemberId> founders,
+      long appliedIndex,
+      ForcedTransport transport,
+      ForcedLog.Listener listener)
+      throws IOException {
+    ForcedSettings usual = ForcedSettings.standard(KEY.clusterId());
+    boolean isAlone = founders.size() == 1 && !Files.exists(directory);
+    ForcedSettings settings =
+        new ForcedSettings(
+            usual.group(),
+            usual.electionMin(),
+            usual.electionMax(),
+            isAlone ? Duration.ofMillis(5) : usual.firstElection(),
+            usual.grace(),
+            usual.proposalWait(),
+            usual.proposalRepeat(),
+            usual.proposalLife(),
+            usual.proposalsMax(),
+            usual.markerEvery(),
+            usual.kept(),
+            usual.segmentBytes());
+    return RatisForcedLog.open(
+        directory, me, founders, !founders.isEmpty(), appliedIndex, transport, listener, settings);
   }
 
   /** Starts one that listens, and does not wait for it. */

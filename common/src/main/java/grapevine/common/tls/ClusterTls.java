@@ -42,6 +42,7 @@ public final class ClusterTls {
   private final ProcessIdentity me;
   private final ClusterLevel level;
   private final boolean isPlain;
+  private final Authority authority;
   private final OwnCertificate own;
   private final PeerCheck check;
   private final SSLContext context;
@@ -64,7 +65,7 @@ public final class ClusterTls {
     this.level = level;
     Optional<ProcessKey> invited = key.requireFor(me.toString()).ofProcess();
     this.isPlain = isPlain && invited.isEmpty();
-    Authority authority = Authority.of(key);
+    authority = Authority.of(key);
     own = new OwnCertificate(authority, me, System::currentTimeMillis);
     invited.ifPresent(this::renewed);
     check =
@@ -163,6 +164,10 @@ public final class ClusterTls {
   /** Up to when invitations of this process no longer count; 0 if it was never retired. */
   long retiredAtMillis(ProcessIdentity process) {
     return retired.getOrDefault(process, 0L);
+  }
+
+  Authority authority() {
+    return authority;
   }
 
   boolean isRenewalDue() {

@@ -43,6 +43,9 @@ final class ForcedStateMachine extends BaseStateMachine {
     void behind(long index);
 
     void failed(Throwable cause);
+
+    /** The last command is applied, and the library is about to close its files. */
+    void closing();
   }
 
   private record MarkerInfo(TermIndex termIndex) implements SnapshotInfo {
@@ -228,6 +231,11 @@ final class ForcedStateMachine extends BaseStateMachine {
   public void notifyServerShutdown(RoleInfoProto role, boolean isAll) {
     // Either the others have removed this member from the voters, or we close the server ourselves.
     isDismissed = true;
+  }
+
+  @Override
+  public void close() {
+    events.closing();
   }
 
   boolean isDismissed() {

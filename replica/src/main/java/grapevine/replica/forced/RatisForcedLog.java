@@ -366,5 +366,12 @@ public final class RatisForcedLog implements ForcedLog {
         listener.failed(cause);
       }
     }
+
+    @Override
+    public void closing() {
+      if (isClosed) {
+        threads.endIdleWriter();
+      }
+    }
   }
 }

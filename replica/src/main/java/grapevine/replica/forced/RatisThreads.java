@@ -1,6 +1,7 @@
 package grapevine.replica.forced;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -41,6 +42,19 @@ final class RatisThreads {
       }
       throw new IOException(reason.toString(), e);
     }
+  }
+
+  /**
+   * Ends the thread that writes the log, if it waits for work. The library does not wake it at a
+   * close, and would wait up to a second for it. An entry that arrives at the same moment is lost
+   * as in a crash, and nobody has been told that it is written.
+   */
+  void endIdleWriter() {
+    Thread[] threads = new Thread[2 * group.activeCount()];
+    Arrays.stream(threads, 0, group.enumerate(threads))
+        .filter(thread -> thread.getName().contains("SegmentedRaftLogWorker"))
+        .filter(thread -> thread.getState() == Thread.State.TIMED_WAITING)
+        .forEach(Thread::interrupt);
   }
 
   /** Interrupts all threads that are left. */

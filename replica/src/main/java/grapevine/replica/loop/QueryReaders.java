@@ -106,6 +106,7 @@ public final class QueryReaders implements AutoCloseable {
   @Override
   public void close() {
     isStopping = true;
+    threads.forEach(Thread::interrupt);
     threads.forEach(Stopping::await);
   }
 

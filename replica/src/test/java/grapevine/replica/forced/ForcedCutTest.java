@@ -1,7 +1,7 @@
 package grapevine.replica.forced;
 
+import static grapevine.replica.forced.TestGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.protocol.MemberId;
 import java.io.IOException;
@@ -28,7 +28,7 @@ class ForcedCutTest {
       if (i % 20 < 19) {
         present.get(0).propose(name + i + PADDING);
       } else {
-        // An election drops proposals, so the one that is waited for is proposed again.
+
         group.commit(present.get(0), name + i + PADDING);
         TestGroup.awaitCommand(present, name + i + PADDING);
         present.forEach(TestMember::reportApplied);
@@ -54,7 +54,7 @@ class ForcedCutTest {
 
   private static void awaitCut(List<TestMember> members) {
     for (TestMember member : members) {
-      await(member.id + " cuts").atMost(TestGroup.PATIENCE).until(() -> firstSegment(member) > 0);
+      await().alias(member.id + " cuts").until(() -> firstSegment(member) > 0);
     }
   }
 
@@ -83,7 +83,7 @@ class ForcedCutTest {
       fill(group, others, "b");
       awaitCut(others);
       away.open(group.founders);
-      await().atMost(TestGroup.PATIENCE).until(() -> away.behind() > 0);
+      await().until(() -> away.behind() > 0);
       assertThat(away.has("b end")).isFalse();
       away.install(group.member(1));
       group.commit(group.member(1), "after");
@@ -131,13 +131,11 @@ class ForcedCutTest {
       TestMember newcomer = group.add(id);
       newcomer.open(List.of());
       group.all().forEach(m -> m.log().voters(four));
-      await().atMost(TestGroup.PATIENCE).until(() -> newcomer.behind() > 0);
+      await().until(() -> newcomer.behind() > 0);
       group.commit(group.member(2), "without it");
       assertThat(group.member(1).log().currentVoters()).doesNotContain(id);
       newcomer.install(group.member(1));
-      await()
-          .atMost(TestGroup.PATIENCE)
-          .until(() -> group.member(1).log().currentVoters().contains(id));
+      await().until(() -> group.member(1).log().currentVoters().contains(id));
       group.commit(newcomer, "with it");
       TestGroup.awaitCommand(group.all(), "with it");
       TestGroup.assertOneOrder(group.all());

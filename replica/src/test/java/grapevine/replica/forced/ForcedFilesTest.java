@@ -1,8 +1,8 @@
 package grapevine.replica.forced;
 
+import static grapevine.replica.forced.TestGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.protocol.MemberId;
 import java.io.IOException;
@@ -112,7 +112,7 @@ class ForcedFilesTest {
       group.all().forEach(member -> member.open(group.founders));
       group.awaitLeader(group.all());
       TestMember torn = group.member(2);
-      await().atMost(TestGroup.PATIENCE).until(torn::hasMajority);
+      await().until(torn::hasMajority);
       group.all().forEach(TestMember::close);
       tear(openSegment(torn));
       torn.open(group.founders);

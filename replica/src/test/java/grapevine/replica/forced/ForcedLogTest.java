@@ -1,12 +1,13 @@
 package grapevine.replica.forced;
 
+import static grapevine.replica.forced.TestGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,10 +31,10 @@ class ForcedLogTest {
       }
       for (TestMember member : group.all()) {
         TestGroup.awaitCommand(group.all(), member.id.name() + "-99");
-        await().atMost(TestGroup.PATIENCE).until(() -> member.commands().size() >= 301);
+        await().until(() -> member.commands().size() >= 301);
       }
       TestGroup.assertOneOrder(group.all());
-      await().atMost(TestGroup.PATIENCE).until(() -> group.member(2).hasMajority());
+      await().until(() -> group.member(2).hasMajority());
     }
   }
 
@@ -57,15 +58,15 @@ class ForcedLogTest {
   void a_minority_says_so_and_commits_nothing() {
     try (TestGroup group = three()) {
       TestMember leader = group.awaitLeader(group.all());
-      await().atMost(TestGroup.PATIENCE).until(leader::hasMajority);
+      await().until(leader::hasMajority);
       group.network.cut(leader.id);
       leader.propose("alone");
-      await().atMost(TestGroup.PATIENCE).until(leader::saysNoMajority);
+      await().until(leader::saysNoMajority);
       List<TestMember> others = group.all().stream().filter(m -> m != leader).toList();
       group.commit(others.get(1), "together");
       assertThat(leader.commands()).isEmpty();
       group.network.heal(leader.id);
-      await().atMost(TestGroup.PATIENCE).until(leader::hasMajority);
+      await().until(leader::hasMajority);
       TestGroup.awaitCommand(group.all(), "together");
       TestGroup.assertOneOrder(group.all());
     }
@@ -96,11 +97,14 @@ class ForcedLogTest {
       for (int i = 0; i < 30; i++) {
         group.commit(group.member(1 + i % 3), "c" + i);
       }
+      // Without messages nobody is elected, which would replace files while they are copied.
+      group.founders.forEach(group.network::cut);
       // What a kill would leave: the files as they are, of processes that had no time to end.
       for (TestMember member : group.all()) {
         copy(member.directory(), root.resolve("killed-" + member.id));
       }
       group.all().forEach(TestMember::close);
+      group.founders.forEach(group.network::heal);
       TestMember fresh = group.member(3);
       fresh.forget();
       for (TestMember member : group.all()) {
@@ -131,14 +135,15 @@ class ForcedLogTest {
 
   @Test
   void nothing_is_left_of_a_closed_log() {
+    Set<Thread> before = Thread.getAllStackTraces().keySet();
     try (TestGroup group = three()) {
       group.commit(group.member(1), "one");
     }
     await()
-        .atMost(TestGroup.PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(Thread.getAllStackTraces().keySet())
+                    .filteredOn(thread -> !before.contains(thread))
                     .extracting(Thread::getName)
                     .noneMatch(name -> name.contains("rm1")));
   }

@@ -1,7 +1,7 @@
 package grapevine.replica.forced;
 
+import static grapevine.replica.forced.TestGroup.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.protocol.MemberId;
 import java.nio.file.Path;
@@ -36,8 +36,8 @@ class ForcedVotersTest {
   }
 
   private static void awaitVoters(TestMember by, List<MemberId> voters) {
-    await("voters as " + by.id + " sees them")
-        .atMost(TestGroup.PATIENCE)
+    await()
+        .alias("voters as " + by.id + " sees them")
         .untilAsserted(
             () -> assertThat(by.log().currentVoters()).containsExactlyInAnyOrderElementsOf(voters));
   }
@@ -67,7 +67,7 @@ class ForcedVotersTest {
       load.join();
       TestGroup.awaitCommand(group.all(), "by the newcomer");
       TestGroup.assertOneOrder(group.all());
-      await().atMost(TestGroup.PATIENCE).until(newcomer::hasMajority);
+      await().until(newcomer::hasMajority);
     }
   }
 
@@ -93,7 +93,7 @@ class ForcedVotersTest {
       List<TestMember> others = group.all().stream().filter(m -> m != leader).toList();
       awaitVoters(others.get(0), rest);
       // Until it has handed over it may still be told what comes.
-      await().atMost(TestGroup.PATIENCE).until(leader::saysNoMajority);
+      await().until(leader::saysNoMajority);
       group.commit(others.get(0), "after");
       TestGroup.awaitCommand(others, "after");
       assertThat(leader.has("after")).isFalse();

@@ -1,7 +1,6 @@
 package grapevine.replica.forced;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.protocol.MemberId;
 import java.nio.file.Path;
@@ -10,10 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /** A few members in this process. */
 final class TestGroup implements AutoCloseable {
@@ -25,7 +22,6 @@ final class TestGroup implements AutoCloseable {
   private final Map<MemberId, TestMember> members = new TreeMap<>();
   private final ForcedSettings settings;
   private final Path root;
-  private final ExecutorService closers = Executors.newCachedThreadPool();
 
   TestGroup(int count, ForcedSettings settings, Path root) {
     this.settings = settings;
@@ -38,7 +34,7 @@ final class TestGroup implements AutoCloseable {
     }
   }
 
-  /** Quick, and with small logs. */
+  /** Quick, and with small logs. No proposal is dropped while a test waits for it. */
   static ForcedSettings quick(int markerEvery, int kept) {
     return new ForcedSettings(
         ForcedSettings.standard("test").group(),
@@ -46,9 +42,9 @@ final class TestGroup implements AutoCloseable {
         Duration.ofMillis(400),
         Duration.ofMillis(50),
         Duration.ofMillis(600),
-        Duration.ofMillis(1500),
+        PATIENCE,
         Duration.ofMillis(300),
-        Duration.ofSeconds(5),
+        PATIENCE,
         1024,
         markerEvery,
         kept,
@@ -71,37 +67,24 @@ final class TestGroup implements AutoCloseable {
 
   TestMember awaitLeader(List<TestMember> among) {
     return await()
-        .atMost(PATIENCE)
         .until(
             () -> among.stream().filter(m -> m.log().isLeading()).findFirst().orElse(null),
             leader -> leader != null);
   }
 
-  /** Proposes until it came out there: a proposal may be lost while nobody leads. */
+  /** Proposes, and waits until it has come out there. */
   void commit(TestMember by, String command) {
-    AtomicLong proposed = new AtomicLong();
-    await(command)
-        .pollDelay(Duration.ZERO)
-        .pollInterval(POLL)
-        .atMost(PATIENCE)
-        .until(
-            () -> {
-              long now = System.nanoTime();
-              if (proposed.get() == 0 || now - proposed.get() > PATIENCE.toNanos() / 5) {
-                proposed.set(now);
-                by.propose(command);
-              }
-              return by.has(command);
-            });
+    by.propose(command);
+    awaitCommand(List.of(by), command);
+  }
+
+  static ConditionFactory await() {
+    return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(POLL).atMost(PATIENCE);
   }
 
   static void awaitCommand(List<TestMember> members, String command) {
     for (TestMember member : members) {
-      await(member.id + " has " + command)
-          .pollDelay(Duration.ZERO)
-          .pollInterval(POLL)
-          .atMost(PATIENCE)
-          .until(() -> member.has(command));
+      await().alias(member.id + " has " + command).until(() -> member.has(command));
     }
   }
 
@@ -119,13 +102,7 @@ final class TestGroup implements AutoCloseable {
 
   @Override
   public void close() {
-    // A log takes up to a second to close, most of it waiting: all at once.
-    CompletableFuture.allOf(
-            members.values().stream()
-                .map(member -> CompletableFuture.runAsync(member::close, closers))
-                .toArray(CompletableFuture[]::new))
-        .join();
-    closers.shutdown();
+    members.values().forEach(TestMember::close);
     network.close();
   }
 }

@@ -1,7 +1,6 @@
 package grapevine.replica.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.Mockito.mock;
 
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -9,6 +8,7 @@ import grapevine.protocol.DurableState;
 import grapevine.protocol.ExecutedOperations;
 import grapevine.protocol.Journal;
 import grapevine.protocol.LogRecord;
+import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.ReplicaManager;
@@ -16,6 +16,7 @@ import grapevine.protocol.ReplicaSettings;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.Value;
+import grapevine.protocol.VectorTimestamp;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,8 +30,8 @@ class CallTracerTest {
 
   private final AtomicLong now = new AtomicLong(100);
   private final CallTracer tracer = new CallTracer(() -> now.get() * 1_000, () -> {});
-  private final Journal journal = tracer.watch(mock(Journal.class));
-  private final Value value = tracer.watch(mock(Value.class));
+  private final Journal journal = tracer.watch(new NoJournal());
+  private final Value value = tracer.watch(new NoValue());
   private final ReplicaManager core =
       new ReplicaManager(
           ReplicaSettings.standard(List.of()),
@@ -122,5 +123,47 @@ class CallTracerTest {
   private static LogRecord record(CallId callId) {
     Update update = new Update(callId, Token.EMPTY, 1, 1, Payload.of("x"));
     return new LogRecord(new Dot(new MemberId("rm1", 1), 1), update);
+  }
+
+  private static final class NoJournal implements Journal {
+    @Override
+    public void append(LogRecord record) {}
+
+    @Override
+    public void discard(VectorTimestamp floor) {}
+
+    @Override
+    public void save(List<Member> members, DurableState.Timestamps timestamps) {}
+
+    @Override
+    public boolean hasWork() {
+      return false;
+    }
+
+    @Override
+    public void commit() {}
+  }
+
+  private static final class NoValue implements Value {
+    @Override
+    public void apply(LogRecord record) {}
+
+    @Override
+    public void reconcile(LogRecord record) {}
+
+    @Override
+    public Decision decide(LogRecord record) {
+      throw new AssertionError("no update is forced");
+    }
+
+    @Override
+    public Optional<Decision> decision(CallId callId) {
+      return Optional.empty();
+    }
+
+    @Override
+    public long digest() {
+      return 0;
+    }
   }
 }

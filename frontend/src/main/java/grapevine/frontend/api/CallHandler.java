@@ -5,15 +5,14 @@ import grapevine.frontend.api.Authenticator.Customer;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.Admission;
 import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Endpoint;
 import grapevine.frontend.http.Failures;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.accounts.Session;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -56,9 +55,42 @@ public final class CallHandler {
     return forcedSeen.get();
   }
 
-  public CompletableFuture<Reply> answer(
-      ApiRequest request, Function<ClusterCall, CompletableFuture<Reply>> work) {
-    return answer(request, authenticator.identify(request), work);
+  /** What an endpoint does once the sender is known. */
+  public interface Work {
+    CompletableFuture<Reply> on(ClusterCall call);
+  }
+
+  /** An endpoint that needs no idempotency key. */
+  public Endpoint endpoint(Work work) {
+    return request -> answer(request, work);
+  }
+
+  /** A write that needs an idempotency key. */
+  public Endpoint write(Work work) {
+    return request -> answer(request, IdempotencyKey.of(request), work);
+  }
+
+  /** A write that is harmless to repeat, so its key may be left out. */
+  public Endpoint repeatableWrite(Work work) {
+    return request -> answer(request, IdempotencyKey.ofOrFresh(request), work);
+  }
+
+  /** Like {@link #write}, for what may be a customer's first request: see {@link #answerFirst}. */
+  public Endpoint firstWrite(Work work) {
+    return request -> answerFirst(request, IdempotencyKey.of(request), work);
+  }
+
+  public Endpoint firstRepeatableWrite(Work work) {
+    return request -> answerFirst(request, IdempotencyKey.ofOrFresh(request), work);
+  }
+
+  /** For an endpoint that checks its path or parameters before the sender is identified. */
+  public CompletableFuture<Reply> answer(ApiRequest request, Work work) {
+    return answer(request, authenticator.identify(request), Optional.empty(), work);
+  }
+
+  public CompletableFuture<Reply> answer(ApiRequest request, IdempotencyKey key, Work work) {
+    return answer(request, authenticator.identify(request), Optional.of(key), work);
   }
 
   /** Adds the sender's guest id to a reply, as a header and as a cookie. */
@@ -72,24 +104,21 @@ public final class CallHandler {
   }
 
   /** Used by login; ignores any existing session. */
-  public CompletableFuture<Reply> answerGuest(
-      ApiRequest request, Function<ClusterCall, CompletableFuture<Reply>> work) {
-    return answer(request, authenticator.identifyGuest(request), work);
+  public CompletableFuture<Reply> answerGuest(ApiRequest request, Work work) {
+    return answer(request, authenticator.identifyGuest(request), Optional.empty(), work);
   }
 
   /** For a write that may be a customer's first: a new guest id is derived from the key. */
-  public CompletableFuture<Reply> answerFirst(
-      ApiRequest request,
-      IdempotencyKey key,
-      Function<ClusterCall, CompletableFuture<Reply>> work) {
-    return answer(request, authenticator.identify(request, key), work);
+  public CompletableFuture<Reply> answerFirst(ApiRequest request, IdempotencyKey key, Work work) {
+    return answer(request, authenticator.identify(request, key), Optional.of(key), work);
   }
 
   private CompletableFuture<Reply> answer(
-      ApiRequest request, Customer customer, Function<ClusterCall, CompletableFuture<Reply>> work) {
-    ClusterCall call = new ClusterCall(request, customer, tokens.of(request), loop, forcedSeen);
+      ApiRequest request, Customer customer, Optional<IdempotencyKey> key, Work work) {
+    ClusterCall call =
+        new ClusterCall(request, customer, key, tokens.of(request), loop, forcedSeen);
     if (!admission.enterCustomer(customer.id())) {
-      throw Problem.of(ProblemCode.TOO_MANY_REQUESTS).refused();
+      throw ProblemCode.TOO_MANY_REQUESTS.refused();
     }
     return begin(() -> whenValid(call, work))
         .whenComplete((reply, failure) -> admission.leaveCustomer(customer.id()))
@@ -98,12 +127,11 @@ public final class CallHandler {
   }
 
   /** Runs the work if the session is still valid. Guests have no session. */
-  private <T> CompletableFuture<T> whenValid(
-      ClusterCall call, Function<ClusterCall, CompletableFuture<T>> work) {
+  private CompletableFuture<Reply> whenValid(ClusterCall call, Work work) {
     Optional<Session> session = call.customer().session();
     return session.isEmpty()
-        ? work.apply(call)
-        : sessions.check(call, session.get()).thenCompose(valid -> work.apply(call));
+        ? work.on(call)
+        : sessions.check(call, session.get()).thenCompose(valid -> work.on(call));
   }
 
   private static <T> CompletableFuture<T> begin(Supplier<CompletableFuture<T>> work) {

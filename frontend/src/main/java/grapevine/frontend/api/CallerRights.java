@@ -13,9 +13,9 @@ public final class CallerRights {
 
   /** Requires a login and returns the account's id. */
   public static String requireAccount(ClusterCall call) {
-    String accountId = call.customer().viewer().accountId();
+    String accountId = call.viewer().accountId();
     if (accountId == null) {
-      throw Problem.of(ProblemCode.LOGIN_REQUIRED).refused();
+      throw ProblemCode.LOGIN_REQUIRED.refused();
     }
     return accountId;
   }
@@ -27,13 +27,13 @@ public final class CallerRights {
 
   /** Requires an account with this role and returns its id. */
   public static String require(ClusterCall call, Role role, String otherwise) {
-    require(call, call.customer().viewer().is(role), otherwise);
-    return call.customer().viewer().accountId();
+    require(call, call.viewer().is(role), otherwise);
+    return call.viewer().accountId();
   }
 
   public static void require(ClusterCall call, boolean isAllowed, String otherwise) {
     if (!isAllowed) {
-      boolean isGuest = call.customer().viewer().accountId() == null;
+      boolean isGuest = call.viewer().accountId() == null;
       ProblemCode code = isGuest ? ProblemCode.LOGIN_REQUIRED : ProblemCode.NOT_ALLOWED;
       throw Problem.of(code, otherwise).refused();
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import grapevine.common.Json;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.text.TypedText;
 import java.io.ByteArrayOutputStream;
@@ -81,6 +80,6 @@ final class CleanJson {
   }
 
   private static RuntimeException malformed(String detail) {
-    return Problem.of(ProblemCode.MALFORMED_JSON, detail).refused();
+    return ProblemCode.MALFORMED_JSON.refused(detail);
   }
 }

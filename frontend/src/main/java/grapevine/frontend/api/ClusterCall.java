@@ -10,11 +10,13 @@ import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Completion;
@@ -41,6 +43,7 @@ public final class ClusterCall {
 
   private final ApiRequest request;
   private final Customer customer;
+  private final Optional<IdempotencyKey> key;
   private final FrontEndLoop loop;
   private final LongAccumulator forcedSeen;
   private final CallTraces traces = new CallTraces();
@@ -52,12 +55,14 @@ public final class ClusterCall {
   ClusterCall(
       ApiRequest request,
       Customer customer,
+      Optional<IdempotencyKey> key,
       Optional<Token> token,
       FrontEndLoop loop,
       LongAccumulator forcedSeen) {
     this.forcedSeen = forcedSeen;
     this.request = request;
     this.customer = customer;
+    this.key = key;
     this.token = token;
     this.loop = loop;
   }
@@ -74,7 +79,7 @@ public final class ClusterCall {
 
   /** A separate call for the same sender. Neither call depends on the other. */
   public ClusterCall aside() {
-    return new ClusterCall(request, customer, Optional.empty(), loop, forcedSeen);
+    return new ClusterCall(request, customer, key, Optional.empty(), loop, forcedSeen);
   }
 
   public ApiRequest request() {
@@ -91,8 +96,39 @@ public final class ClusterCall {
   }
 
   /** The call id for this idempotency key. It is the same for every retry. */
-  public Hash128 callId(IdempotencyKey key) {
-    return CanonicalHash.callId(customer.namespace(), key.text());
+  public Hash128 callId() {
+    return CanonicalHash.callId(customer.namespace(), key.orElseThrow().text());
+  }
+
+  /** The call id of another update that the same request makes. */
+  public Hash128 callIdOfStep(String name) {
+    return CanonicalHash.callId(customer.namespace(), key.orElseThrow().step(name).text());
+  }
+
+  /**
+   * @param body the parsed body; a retry must have an equal one
+   */
+  public Hash128 requestHash(Object body) {
+    return CanonicalHash.requestHash(request.path(), Json.bytes(body));
+  }
+
+  public Viewer viewer() {
+    return customer.viewer();
+  }
+
+  public <T> T body(Class<T> type) {
+    return JsonBody.read(request, type);
+  }
+
+  /** Asks the query and replies with a part of its answer. */
+  public <A extends Answer> CompletableFuture<Reply> show(
+      Query<A> query, Function<A, Object> part) {
+    return ask(query).thenApply(seen -> Reply.json(200, part.apply(seen.answer())));
+  }
+
+  /** Makes the update that this request's key and body stand for. */
+  public CompletableFuture<Acknowledged> update(Object body, Operation operation) {
+    return update(callId(), requestHash(body), operation);
   }
 
   CallTraces traces() {
@@ -184,8 +220,7 @@ public final class ClusterCall {
   public <A extends Answer> CompletableFuture<Seen<A>> readBack(Query<A> query) {
     return ask(query)
         .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(Problem.of(ProblemCode.OUTCOME_UNKNOWN).refused()));
+            failure -> CompletableFuture.failedFuture(ProblemCode.OUTCOME_UNKNOWN.refused()));
   }
 
   /**
@@ -238,9 +273,7 @@ public final class ClusterCall {
                     ? reachedInTime(wanted)
                     : CompletableFuture.failedFuture(new TimeoutException()))
         .exceptionallyCompose(
-            late ->
-                CompletableFuture.failedFuture(
-                    Problem.of(ProblemCode.UPGRADE_UNDER_WAY).refused()));
+            late -> CompletableFuture.failedFuture(ProblemCode.UPGRADE_UNDER_WAY.refused()));
   }
 
   private CompletableFuture<Void> reachedInTime(int wanted) {

@@ -1,38 +1,21 @@
 package grapevine.frontend.api;
 
-import grapevine.common.Json;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
-import grapevine.frontend.http.Reply;
-import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
-/** Makes a forced update as the last step of a request, and turns its refusal into a problem. */
+/** Makes a forced update for a request, and turns its refusal into a problem. */
 public final class ForcedCall {
   private ForcedCall() {}
 
   /**
    * @param body the parsed body; a retry must have an equal one
-   * @param done the reply if the update succeeded
    */
-  public static CompletableFuture<Reply> decide(
-      ClusterCall call,
-      IdempotencyKey key,
-      Object body,
-      Operation operation,
-      Supplier<Reply> done) {
-    return call.force(
-            call.callId(key),
-            CanonicalHash.requestHash(call.request().path(), Json.bytes(body)),
-            operation)
-        .thenApply(
-            ruled -> {
-              requireDone(ruled.result());
-              return done.get();
-            });
+  public static CompletableFuture<Void> decide(ClusterCall call, Object body, Operation operation) {
+    return call.force(call.callId(), call.requestHash(body), operation)
+        .thenAccept(ruled -> requireDone(ruled.result()));
   }
 
   public static void requireDone(ForcedResult result) {

@@ -1,7 +1,6 @@
 package grapevine.frontend.api;
 
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import java.util.List;
 import java.util.UUID;
@@ -16,10 +15,10 @@ public record IdempotencyKey(String text) {
   public static IdempotencyKey of(ApiRequest request) {
     List<String> lines = request.headerLines(HEADER);
     if (lines.isEmpty()) {
-      throw Problem.of(ProblemCode.IDEMPOTENCY_KEY_REQUIRED).refused();
+      throw ProblemCode.IDEMPOTENCY_KEY_REQUIRED.refused();
     }
     if (lines.size() > 1 || !isKey(lines.get(0))) {
-      throw Problem.of(ProblemCode.IDEMPOTENCY_KEY_INVALID).refused();
+      throw ProblemCode.IDEMPOTENCY_KEY_INVALID.refused();
     }
     return new IdempotencyKey(lines.get(0));
   }

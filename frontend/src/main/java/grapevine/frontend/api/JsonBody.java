@@ -2,7 +2,6 @@ package grapevine.frontend.api;
 
 import grapevine.common.Json;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -26,7 +25,7 @@ public final class JsonBody {
 
   public static <T> T read(ApiRequest request, Class<T> type) {
     if (!isDeclaredAsJson(request.header("Content-Type").orElse(""))) {
-      throw Problem.of(ProblemCode.UNSUPPORTED_MEDIA_TYPE).refused();
+      throw ProblemCode.UNSUPPORTED_MEDIA_TYPE.refused();
     }
     byte[] body = request.body();
     if (!CleanJson.isPlainAscii(body)) {
@@ -50,7 +49,7 @@ public final class JsonBody {
     try {
       StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body));
     } catch (CharacterCodingException e) {
-      throw Problem.of(ProblemCode.MALFORMED_JSON, "The body is not valid UTF-8.").refused();
+      throw ProblemCode.MALFORMED_JSON.refused("The body is not valid UTF-8.");
     }
   }
 }

@@ -1,7 +1,6 @@
 package grapevine.frontend.api;
 
 import grapevine.common.security.ClusterKey;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Role;
@@ -43,13 +42,13 @@ public final class OperatorRights {
               String owner = seen.answer().accountId();
               CallerRights.require(
                   call,
-                  call.customer().viewer().runs(owner),
+                  call.viewer().runs(owner),
                   "Only the restaurant's owner and operators can do this. Log in as one of them.");
             });
   }
 
   public boolean isOperator(ClusterCall call) {
-    return hasCredential(call) || call.customer().viewer().is(Role.OPERATOR);
+    return hasCredential(call) || call.viewer().is(Role.OPERATOR);
   }
 
   /**
@@ -58,10 +57,8 @@ public final class OperatorRights {
   public boolean hasCredential(ClusterCall call) {
     Optional<String> credential = call.request().header(HEADER);
     if (credential.isPresent() && !key.isLinkCredential(credential.get().strip())) {
-      throw Problem.of(
-              ProblemCode.CREDENTIAL_REQUIRED,
-              "The credential in " + HEADER + " is wrong. ./grapevine credential prints it.")
-          .refused();
+      throw ProblemCode.CREDENTIAL_REQUIRED.refused(
+          "The credential in " + HEADER + " is wrong. ./grapevine credential prints it.");
     }
     return credential.isPresent();
   }

@@ -1,7 +1,6 @@
 package grapevine.frontend.api;
 
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
@@ -17,7 +16,7 @@ public final class PathIds {
 
   public static String order(String id) {
     if (CanonicalHash.parseOrderId(id).isEmpty()) {
-      throw Problem.of(ProblemCode.ORDER_UNKNOWN).refused();
+      throw ProblemCode.ORDER_UNKNOWN.refused();
     }
     return id;
   }
@@ -28,7 +27,7 @@ public final class PathIds {
 
   public static String restaurant(String id) {
     if (id.isBlank() || id.length() > Bounds.ID_CHARS || !id.equals(TypedText.line(id))) {
-      throw Problem.of(ProblemCode.RESTAURANT_UNKNOWN).refused();
+      throw ProblemCode.RESTAURANT_UNKNOWN.refused();
     }
     return id;
   }

@@ -1,6 +1,5 @@
 package grapevine.frontend.api;
 
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
@@ -61,9 +60,7 @@ public final class SessionChecks {
   }
 
   private static RuntimeException refusal() {
-    return Problem.of(
-            ProblemCode.SESSION_INVALID,
-            "The session has ended, or its account was deleted. Log in again.")
-        .refused();
+    return ProblemCode.SESSION_INVALID.refused(
+        "The session has ended, or its account was deleted. Log in again.");
   }
 }

@@ -2,7 +2,6 @@ package grapevine.frontend.api;
 
 import grapevine.common.Sha256;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -76,7 +75,7 @@ public final class WebPages {
   /** Pages are not served here, because they need their content policy. */
   private Reply part(String file, ApiRequest request) {
     if (file.endsWith(".html")) {
-      throw Problem.of(ProblemCode.NOT_FOUND).refused();
+      throw ProblemCode.NOT_FOUND.refused();
     }
     return fresh(asset(file), request);
   }
@@ -122,11 +121,11 @@ public final class WebPages {
     String type = TYPES.get(file.substring(file.lastIndexOf('.') + 1));
     // An encoded slash can arrive here, so the name is checked.
     if (type == null || !file.matches("([a-z]+/)?[a-z0-9-]+\\.[a-z]+")) {
-      throw Problem.of(ProblemCode.NOT_FOUND).refused();
+      throw ProblemCode.NOT_FOUND.refused();
     }
     try (InputStream found = WebPages.class.getResourceAsStream("/web/" + file)) {
       if (found == null) {
-        throw Problem.of(ProblemCode.NOT_FOUND).refused();
+        throw ProblemCode.NOT_FOUND.refused();
       }
       byte[] content = found.readAllBytes();
       Content compressed = Content.of(type, compressed(content));

@@ -1,6 +1,5 @@
 package grapevine.frontend.api;
 
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.RequestRefused;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -59,6 +58,6 @@ public final class WorkerPool {
   }
 
   private static RequestRefused overloaded() {
-    return Problem.of(ProblemCode.OVERLOADED).refused();
+    return ProblemCode.OVERLOADED.refused();
   }
 }

@@ -90,7 +90,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
   }
 
   private static RequestRefused overloaded() {
-    return Problem.of(ProblemCode.OVERLOADED).refused();
+    return ProblemCode.OVERLOADED.refused();
   }
 
   /** The decoded segments of the path. */

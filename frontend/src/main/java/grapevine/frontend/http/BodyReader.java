@@ -105,6 +105,6 @@ final class BodyReader implements Runnable {
   }
 
   private static RequestRefused tooLarge() {
-    return Problem.of(ProblemCode.BODY_TOO_LARGE).refused();
+    return ProblemCode.BODY_TOO_LARGE.refused();
   }
 }

@@ -198,4 +198,19 @@ public enum ProblemCode {
   public boolean isRetryable() {
     return status == 408 || status == 429 || status >= 500;
   }
+
+  public RequestRefused refused() {
+    return refused(remedy());
+  }
+
+  public RequestRefused refused(String detail) {
+    return Problem.of(this, detail).refused();
+  }
+
+  /**
+   * @param pointer names the field of the body that is wrong (RFC 6901)
+   */
+  public RequestRefused refusedAt(String pointer, String detail) {
+    return Problem.of(this, detail).with("pointer", pointer).refused();
+  }
 }

@@ -23,9 +23,7 @@ public final class QueryParameters {
     try {
       fields = Request.extractQueryParameters(request);
     } catch (RuntimeException e) {
-      throw Problem.of(
-              ProblemCode.PARAMETER_INVALID, "The query is not valid percent-encoded UTF-8.")
-          .refused();
+      throw ProblemCode.PARAMETER_INVALID.refused("The query is not valid percent-encoded UTF-8.");
     }
     fields.forEach(field -> parameters.values.put(field.getName(), field.getValues()));
     return parameters;
@@ -36,7 +34,7 @@ public final class QueryParameters {
     for (String name : values.keySet()) {
       if (!known.contains(name)) {
         String list = known.isEmpty() ? "none" : String.join(", ", known);
-        throw refusal("The parameters of this path are: " + list + ".").refused();
+        throw refusal("The parameters of this path are: " + list + ".");
       }
     }
   }
@@ -53,7 +51,7 @@ public final class QueryParameters {
       return Optional.empty();
     }
     if (all.size() > 1) {
-      throw refusal("Send " + name + " once.").refused();
+      throw refusal("Send " + name + " once.");
     }
     return Optional.of(clean(name, all.get(0)));
   }
@@ -66,7 +64,7 @@ public final class QueryParameters {
   private static String clean(String name, String sent) {
     String value = TypedText.line(sent);
     if (value.length() > CHARS_MAX) {
-      throw refusal(name + " must have at most " + CHARS_MAX + " characters.").refused();
+      throw refusal(name + " must have at most " + CHARS_MAX + " characters.");
     }
     return value;
   }
@@ -84,18 +82,18 @@ public final class QueryParameters {
         return number;
       }
     }
-    throw refusal(name + " must be a whole number from " + min + " to " + max + ".").refused();
+    throw refusal(name + " must be a whole number from " + min + " to " + max + ".");
   }
 
   public boolean flag(String name) {
     String value = sent(name).orElse("false");
     if (!value.equals("true") && !value.equals("false")) {
-      throw refusal(name + " must be true or false.").refused();
+      throw refusal(name + " must be true or false.");
     }
     return value.equals("true");
   }
 
-  public static Problem refusal(String detail) {
-    return Problem.of(ProblemCode.PARAMETER_INVALID, detail);
+  public static RequestRefused refusal(String detail) {
+    return ProblemCode.PARAMETER_INVALID.refused(detail);
   }
 }

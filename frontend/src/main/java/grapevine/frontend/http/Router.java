@@ -42,44 +42,43 @@ public final class Router {
   private record Served(
       Endpoint endpoint, RequestMetrics.Route meters, boolean isStream, int bodyBytesMax) {}
 
-  public Router get(String pattern, Endpoint endpoint) {
-    return add(GET, pattern, endpoint, false, false);
+  /**
+   * @param parameters the query parameters that the endpoint knows; any other is refused
+   */
+  public Router get(String pattern, Endpoint endpoint, String... parameters) {
+    return add(GET, pattern, knowing(endpoint, parameters), false, false, 0);
   }
 
   /** A GET that this front end answers by itself, so it is never refused because of overload. */
   public Router getOpen(String pattern, Endpoint endpoint) {
-    return add(GET, pattern, endpoint, true, false);
+    return add(GET, pattern, endpoint, true, false, 0);
   }
 
   /** A GET whose answer is an event stream. It has no HEAD. */
-  public Router getStream(String pattern, Endpoint endpoint) {
-    return add(GET, pattern, endpoint, false, true);
+  public Router getStream(String pattern, Endpoint endpoint, String... parameters) {
+    return add(GET, pattern, knowing(endpoint, parameters), false, true, 0);
   }
 
   /** An event stream that is never refused because of overload. */
   public Router getOpenStream(String pattern, Endpoint endpoint) {
-    return add(GET, pattern, endpoint, true, true);
+    return add(GET, pattern, endpoint, true, true, 0);
   }
 
   public Router post(String pattern, Endpoint endpoint) {
-    return addWrite(POST, pattern, endpoint);
+    return add(POST, pattern, knowing(endpoint), false, false, BodyReader.BYTES_MAX);
   }
 
   public Router put(String pattern, Endpoint endpoint) {
-    return addWrite(PUT, pattern, endpoint);
+    return add(PUT, pattern, knowing(endpoint), false, false, BodyReader.BYTES_MAX);
   }
 
   public Router delete(String pattern, Endpoint endpoint) {
-    return addWrite(DELETE, pattern, endpoint);
+    return add(DELETE, pattern, knowing(endpoint), false, false, 0);
   }
 
   /** A POST whose body is a file of up to so many bytes. It may have query parameters. */
-  public Router postFile(String pattern, int bytesMax, Endpoint endpoint) {
-    return add(POST, pattern, endpoint, false, false, bytesMax);
-  }
-
-  private static int bodyBytesMax(String method) {
-    return method.equals(POST) || method.equals(PUT) ? BodyReader.BYTES_MAX : 0;
+  public Router postFile(String pattern, int bytesMax, Endpoint endpoint, String... parameters) {
+    return add(POST, pattern, knowing(endpoint, parameters), false, false, bytesMax);
   }
 
   /**
@@ -97,7 +96,7 @@ public final class Router {
             served.endpoint, captures, served.bodyBytesMax, route.isOpen, served.meters);
       }
     }
-    throw Problem.of(ProblemCode.NOT_FOUND).refused();
+    throw ProblemCode.NOT_FOUND.refused();
   }
 
   /** The meters for requests that match no route. */
@@ -105,21 +104,12 @@ public final class Router {
     return requests.unmatched();
   }
 
-  private Router addWrite(String method, String pattern, Endpoint endpoint) {
-    return add(
-        method,
-        pattern,
-        request -> {
-          request.parameters().requireOnly(List.of());
-          return endpoint.answer(request);
-        },
-        false,
-        false);
-  }
-
-  private Router add(
-      String method, String pattern, Endpoint endpoint, boolean isOpen, boolean isStream) {
-    return add(method, pattern, endpoint, isOpen, isStream, bodyBytesMax(method));
+  private static Endpoint knowing(Endpoint endpoint, String... parameters) {
+    List<String> known = List.of(parameters);
+    return request -> {
+      request.parameters().requireOnly(known);
+      return endpoint.answer(request);
+    };
   }
 
   private Router add(

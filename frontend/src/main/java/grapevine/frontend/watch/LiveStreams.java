@@ -5,7 +5,6 @@ import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
 import grapevine.frontend.cluster.ChangeObserver;
 import grapevine.frontend.cluster.FrontEndLoop;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.protocol.Token;
@@ -116,7 +115,7 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
     int own = customers.getOrDefault(customerId, 0);
     if (own >= OF_CUSTOMER_MAX) {
       String detail = "Too many streams are open. Close one, or poll instead.";
-      throw Problem.of(ProblemCode.TOO_MANY_REQUESTS, detail).refused();
+      throw ProblemCode.TOO_MANY_REQUESTS.refused(detail);
     }
     if (reserved >= STREAMS_MAX || bytes > BYTES_MAX) {
       throw OpeningQueue.refusal(

@@ -1,23 +1,18 @@
 package grapevine.frontend.api.accounts;
 
-import grapevine.common.Hash128;
-import grapevine.common.Json;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
@@ -28,9 +23,7 @@ import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.text.TypedText;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -48,9 +41,9 @@ final class AccountApi {
 
   void addTo(Router router) {
     router
-        .post("/v1/accounts", this::create)
-        .get("/v1/accounts", this::list)
-        .delete("/v1/accounts/{name}", this::delete);
+        .post("/v1/accounts", calls.firstWrite(this::create))
+        .get("/v1/accounts", this::list, "name", "limit", "cursor")
+        .delete("/v1/accounts/{name}", calls.firstRepeatableWrite(this::delete));
   }
 
   /** {@code role} may be left out. */
@@ -73,59 +66,36 @@ final class AccountApi {
    */
   private record Shape(String name, Role role) {}
 
-  private CompletableFuture<Reply> create(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call -> {
-          AccountRequest body = JsonBody.read(request, AccountRequest.class);
-          UniqueName name =
-              UniqueName.parse(body.name())
-                  .orElseThrow(
-                      () ->
-                          Problem.of(ProblemCode.NAME_INVALID).with("pointer", "/name").refused());
-          if (body.role() == Role.RESTAURANT || body.role() == Role.OPERATOR) {
-            operators.require(call);
-          }
-          request.giveUpPlace();
-          return passwords
-              .hash(body.password())
-              .thenCompose(hash -> create(call, key, name, body.role(), hash));
-        });
+  record Shown(String id, String name, Role role, String customerId) {}
+
+  private record Listed(@JsonUnwrapped Shown account, String createdAt, boolean deleted) {}
+
+  private record Page(List<Listed> items, String nextCursor) {}
+
+  private record Deleted(String id, String name, boolean deleted) {}
+
+  private CompletableFuture<Reply> create(ClusterCall call) {
+    AccountRequest body = call.body(AccountRequest.class);
+    UniqueName name = NewName.parse(body.name());
+    if (body.role() == Role.RESTAURANT || body.role() == Role.OPERATOR) {
+      operators.require(call);
+    }
+    call.request().giveUpPlace();
+    return passwords
+        .hash(body.password())
+        .thenCompose(hash -> create(call, name, body.role(), hash));
   }
 
   private CompletableFuture<Reply> create(
-      ClusterCall call, IdempotencyKey key, UniqueName name, Role role, PasswordHash hash) {
-    Hash128 callId = call.callId(key);
-    String accountId = CanonicalHash.accountId(callId);
-    return NewName.key(call, NameKind.ACCOUNT, name, accountId)
-        .thenCompose(nameKey -> create(call, callId, name, nameKey, role, hash));
-  }
-
-  private CompletableFuture<Reply> create(
-      ClusterCall call,
-      Hash128 callId,
-      UniqueName name,
-      String nameKey,
-      Role role,
-      PasswordHash hash) {
-    Operation operation =
-        new CreateAccount(
-            CanonicalHash.accountId(callId),
-            name.shown(),
-            nameKey,
-            role,
-            hash,
-            guestOf(call),
-            calls.nowMillis());
-    byte[] shape = Json.bytes(new Shape(name.shown(), role));
-    return call.force(callId, CanonicalHash.requestHash(call.request().path(), shape), operation)
-        .thenCompose(
-            ruled -> {
-              ForcedCall.requireDone(ruled.result());
-              return call.readBack(new AccountQuery.FindAccount(name.shown()));
-            })
+      ClusterCall call, UniqueName name, Role role, PasswordHash hash) {
+    String id = CanonicalHash.accountId(call.callId());
+    return NewName.key(call, NameKind.ACCOUNT, name, id)
+        .thenApply(
+            key ->
+                new CreateAccount(
+                    id, name.shown(), key, role, hash, guestOf(call), call.nowMillis()))
+        .thenCompose(operation -> ForcedCall.decide(call, new Shape(name.shown(), role), operation))
+        .thenCompose(done -> call.readBack(new AccountQuery.FindAccount(name.shown())))
         .thenApply(seen -> Reply.json(201, shown(seen.answer().account())));
   }
 
@@ -140,11 +110,9 @@ final class AccountApi {
 
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("name", "limit", "cursor"));
     Optional<String> pattern = parameters.text("name");
     if (pattern.filter(text -> TypedText.length(text) > Bounds.NAME_CHARS).isPresent()) {
-      throw QueryParameters.refusal("name has at most " + Bounds.NAME_CHARS + " characters.")
-          .refused();
+      throw QueryParameters.refusal("name has at most " + Bounds.NAME_CHARS + " characters.");
     }
     AccountQuery.ListAccounts query =
         new AccountQuery.ListAccounts(
@@ -153,47 +121,33 @@ final class AccountApi {
         request,
         call -> {
           operators.require(call);
-          return call.ask(query).thenApply(seen -> Reply.json(200, shown(seen.answer())));
+          return call.show(query, AccountApi::page);
         });
   }
 
-  private CompletableFuture<Reply> delete(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call ->
-            find(call, request.capture(0))
-                .thenCompose(
-                    found -> {
-                      Account account = requireOwn(call, found);
-                      return account.deleted()
-                          ? CompletableFuture.completedFuture(deleted(account))
-                          : delete(call, key, account);
-                    }));
+  private CompletableFuture<Reply> delete(ClusterCall call) {
+    return find(call, call.request().capture(0))
+        .thenCompose(found -> delete(call, requireOwn(call, found)));
   }
 
   private Account requireOwn(ClusterCall call, Optional<Account> found) {
-    boolean isOwn =
-        found.isPresent() && found.get().id().equals(call.customer().viewer().accountId());
+    boolean isOwn = found.isPresent() && found.get().id().equals(call.viewer().accountId());
     if (!isOwn) {
       operators.require(call);
     }
-    return found.orElseThrow(() -> Problem.of(ProblemCode.ACCOUNT_UNKNOWN).refused());
+    return found.orElseThrow(() -> ProblemCode.ACCOUNT_UNKNOWN.refused());
   }
 
-  private CompletableFuture<Reply> delete(ClusterCall call, IdempotencyKey key, Account account) {
-    Operation operation = new DeleteAccount(account.id(), calls.nowMillis());
-    return ForcedCall.decide(call, key, account.id(), operation, () -> deleted(account));
+  private CompletableFuture<Reply> delete(ClusterCall call, Account account) {
+    return account.deleted()
+        ? CompletableFuture.completedFuture(deleted(account))
+        : ForcedCall.decide(call, account.id(), new DeleteAccount(account.id(), call.nowMillis()))
+            .thenApply(done -> deleted(account));
   }
 
   private Reply deleted(Account account) {
     calls.sessions().ended(account.id());
-    Map<String, Object> deleted = new LinkedHashMap<>();
-    deleted.put("id", account.id());
-    deleted.put("name", account.name());
-    deleted.put("deleted", true);
-    return Reply.json(200, deleted);
+    return Reply.json(200, new Deleted(account.id(), account.name(), true));
   }
 
   /** The account with this name, even if it is deleted. */
@@ -205,30 +159,17 @@ final class AccountApi {
   }
 
   /** The account as clients see it, without the hash of the password. */
-  static Map<String, Object> shown(Account account) {
-    return shown(account.id(), account.name(), account.role(), account.customerId());
+  static Shown shown(Account account) {
+    return new Shown(account.id(), account.name(), account.role(), account.customerId());
   }
 
-  static Map<String, Object> shown(String id, String name, Role role, String customerId) {
-    Map<String, Object> shown = new LinkedHashMap<>();
-    shown.put("id", id);
-    shown.put("name", name);
-    shown.put("role", role);
-    shown.put("customerId", customerId);
-    return shown;
+  private static Page page(AccountQuery.FoundAccounts found) {
+    return new Page(
+        found.page().items().stream().map(AccountApi::listed).toList(), found.page().nextCursor());
   }
 
-  private static Map<String, Object> shown(AccountQuery.FoundAccounts found) {
-    Map<String, Object> page = new LinkedHashMap<>();
-    page.put("items", found.page().items().stream().map(AccountApi::listed).toList());
-    page.put("nextCursor", found.page().nextCursor());
-    return page;
-  }
-
-  private static Map<String, Object> listed(Account account) {
-    Map<String, Object> listed = shown(account);
-    listed.put("createdAt", Rfc3339.ofMillis(account.createdAtMillis()));
-    listed.put("deleted", account.deleted());
-    return listed;
+  private static Listed listed(Account account) {
+    return new Listed(
+        shown(account), Rfc3339.ofMillis(account.createdAtMillis()), account.deleted());
   }
 }

@@ -26,6 +26,11 @@ final class NewName {
 
   private NewName() {}
 
+  static UniqueName parse(String typed) {
+    return UniqueName.parse(typed)
+        .orElseThrow(() -> Problem.of(ProblemCode.NAME_INVALID).with("pointer", "/name").refused());
+  }
+
   /**
    * @param owner who registers the name; a retry finds it registered already
    */
@@ -75,7 +80,7 @@ final class NewName {
 
   private static void requireFree(String knownOwner, String owner) {
     if (knownOwner != null && !knownOwner.equals(owner)) {
-      throw Problem.of(ProblemCode.NAME_TAKEN).refused();
+      throw ProblemCode.NAME_TAKEN.refused();
     }
   }
 }

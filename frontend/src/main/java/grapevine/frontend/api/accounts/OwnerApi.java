@@ -4,12 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -18,8 +14,6 @@ import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.GiveRestaurant;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.restaurants.RestaurantQuery;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -34,7 +28,7 @@ final class OwnerApi {
   }
 
   void addTo(Router router) {
-    router.put("/v1/restaurants/{id}/owner", this::give);
+    router.put("/v1/restaurants/{id}/owner", calls.firstRepeatableWrite(this::give));
   }
 
   /** Null removes the owner; the field is required. */
@@ -44,19 +38,13 @@ final class OwnerApi {
     }
   }
 
-  private CompletableFuture<Reply> give(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call -> {
-          operators.require(call);
-          OwnerRequest body = JsonBody.read(request, OwnerRequest.class);
-          String restaurantId = PathIds.restaurant(request);
-          return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis()))
-              .thenCompose(known -> account(call, body))
-              .thenCompose(account -> give(call, key, body, restaurantId, account));
-        });
+  private CompletableFuture<Reply> give(ClusterCall call) {
+    operators.require(call);
+    OwnerRequest body = call.body(OwnerRequest.class);
+    String restaurantId = PathIds.restaurant(call.request());
+    return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis()))
+        .thenCompose(known -> account(call, body))
+        .thenCompose(account -> give(call, body, restaurantId, account));
   }
 
   private static CompletableFuture<Optional<Account>> account(ClusterCall call, OwnerRequest body) {
@@ -70,36 +58,23 @@ final class OwnerApi {
     Account account =
         found
             .filter(known -> !known.deleted())
-            .orElseThrow(() -> Problem.of(ProblemCode.ACCOUNT_UNKNOWN).refused());
+            .orElseThrow(() -> ProblemCode.ACCOUNT_UNKNOWN.refused());
     if (account.role() != Role.RESTAURANT) {
-      throw Problem.of(
-              ProblemCode.FIELD_INVALID,
-              "Only an account with the role RESTAURANT can own a restaurant.")
-          .with("pointer", "/account")
-          .refused();
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/account", "Only an account with the role RESTAURANT can own a restaurant.");
     }
     return account;
   }
 
   private static CompletableFuture<Reply> give(
-      ClusterCall call,
-      IdempotencyKey key,
-      OwnerRequest body,
-      String restaurantId,
-      Optional<Account> account) {
+      ClusterCall call, OwnerRequest body, String restaurantId, Optional<Account> account) {
     String accountId = account.map(Account::id).orElse(null);
-    return ForcedCall.decide(
-        call,
-        key,
-        body,
-        new GiveRestaurant(restaurantId, accountId),
-        () -> Reply.json(200, given(restaurantId, account)));
+    return ForcedCall.decide(call, body, new GiveRestaurant(restaurantId, accountId))
+        .thenApply(
+            done ->
+                Reply.json(
+                    200, new Given(restaurantId, account.map(AccountApi::shown).orElse(null))));
   }
 
-  private static Map<String, Object> given(String restaurantId, Optional<Account> account) {
-    Map<String, Object> given = new LinkedHashMap<>();
-    given.put("restaurantId", restaurantId);
-    given.put("owner", account.map(AccountApi::shown).orElse(null));
-    return given;
-  }
+  private record Given(String restaurantId, AccountApi.Shown owner) {}
 }

@@ -5,7 +5,6 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -22,7 +21,6 @@ import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.text.TypedText;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +44,8 @@ final class SessionApi {
   void addTo(Router router) {
     router
         .post("/v1/sessions", this::logIn)
-        .get("/v1/sessions", this::whoAmI)
-        .delete("/v1/sessions", this::logOut);
+        .get("/v1/sessions", calls.endpoint(this::whoAmI))
+        .delete("/v1/sessions", calls.endpoint(this::logOut));
   }
 
   /** Passwords of the wrong length are accepted here, and then simply do not match. */
@@ -67,6 +65,11 @@ final class SessionApi {
     }
   }
 
+  private record LoggedIn(String session, String expiresAt, AccountApi.Shown account) {}
+
+  private record Me(
+      String customerId, AccountApi.Shown account, String expiresAt, List<String> restaurants) {}
+
   private CompletableFuture<Reply> logIn(ApiRequest request) {
     return calls.answerGuest(
         request,
@@ -80,7 +83,7 @@ final class SessionApi {
                   account ->
                       account
                           .map(this::loggedIn)
-                          .orElseThrow(() -> Problem.of(ProblemCode.CREDENTIALS_WRONG).refused()));
+                          .orElseThrow(() -> ProblemCode.CREDENTIALS_WRONG.refused()));
         });
   }
 
@@ -115,63 +118,44 @@ final class SessionApi {
             account.customerId(),
             now,
             now + SessionSigner.LIFETIME_MILLIS);
-    Map<String, Object> loggedIn = new LinkedHashMap<>();
-    loggedIn.put("session", signer.sign(session));
-    loggedIn.put("expiresAt", Rfc3339.ofMillis(session.expiresAtMillis()));
-    loggedIn.put("account", AccountApi.shown(account));
-    return Reply.json(201, loggedIn);
+    return Reply.json(201, new LoggedIn(signer.sign(session), expiry(session), accountOf(session)));
   }
 
-  private CompletableFuture<Reply> whoAmI(ApiRequest request) {
-    request.parameters().requireOnly(List.of());
-    return calls.answer(
-        request,
-        call -> {
-          Map<String, Object> me = new LinkedHashMap<>();
-          me.put("customerId", call.customer().id());
-          Optional<Session> session = call.customer().session();
-          me.put("account", session.map(SessionApi::accountOf).orElse(null));
-          me.put(
-              "expiresAt",
-              session.map(own -> Rfc3339.ofMillis(own.expiresAtMillis())).orElse(null));
-          return restaurants(call)
-              .thenApply(
-                  restaurants -> {
-                    me.put("restaurants", restaurants);
-                    return calls.renewGuest(Reply.json(200, me), request);
-                  });
-        });
+  private CompletableFuture<Reply> whoAmI(ClusterCall call) {
+    Optional<Session> session = call.customer().session();
+    AccountApi.Shown account = session.map(SessionApi::accountOf).orElse(null);
+    String expiresAt = session.map(SessionApi::expiry).orElse(null);
+    return restaurants(call)
+        .thenApply(owned -> new Me(call.customer().id(), account, expiresAt, owned))
+        .thenApply(me -> calls.renewGuest(Reply.json(200, me), call.request()));
   }
 
   private static CompletableFuture<List<String>> restaurants(ClusterCall call) {
-    return call.customer().viewer().is(Role.RESTAURANT)
-        ? call.ask(new AccountQuery.GetOwned(call.customer().viewer().accountId()))
+    return call.viewer().is(Role.RESTAURANT)
+        ? call.ask(new AccountQuery.GetOwned(call.viewer().accountId()))
             .thenApply(seen -> seen.answer().restaurantIds())
         : CompletableFuture.completedFuture(List.of());
   }
 
-  private static Map<String, Object> accountOf(Session session) {
-    return AccountApi.shown(
+  private static AccountApi.Shown accountOf(Session session) {
+    return new AccountApi.Shown(
         session.accountId(), session.name(), session.role(), session.customerId());
   }
 
-  private CompletableFuture<Reply> logOut(ApiRequest request) {
-    return calls.answer(
-        request,
-        call -> {
-          Session session =
-              call.customer()
-                  .session()
-                  .orElseThrow(() -> Problem.of(ProblemCode.SESSION_INVALID).refused());
-          Operation operation =
-              new EndSession(session.id(), session.accountId(), calls.nowMillis());
-          return call.update(Session.endCallId(session.id()), endHash(request, session), operation)
-              .thenApply(
-                  acknowledged -> {
-                    calls.sessions().ended(session.id());
-                    return Reply.json(200, Map.of("loggedOut", true));
-                  });
-        });
+  private static String expiry(Session session) {
+    return Rfc3339.ofMillis(session.expiresAtMillis());
+  }
+
+  private CompletableFuture<Reply> logOut(ClusterCall call) {
+    Session session =
+        call.customer().session().orElseThrow(() -> ProblemCode.SESSION_INVALID.refused());
+    Operation operation = new EndSession(session.id(), session.accountId(), calls.nowMillis());
+    return call.update(Session.endCallId(session.id()), endHash(call.request(), session), operation)
+        .thenApply(
+            acknowledged -> {
+              calls.sessions().ended(session.id());
+              return Reply.json(200, Map.of("loggedOut", true));
+            });
   }
 
   private static Hash128 endHash(ApiRequest request, Session session) {

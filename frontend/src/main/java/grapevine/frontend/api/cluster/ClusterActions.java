@@ -7,7 +7,6 @@ import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.cluster.ReplicaPort;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -111,9 +110,9 @@ final class ClusterActions {
           T body = JsonBody.read(request, type);
           String url = feed.urlOf(name);
           if (url.isEmpty()) {
-            throw Problem.of(ProblemCode.REPLICA_UNKNOWN).refused();
+            throw ProblemCode.REPLICA_UNKNOWN.refused();
           }
-          String account = call.customer().viewer().accountId();
+          String account = call.viewer().accountId();
           LOG.warn(
               "{} instructs {}: {}",
               account != null
@@ -130,15 +129,11 @@ final class ClusterActions {
 
   private static ReplicaPort.Answer failed(String name, Throwable failure) {
     if (ReplicaPort.isUnreached(failure)) {
-      throw Problem.of(
-              ProblemCode.NO_REPLICA_AVAILABLE,
-              name + " cannot be reached. Nothing was changed. See its log, and start it again.")
-          .refused();
+      throw ProblemCode.NO_REPLICA_AVAILABLE.refused(
+          name + " cannot be reached. Nothing was changed. See its log, and start it again.");
     }
-    throw Problem.of(
-            ProblemCode.OUTCOME_UNKNOWN,
-            name + " did not answer in time. Check GET /v1/cluster, and repeat if needed.")
-        .refused();
+    throw ProblemCode.OUTCOME_UNKNOWN.refused(
+        name + " did not answer in time. Check GET /v1/cluster, and repeat if needed.");
   }
 
   private static JsonNode page(String name, ReplicaPort.Answer answer) {
@@ -146,11 +141,9 @@ final class ClusterActions {
       return Json.read(answer.body(), JsonNode.class);
     }
     if (answer.status() == 403) {
-      throw Problem.of(ProblemCode.CHAOS_OFF).refused();
+      throw ProblemCode.CHAOS_OFF.refused();
     }
-    throw Problem.of(
-            ProblemCode.NO_REPLICA_AVAILABLE,
-            name + " refused (" + answer.status() + "). Nothing was changed. See its log.")
-        .refused();
+    throw ProblemCode.NO_REPLICA_AVAILABLE.refused(
+        name + " refused (" + answer.status() + "). Nothing was changed. See its log.");
   }
 }

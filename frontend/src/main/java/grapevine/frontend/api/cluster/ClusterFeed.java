@@ -9,7 +9,6 @@ import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.ReplicaPort;
 import grapevine.frontend.http.EventStream;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Rfc3339;
 import grapevine.protocol.ReplicaView;
@@ -104,10 +103,8 @@ public final class ClusterFeed implements AutoCloseable {
 
   void requireRoom() {
     if (watchers.size() >= WATCHERS_MAX) {
-      throw Problem.of(
-              ProblemCode.OVERLOADED,
-              "Too many live views are open. Close one, or poll GET /v1/cluster instead.")
-          .refused();
+      throw ProblemCode.OVERLOADED.refused(
+          "Too many live views are open. Close one, or poll GET /v1/cluster instead.");
     }
   }
 

@@ -11,7 +11,6 @@ import grapevine.frontend.api.TimestampNames;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.ReplicaPort;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -102,7 +101,7 @@ final class ClusterLive {
     Hash128 hash = CanonicalHash.parseOrderId(orderId).orElseThrow();
     String path = String.format("/internal/calls/%016x%016x", hash.high(), hash.low());
     if (!followed.tryAcquire()) {
-      throw Problem.of(ProblemCode.OVERLOADED).refused();
+      throw ProblemCode.OVERLOADED.refused();
     }
     return loop.view()
         .thenCompose(
@@ -157,14 +156,12 @@ final class ClusterLive {
 
   private OrderProgress document(String orderId, List<Place> places) {
     if (places.stream().noneMatch(Place::answered)) {
-      throw Problem.of(ProblemCode.NO_REPLICA_AVAILABLE).refused();
+      throw ProblemCode.NO_REPLICA_AVAILABLE.refused();
     }
     boolean isKnown = places.stream().anyMatch(place -> Boolean.TRUE.equals(place.received));
     if (!isKnown) {
-      throw Problem.of(
-              ProblemCode.ORDER_UNKNOWN,
-              "No replica manager that answers has this order. Check the id, or try again later.")
-          .refused();
+      throw ProblemCode.ORDER_UNKNOWN.refused(
+          "No replica manager that answers has this order. Check the id, or try again later.");
     }
     boolean isEverywhere = places.stream().allMatch(place -> Boolean.TRUE.equals(place.received));
     return new OrderProgress(

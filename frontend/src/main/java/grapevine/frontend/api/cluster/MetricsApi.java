@@ -5,7 +5,6 @@ import grapevine.common.security.ClusterKey;
 import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -37,7 +36,7 @@ public final class MetricsApi {
 
   private CompletableFuture<Reply> scrape(ApiRequest request) {
     if (!key.isMetricsAuthorization(request.header("Authorization").orElse(null))) {
-      throw Problem.of(ProblemCode.CREDENTIAL_REQUIRED).refused();
+      throw ProblemCode.CREDENTIAL_REQUIRED.refused();
     }
     return loop.view()
         .thenApply(

@@ -2,10 +2,8 @@ package grapevine.frontend.api.cluster;
 
 import grapevine.common.Hash128;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.orders.PlaceOrderApi;
-import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.CanonicalHash;
@@ -37,22 +35,15 @@ final class TestOrders {
   }
 
   void addTo(Router router) {
-    router.post("/v1/cluster/test-orders", this::place);
+    router.post("/v1/cluster/test-orders", calls.firstWrite(this::place));
   }
 
-  private CompletableFuture<Reply> place(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call -> {
-          var unused = JsonBody.read(request, Empty.class);
-          Hash128 callId = call.callId(key);
-          PlaceOrder facts = facts(callId, call.customer().id());
-          return call.update(callId, REQUEST, facts)
-              .thenCompose(
-                  done -> PlaceOrderApi.conclude(call, facts, done.known(), done.durability()));
-        });
+  private CompletableFuture<Reply> place(ClusterCall call) {
+    var unused = call.body(Empty.class);
+    Hash128 callId = call.callId();
+    PlaceOrder facts = facts(callId, call.customer().id());
+    return call.update(callId, REQUEST, facts)
+        .thenCompose(done -> PlaceOrderApi.conclude(call, facts, done.known(), done.durability()));
   }
 
   private PlaceOrder facts(Hash128 callId, String customerId) {

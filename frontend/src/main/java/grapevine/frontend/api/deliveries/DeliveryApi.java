@@ -4,7 +4,6 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.Paging;
@@ -30,9 +29,6 @@ import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.Position;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -51,9 +47,17 @@ public final class DeliveryApi {
 
   public void addTo(Router router) {
     router
-        .get("/v1/deliveries", this::deliveries)
-        .post("/v1/orders/{id}/claim", request -> claimOrRelease(request, true))
-        .post("/v1/orders/{id}/release", request -> claimOrRelease(request, false));
+        .get(
+            "/v1/deliveries",
+            this::deliveries,
+            "mine",
+            "restaurantId",
+            "postcode",
+            "withinMetres",
+            "limit",
+            "cursor")
+        .post("/v1/orders/{id}/claim", calls.firstWrite(call -> claimOrRelease(call, true)))
+        .post("/v1/orders/{id}/release", calls.firstWrite(call -> claimOrRelease(call, false)));
   }
 
   /** The area around a postcode, as it was typed. */
@@ -69,27 +73,23 @@ public final class DeliveryApi {
 
   private CompletableFuture<Reply> deliveries(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(
-        List.of("mine", "restaurantId", "postcode", "withinMetres", "limit", "cursor"));
     boolean isMine = parameters.flag("mine");
     String restaurantId = parameters.text("restaurantId").orElse(null);
     if (restaurantId != null && (isMine || restaurantId.length() > Bounds.ID_CHARS)) {
       throw QueryParameters.refusal(
-              "restaurantId must be an id, and cannot be combined with mine=true.")
-          .refused();
+          "restaurantId must be an id, and cannot be combined with mine=true.");
     }
     int limit = Paging.limit(parameters);
     String cursor = Paging.cursor(parameters);
     Optional<String> postcode = parameters.text("postcode");
     if (postcode.isPresent() && (isMine || restaurantId != null)) {
-      throw QueryParameters.refusal("postcode cannot be combined with mine=true or restaurantId.")
-          .refused();
+      throw QueryParameters.refusal("postcode cannot be combined with mine=true or restaurantId.");
     }
     if (postcode.isPresent()) {
       return near(request, postcode.get(), limit, cursor);
     }
     if (parameters.sent("withinMetres").isPresent()) {
-      throw QueryParameters.refusal("withinMetres needs a postcode.").refused();
+      throw QueryParameters.refusal("withinMetres needs a postcode.");
     }
     return calls.answer(
         request,
@@ -123,25 +123,27 @@ public final class DeliveryApi {
         });
   }
 
-  private CompletableFuture<Reply> claimOrRelease(ApiRequest request, boolean isClaim) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call -> {
-          NoFields body = JsonBody.readOr(request, NoFields.class, new NoFields());
-          String courier = CallerRights.requireCourier(call);
-          String orderId = PathIds.order(request);
-          return ReadRetry.ask(call, new DeliveryQuery.GetClaim(orderId), found -> false)
-              .thenCompose(
-                  seen -> {
-                    DeliveryQuery.FoundClaim found = seen.answer();
-                    if (isClaim) {
-                      requireClaimable(found, courier);
-                    }
-                    return decide(call, key, body, found, courier, isClaim);
-                  });
-        });
+  private CompletableFuture<Reply> claimOrRelease(ClusterCall call, boolean isClaim) {
+    NoFields body = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
+    String courier = CallerRights.requireCourier(call);
+    String orderId = PathIds.order(call.request());
+    return ReadRetry.ask(call, new DeliveryQuery.GetClaim(orderId), found -> false)
+        .thenCompose(
+            seen -> {
+              DeliveryQuery.FoundClaim found = seen.answer();
+              if (isClaim) {
+                requireClaimable(found, courier);
+              }
+              Operation operation =
+                  isClaim
+                      ? new ClaimDelivery(found.orderId(), courier)
+                      : new ReleaseDelivery(found.orderId(), courier);
+              Claimed shown =
+                  new Claimed(
+                      found.orderId(), found.status().publicName(), isClaim ? courier : null);
+              return ForcedCall.decide(call, body, operation)
+                  .thenApply(done -> Reply.json(200, shown));
+            });
   }
 
   /** The courier who has the delivery may claim it again at any time, so that retries succeed. */
@@ -154,30 +156,5 @@ public final class DeliveryApi {
     }
   }
 
-  private static CompletableFuture<Reply> decide(
-      ClusterCall call,
-      IdempotencyKey key,
-      NoFields body,
-      DeliveryQuery.FoundClaim found,
-      String courier,
-      boolean isClaim) {
-    Operation operation =
-        isClaim
-            ? new ClaimDelivery(found.orderId(), courier)
-            : new ReleaseDelivery(found.orderId(), courier);
-    return ForcedCall.decide(
-        call,
-        key,
-        body,
-        operation,
-        () -> Reply.json(200, claimed(found, isClaim ? courier : null)));
-  }
-
-  private static Map<String, Object> claimed(DeliveryQuery.FoundClaim found, String courier) {
-    Map<String, Object> claimed = new LinkedHashMap<>();
-    claimed.put("id", found.orderId());
-    claimed.put("status", found.status().publicName());
-    claimed.put("courier", courier);
-    return claimed;
-  }
+  private record Claimed(String id, String status, String courier) {}
 }

@@ -64,26 +64,23 @@ public final class WatchApi {
 
   public void addTo(Router router) {
     router
-        .getStream("/v1/events", this::changes)
+        .getStream("/v1/events", this::changes, WATCH)
         .getStream("/v1/orders/{id}/events", this::order)
-        .getStream("/v1/restaurants/{id}/orders/events", this::orders)
-        .getStream("/v1/deliveries/events", this::deliveries)
-        .getStream("/v1/messages/events", this::messages);
+        .getStream("/v1/restaurants/{id}/orders/events", this::orders, "status", "limit")
+        .getStream("/v1/deliveries/events", this::deliveries, "mine", "limit")
+        .getStream("/v1/messages/events", this::messages, "unread", "limit");
   }
 
   private CompletableFuture<Reply> order(ApiRequest request) {
-    request.parameters().requireOnly(List.of());
     return whole(request, "order", call -> checkOrder(call, PathIds.order(request)));
   }
 
   private CompletableFuture<Reply> orders(ApiRequest request) {
-    request.parameters().requireOnly(List.of("status", "limit"));
     Watched.Board board = OrderApi.board(request);
     return whole(request, "orders", call -> checkBoard(call, board));
   }
 
   private CompletableFuture<Reply> deliveries(ApiRequest request) {
-    request.parameters().requireOnly(List.of("mine", "limit"));
     boolean isMine = request.parameters().flag("mine");
     int limit = Paging.limit(request.parameters());
     return whole(
@@ -93,7 +90,6 @@ public final class WatchApi {
   }
 
   private CompletableFuture<Reply> messages(ApiRequest request) {
-    request.parameters().requireOnly(List.of("unread", "limit"));
     boolean isUnread = request.parameters().flag("unread");
     int limit = Paging.limit(request.parameters());
     return whole(request, "messages", call -> checkMessages(call, isUnread, limit));
@@ -106,11 +102,10 @@ public final class WatchApi {
   }
 
   private CompletableFuture<Reply> changes(ApiRequest request) {
-    request.parameters().requireOnly(List.of(WATCH));
     List<String> names = request.parameters().all(WATCH);
     if (names.isEmpty() || names.size() > WATCHES_MAX || Set.copyOf(names).size() < names.size()) {
       String rule = "Send watch 1 to " + WATCHES_MAX + " times, each time another. ";
-      throw QueryParameters.refusal(rule + KINDS).refused();
+      throw QueryParameters.refusal(rule + KINDS);
     }
     return open(request, names.stream().map(this::named).toList());
   }
@@ -144,7 +139,7 @@ public final class WatchApi {
           case "claimed" -> checkClaimed(call, Watched.LIST_MAX);
           case "messages" -> checkMessages(call, false, Query.DEFAULT_LIMIT);
           case "messages:unread" -> checkMessages(call, true, Query.DEFAULT_LIMIT);
-          default -> throw QueryParameters.refusal(KINDS).refused();
+          default -> throw QueryParameters.refusal(KINDS);
         };
     return thing.thenApply(it -> Watch.changes(name, it));
   }
@@ -176,15 +171,14 @@ public final class WatchApi {
   // caller's token is known to be one that the cluster can cover.
 
   private static CompletableFuture<Watched> checkOrder(ClusterCall call, String orderId) {
-    return call.ask(new OrderQuery.GetOrder(orderId, call.customer().viewer()))
+    return call.ask(new OrderQuery.GetOrder(orderId, call.viewer()))
         .thenApply(seen -> new Watched.OneOrder(seen.answer().order().id()));
   }
 
   private static CompletableFuture<Watched> checkBoard(ClusterCall call, Watched.Board board) {
     CallerRights.requireAccount(call);
     // Without a time, so that thousands of kitchens do not all have their past takings added up.
-    return call.ask(
-            new OrderQuery.ListInbox(board.restaurantId(), call.customer().viewer(), true, 1, null))
+    return call.ask(new OrderQuery.ListInbox(board.restaurantId(), call.viewer(), true, 1, null))
         .thenApply(seen -> board);
   }
 
@@ -208,7 +202,7 @@ public final class WatchApi {
   private static CompletableFuture<Watched> checkMessages(
       ClusterCall call, boolean isUnread, int limit) {
     CallerRights.requireAccount(call);
-    Viewer viewer = call.customer().viewer();
+    Viewer viewer = call.viewer();
     Query<?> inbox = new MessageQuery.ListMessages(viewer, isUnread, limit, null);
     return call.ask(new OrderQuery.ListOrders(viewer.customerId(), Query.MAX_LIMIT, null))
         .thenApply(

@@ -2,12 +2,10 @@ package grapevine.frontend.api.messages;
 
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.Posts.TextRequest;
 import grapevine.frontend.api.messages.SendMessage.Address;
-import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.AccountQuery;
@@ -29,43 +27,33 @@ final class BroadcastApi {
 
   void addTo(Router router) {
     router
-        .post("/v1/restaurants/{id}/broadcasts", this::toCustomers)
-        .post("/v1/broadcasts", this::toCouriers);
+        .post("/v1/restaurants/{id}/broadcasts", calls.write(this::toCustomers))
+        .post("/v1/broadcasts", calls.write(this::toCouriers));
   }
 
-  private CompletableFuture<Reply> toCustomers(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answer(
-        request,
-        call -> {
-          Viewer viewer = call.customer().viewer();
-          CallerRights.require(call, Role.RESTAURANT, "Log in as the restaurant's owner.");
-          TextRequest body = JsonBody.read(request, TextRequest.class);
-          String restaurantId = PathIds.restaurant(request);
-          Address to =
-              Address.broadcast(Threads.toCustomersOf(restaurantId), restaurantId, Role.RESTAURANT);
-          return call.ask(new AccountQuery.GetOwner(restaurantId))
-              .thenCompose(
-                  seen -> {
-                    String owner = seen.answer().accountId();
-                    CallerRights.require(
-                        call,
-                        viewer.accountId().equals(owner),
-                        "Only the restaurant's owner can write to its customers.");
-                    return SendMessage.send(call, key, body, body.text(), to);
-                  });
-        });
+  private CompletableFuture<Reply> toCustomers(ClusterCall call) {
+    Viewer viewer = call.viewer();
+    CallerRights.require(call, Role.RESTAURANT, "Log in as the restaurant's owner.");
+    TextRequest body = call.body(TextRequest.class);
+    String restaurantId = PathIds.restaurant(call.request());
+    Address to =
+        Address.broadcast(Threads.toCustomersOf(restaurantId), restaurantId, Role.RESTAURANT);
+    return call.ask(new AccountQuery.GetOwner(restaurantId))
+        .thenCompose(
+            seen -> {
+              String owner = seen.answer().accountId();
+              CallerRights.require(
+                  call,
+                  viewer.accountId().equals(owner),
+                  "Only the restaurant's owner can write to its customers.");
+              return SendMessage.send(call, body, body.text(), to);
+            });
   }
 
-  private CompletableFuture<Reply> toCouriers(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answer(
-        request,
-        call -> {
-          CallerRights.require(call, Role.OPERATOR, "Log in as an operator to do this.");
-          TextRequest body = JsonBody.read(request, TextRequest.class);
-          Address to = Address.broadcast(Threads.TO_COURIERS, null, Role.OPERATOR);
-          return SendMessage.send(call, key, body, body.text(), to);
-        });
+  private CompletableFuture<Reply> toCouriers(ClusterCall call) {
+    CallerRights.require(call, Role.OPERATOR, "Log in as an operator to do this.");
+    TextRequest body = call.body(TextRequest.class);
+    Address to = Address.broadcast(Threads.TO_COURIERS, null, Role.OPERATOR);
+    return SendMessage.send(call, body, body.text(), to);
   }
 }

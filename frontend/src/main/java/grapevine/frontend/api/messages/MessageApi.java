@@ -3,19 +3,14 @@ package grapevine.frontend.api.messages;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.Paging;
-import grapevine.frontend.api.Posts;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
-import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.UniqueName;
@@ -39,9 +34,9 @@ final class MessageApi {
 
   void addTo(Router router) {
     router
-        .get("/v1/messages", this::list)
-        .post("/v1/messages", this::post)
-        .post("/v1/messages/read", this::markRead);
+        .get("/v1/messages", this::list, "unread", "with", "limit", "cursor")
+        .post("/v1/messages", calls.write(this::post))
+        .post("/v1/messages/read", calls.write(this::markRead));
   }
 
   /**
@@ -49,8 +44,8 @@ final class MessageApi {
    */
   record MessageRequest(String to, String text) {
     MessageRequest {
-      requireName("to", to);
-      Posts.requireText(text);
+      Bounds.required("to", to, Bounds.NAME_CHARS);
+      Bounds.required("text", text, Bounds.TEXT_CHARS);
     }
   }
 
@@ -61,110 +56,86 @@ final class MessageApi {
         throw new IllegalArgumentException("ids must have 1 to " + Bounds.MESSAGES + " entries");
       }
       for (String id : ids) {
-        requireName("ids", id);
+        Bounds.required("ids", id, Bounds.NAME_CHARS);
       }
       ids = List.copyOf(new TreeSet<>(ids));
     }
   }
 
-  private static void requireName(String field, String text) {
-    Bounds.required(field, text, Bounds.NAME_CHARS);
-  }
-
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("unread", "with", "limit", "cursor"));
     boolean unread = parameters.flag("unread");
     int limit = Paging.limit(parameters);
     String cursor = Paging.cursor(parameters);
     String with = parameters.text("with").orElse(null);
     if (with != null && (unread || TypedText.length(with) > Bounds.NAME_CHARS)) {
       throw QueryParameters.refusal(
-              "with must be the name of an account, and cannot be combined with unread.")
-          .refused();
+          "with must be the name of an account, and cannot be combined with unread.");
     }
     return calls.answer(
         request,
         call -> {
           String accountId = CallerRights.requireAccount(call);
           return with == null
-              ? page(
-                  call,
-                  new MessageQuery.ListMessages(call.customer().viewer(), unread, limit, cursor))
+              ? call.show(
+                  new MessageQuery.ListMessages(call.viewer(), unread, limit, cursor),
+                  found -> found.page())
               : accountOf(call, with)
                   .thenCompose(
                       other ->
-                          page(
-                              call,
-                              new MessageQuery.ListConversation(accountId, other, limit, cursor)));
+                          call.show(
+                              new MessageQuery.ListConversation(accountId, other, limit, cursor),
+                              found -> found.page()));
         });
   }
 
-  private static CompletableFuture<Reply> page(
-      ClusterCall call, Query<MessageQuery.FoundMessages> query) {
-    return call.ask(query).thenApply(seen -> Reply.json(200, seen.answer().page()));
-  }
-
-  private CompletableFuture<Reply> post(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answer(
-        request,
-        call -> {
-          String accountId = CallerRights.requireAccount(call);
-          MessageRequest body = JsonBody.read(request, MessageRequest.class);
-          return accountOf(call, body.to())
-              .thenCompose(
-                  to ->
-                      SendMessage.send(
-                          call,
-                          key,
-                          body,
-                          body.text(),
-                          new SendMessage.Address(
-                              ThreadKind.DIRECT,
-                              Threads.between(accountId, to),
-                              Threads.inboxOf(to),
-                              null,
-                              call.customer().viewer().role())));
-        });
+  private CompletableFuture<Reply> post(ClusterCall call) {
+    String accountId = CallerRights.requireAccount(call);
+    MessageRequest body = call.body(MessageRequest.class);
+    return accountOf(call, body.to())
+        .thenCompose(
+            to ->
+                SendMessage.send(
+                    call,
+                    body,
+                    body.text(),
+                    new SendMessage.Address(
+                        ThreadKind.DIRECT,
+                        Threads.between(accountId, to),
+                        Threads.inboxOf(to),
+                        null,
+                        call.viewer().role())));
   }
 
   private static CompletableFuture<String> accountOf(ClusterCall call, String name) {
     if (UniqueName.parse(name).isEmpty()) {
-      throw Problem.of(ProblemCode.ACCOUNT_UNKNOWN).refused();
+      throw ProblemCode.ACCOUNT_UNKNOWN.refused();
     }
     return call.ask(new AccountQuery.GetName(NameKind.ACCOUNT, name))
         .thenApply(
             seen -> {
               String owner = seen.answer().owner();
               if (owner == null) {
-                throw Problem.of(ProblemCode.ACCOUNT_UNKNOWN).refused();
+                throw ProblemCode.ACCOUNT_UNKNOWN.refused();
               }
               return owner;
             });
   }
 
   /** Marks messages as read. Those that are read already are not written again. */
-  private CompletableFuture<Reply> markRead(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answer(
-        request,
-        call -> {
-          String accountId = CallerRights.requireAccount(call);
-          ReadRequest body = JsonBody.read(request, ReadRequest.class);
-          Reply done = Reply.json(200, Map.of("ids", body.ids()));
-          return call.ask(new MessageQuery.FindUnread(call.customer().viewer(), body.ids()))
-              .thenCompose(
-                  seen -> {
-                    List<String> unread = seen.answer().ids();
-                    if (unread.isEmpty()) {
-                      return CompletableFuture.completedFuture(done);
-                    }
-                    Operation facts =
-                        new MarkRead(Threads.inboxOf(accountId), unread, calls.nowMillis());
-                    return call.update(call.callId(key), Posts.requestHash(call, body), facts)
-                        .thenApply(acknowledged -> done);
-                  });
-        });
+  private CompletableFuture<Reply> markRead(ClusterCall call) {
+    String accountId = CallerRights.requireAccount(call);
+    ReadRequest body = call.body(ReadRequest.class);
+    Reply done = Reply.json(200, Map.of("ids", body.ids()));
+    return call.ask(new MessageQuery.FindUnread(call.viewer(), body.ids()))
+        .thenCompose(
+            seen -> {
+              List<String> unread = seen.answer().ids();
+              if (unread.isEmpty()) {
+                return CompletableFuture.completedFuture(done);
+              }
+              Operation facts = new MarkRead(Threads.inboxOf(accountId), unread, calls.nowMillis());
+              return call.update(body, facts).thenApply(acknowledged -> done);
+            });
   }
 }

@@ -2,7 +2,6 @@ package grapevine.frontend.api.messages;
 
 import grapevine.common.Hash128;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.Posts;
 import grapevine.frontend.http.Reply;
 import grapevine.ordering.accounts.Role;
@@ -31,9 +30,8 @@ final class SendMessage {
   /**
    * @param body the parsed body; a retry must have an equal one
    */
-  static CompletableFuture<Reply> send(
-      ClusterCall call, IdempotencyKey key, Object body, String text, Address to) {
-    Hash128 callId = call.callId(key);
+  static CompletableFuture<Reply> send(ClusterCall call, Object body, String text, Address to) {
+    Hash128 callId = call.callId();
     PostMessage facts =
         new PostMessage(
             to.kind(),
@@ -46,7 +44,6 @@ final class SendMessage {
             call.nowMillis());
     return Posts.post(
         call,
-        key,
         body,
         facts,
         Message.of(callId, facts),

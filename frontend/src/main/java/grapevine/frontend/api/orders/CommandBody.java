@@ -3,9 +3,7 @@ package grapevine.frontend.api.orders;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
-import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -48,7 +46,8 @@ public record CommandBody(Object body, String reason, Long readyAtMillis) {
       case DELAY -> {
         ReadyAt sent = JsonBody.readOr(request, ReadyAt.class, new ReadyAt(null));
         if (sent.readyAt() == null) {
-          throw invalid(READY_AT, "readyAt is required: the time when the order will be ready.");
+          throw ProblemCode.FIELD_INVALID.refusedAt(
+              READY_AT, "readyAt is required: the time when the order will be ready.");
         }
         yield new CommandBody(sent, null, parsed(sent.readyAt()));
       }
@@ -59,7 +58,8 @@ public record CommandBody(Object body, String reason, Long readyAtMillis) {
 
   void requireReason() {
     if (reason == null || reason.isBlank()) {
-      throw invalid("/reason", "reason is required; the customer will read it.");
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/reason", "reason is required; the customer will read it.");
     }
   }
 
@@ -75,7 +75,8 @@ public record CommandBody(Object body, String reason, Long readyAtMillis) {
         readyAtMillis == null
             || (readyAtMillis > nowMillis && readyAtMillis <= from + READY_MAX.toMillis());
     if (!isSoon) {
-      throw invalid(READY_AT, "readyAt must be within the next " + READY_MAX.toHours() + " hours.");
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          READY_AT, "readyAt must be within the next " + READY_MAX.toHours() + " hours.");
     }
   }
 
@@ -87,11 +88,8 @@ public record CommandBody(Object body, String reason, Long readyAtMillis) {
     try {
       return Rfc3339.toMillis(readyAt);
     } catch (DateTimeParseException e) {
-      throw invalid(READY_AT, "readyAt must be a time such as 2026-11-21T14:33:50Z.");
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          READY_AT, "readyAt must be a time such as 2026-11-21T14:33:50Z.");
     }
-  }
-
-  private static RequestRefused invalid(String pointer, String detail) {
-    return Problem.of(ProblemCode.FIELD_INVALID, detail).with("pointer", pointer).refused();
   }
 }

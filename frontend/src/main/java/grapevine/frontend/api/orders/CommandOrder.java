@@ -4,9 +4,7 @@ import grapevine.common.Json;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
-import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -40,30 +38,23 @@ final class CommandOrder {
     this.calls = calls;
   }
 
-  private record Command(
-      String orderId, OrderCommandKind kind, CommandBody body, IdempotencyKey key) {}
+  private record Command(String orderId, OrderCommandKind kind, CommandBody body) {}
 
   void addTo(Router router) {
     for (OrderCommandKind kind : OrderCommandKind.values()) {
       if (OrderCommandKind.ofWord(kind.word()).isPresent()) {
-        router.post("/v1/orders/{id}/" + kind.word(), request -> answer(request, kind));
+        router.post("/v1/orders/{id}/" + kind.word(), calls.write(call -> answer(call, kind)));
       }
     }
   }
 
-  private CompletableFuture<Reply> answer(ApiRequest request, OrderCommandKind kind) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answer(
-        request,
-        call -> {
-          CommandBody body = CommandBody.of(request, kind);
-          Command command = new Command(PathIds.order(request), kind, body, key);
-          OrderQuery.GetOrder order =
-              new OrderQuery.GetOrder(command.orderId, call.customer().viewer());
-          return ReadRetry.ask(
-                  call, order, found -> ruling(call, kind, found).verdict() == Verdict.TOO_EARLY)
-              .thenCompose(seen -> decide(call, command, seen));
-        });
+  private CompletableFuture<Reply> answer(ClusterCall call, OrderCommandKind kind) {
+    CommandBody body = CommandBody.of(call.request(), kind);
+    Command command = new Command(PathIds.order(call.request()), kind, body);
+    OrderQuery.GetOrder order = new OrderQuery.GetOrder(command.orderId, call.viewer());
+    return ReadRetry.ask(
+            call, order, found -> ruling(call, kind, found).verdict() == Verdict.TOO_EARLY)
+        .thenCompose(seen -> decide(call, command, seen));
   }
 
   private CompletableFuture<Reply> decide(
@@ -71,8 +62,7 @@ final class CommandOrder {
     OrderQuery.FoundOrder found = seen.answer();
     Order order = found.order();
     if (isDeclined(command.kind, found)) {
-      Command decline =
-          new Command(command.orderId, OrderCommandKind.DECLINE, command.body, command.key);
+      Command decline = new Command(command.orderId, OrderCommandKind.DECLINE, command.body);
       return decide(call, decline, seen);
     }
     CommandRuling ruling = ruling(call, command.kind, found);
@@ -98,7 +88,7 @@ final class CommandOrder {
   /** Replica managers do not name operators, because earlier releases could not read the answer. */
   private static List<Actor> actors(ClusterCall call, OrderQuery.FoundOrder found) {
     List<Actor> actors = new ArrayList<>(found.actors());
-    if (call.customer().viewer().is(Role.OPERATOR)) {
+    if (call.viewer().is(Role.OPERATOR)) {
       actors.add(Actor.OPERATOR);
     }
     return actors;
@@ -146,7 +136,7 @@ final class CommandOrder {
             command.body.readyAtMillis(),
             dueAt(command.kind, found.order(), now));
     return call.update(
-            call.callId(command.key),
+            call.callId(),
             CanonicalHash.requestHash(
                 OrderApi.pathOf(command.orderId) + "/" + command.kind.word(),
                 Json.bytes(command.body.body())),

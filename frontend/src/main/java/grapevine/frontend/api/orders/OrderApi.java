@@ -14,7 +14,6 @@ import grapevine.ordering.Query;
 import grapevine.ordering.Watched;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderQuery;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,49 +25,36 @@ public final class OrderApi {
   static final String BY_CUSTOMER = Actor.CUSTOMER.name().toLowerCase(Locale.ROOT);
 
   private final CallHandler calls;
-  private final PlaceOrderApi placeOrder;
-  private final CommandOrder commandOrder;
-  private final OrderShortening shortening;
 
   private final BodyCache<OrderQuery.FoundOrder> bodies =
       new BodyCache<>(seen -> ShownOrder.of(seen.answer().order(), seen.durability()));
 
   OrderApi(CallHandler calls) {
     this.calls = calls;
-    this.placeOrder = new PlaceOrderApi(calls);
-    this.commandOrder = new CommandOrder(calls);
-    this.shortening = new OrderShortening(calls);
   }
 
   void addTo(Router router) {
     router
-        .post("/v1/orders", placeOrder::answer)
-        .get("/v1/orders", this::list)
-        .get("/v1/orders/{id}", this::order)
-        .post("/v1/orders/{id}/shorten", shortening::answer)
+        .post("/v1/orders", calls.firstWrite(new PlaceOrderApi(calls)::answer))
+        .get("/v1/orders", this::list, "limit", "cursor")
+        .get("/v1/orders/{id}", calls.endpoint(this::order))
+        .post("/v1/orders/{id}/shorten", calls.write(OrderShortening::answer))
         .get("/v1/orders/{id}/basket", this::basket)
-        .get("/v1/restaurants/{id}/orders", this::inbox);
-    commandOrder.addTo(router);
+        .get("/v1/restaurants/{id}/orders", this::inbox, "status", "limit", "cursor");
+    new CommandOrder(calls).addTo(router);
   }
 
   static String pathOf(String orderId) {
     return "/v1/orders/" + orderId;
   }
 
-  private CompletableFuture<Reply> order(ApiRequest request) {
-    request.parameters().requireOnly(List.of());
-    return calls.answer(
-        request,
-        call ->
-            call.ask(
-                    new OrderQuery.GetOrder(PathIds.order(request), call.customer().viewer()),
-                    bodies)
-                .thenApply(body -> Reply.of(200, "application/json", body)));
+  private CompletableFuture<Reply> order(ClusterCall call) {
+    return call.ask(new OrderQuery.GetOrder(PathIds.order(call.request()), call.viewer()), bodies)
+        .thenApply(body -> Reply.of(200, "application/json", body));
   }
 
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("limit", "cursor"));
     int limit = Paging.limit(parameters);
     String cursor = Paging.cursor(parameters);
     return calls.answer(
@@ -78,25 +64,22 @@ public final class OrderApi {
 
   /** An old order as the body of a new quote, for ordering the same again. */
   private CompletableFuture<Reply> basket(ApiRequest request) {
-    request.parameters().requireOnly(List.of());
     String orderId = PathIds.order(request);
     return calls.answer(
         request,
         call ->
-            call.ask(new OrderQuery.GetBasket(orderId, call.customer().id()))
-                .thenApply(seen -> Reply.json(200, seen.answer().basket())));
+            call.show(
+                new OrderQuery.GetBasket(orderId, call.customer().id()), found -> found.basket()));
   }
 
   private CompletableFuture<Reply> inbox(ApiRequest request) {
-    request.parameters().requireOnly(List.of("status", "limit", "cursor"));
     Watched.Board board = board(request);
     String cursor = Paging.cursor(request.parameters());
     return calls.answer(
         request,
         call -> {
           CallerRights.requireAccount(call);
-          return list(
-              call, board.query(call.customer().viewer(), cursor, calls.nowMillis(), call.level()));
+          return list(call, board.query(call.viewer(), cursor, calls.nowMillis(), call.level()));
         });
   }
 
@@ -108,7 +91,7 @@ public final class OrderApi {
           case "open" -> Watched.Status.OPEN;
           case "later" -> Watched.Status.LATER;
           case "all" -> Watched.Status.ALL;
-          default -> throw QueryParameters.refusal("status must be open, later or all.").refused();
+          default -> throw QueryParameters.refusal("status must be open, later or all.");
         };
     return new Watched.Board(restaurantId, status, Paging.limit(request.parameters()));
   }

@@ -1,9 +1,7 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.places.PostcodeField;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
-import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Service;
 import grapevine.ordering.orders.OrderRequest;
@@ -31,7 +29,8 @@ final class OrderRules {
   static void require(OrderRequest order) {
     requirePostcode(order.postcode());
     if (order.service() == Service.DELIVERY && order.deliverTo() == null) {
-      throw refusal("/deliverTo", "deliverTo is required for DELIVERY: the name and address.");
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/deliverTo", "deliverTo is required for DELIVERY: the name and address.");
     }
     if (order.service() == Service.DELIVERY) {
       requireHouse(order.deliverTo().line1(), order.postcode());
@@ -41,7 +40,8 @@ final class OrderRules {
     }
     Long expected = order.expectedTotalPence();
     if (expected != null && (expected < 0 || expected > Bounds.PENCE)) {
-      throw refusal("/expectedTotalPence", "expectedTotalPence must be 0 to " + Bounds.PENCE + ".");
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/expectedTotalPence", "expectedTotalPence must be 0 to " + Bounds.PENCE + ".");
     }
   }
 
@@ -58,7 +58,7 @@ final class OrderRules {
     boolean isOutcode =
         postcode != null && Postcode.parse(postcode).orElseThrow().outcode().equalsIgnoreCase(text);
     if (isOutcode || NO_HOUSE.matcher(text).matches()) {
-      throw refusal(
+      throw ProblemCode.FIELD_INVALID.refusedAt(
           "/deliverTo/line1",
           "A delivery needs the number or name of the house, and the street, like 1 North Road.");
     }
@@ -70,12 +70,8 @@ final class OrderRules {
    */
   private static void requirePhone(String phone) {
     if (phone != null && phone.chars().filter(Character::isDigit).count() < PHONE_DIGITS_MIN) {
-      throw refusal(
+      throw ProblemCode.FIELD_INVALID.refusedAt(
           "/deliverTo/phone", "Write a phone number with at least 7 digits, like 07700 900123.");
     }
-  }
-
-  private static RequestRefused refusal(String pointer, String detail) {
-    return Problem.of(ProblemCode.FIELD_INVALID, detail).with("pointer", pointer).refused();
   }
 }

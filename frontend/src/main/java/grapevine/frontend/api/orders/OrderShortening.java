@@ -1,14 +1,9 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.common.Json;
-import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
@@ -34,12 +29,6 @@ final class OrderShortening {
   private static final Set<OrderStatus> FROM =
       EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING);
 
-  private final CallHandler calls;
-
-  OrderShortening(CallHandler calls) {
-    this.calls = calls;
-  }
-
   /**
    * @param lines how many are left of each line that becomes shorter
    */
@@ -58,21 +47,18 @@ final class OrderShortening {
     }
   }
 
-  CompletableFuture<Reply> answer(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answer(
-        request,
-        call -> {
-          Body body = JsonBody.read(request, Body.class);
-          OrderQuery.GetOrder order =
-              new OrderQuery.GetOrder(PathIds.order(request), call.customer().viewer());
-          return ReadRetry.ask(call, order, found -> found.exactStatus() == OrderStatus.PLACED)
-              .thenCompose(seen -> shorten(call, key, body, seen));
-        });
+  private OrderShortening() {}
+
+  static CompletableFuture<Reply> answer(ClusterCall call) {
+    Body body = call.body(Body.class);
+    OrderQuery.GetOrder order =
+        new OrderQuery.GetOrder(PathIds.order(call.request()), call.viewer());
+    return ReadRetry.ask(call, order, found -> found.exactStatus() == OrderStatus.PLACED)
+        .thenCompose(seen -> shorten(call, body, seen));
   }
 
-  private CompletableFuture<Reply> shorten(
-      ClusterCall call, IdempotencyKey key, Body body, Seen<OrderQuery.FoundOrder> seen) {
+  private static CompletableFuture<Reply> shorten(
+      ClusterCall call, Body body, Seen<OrderQuery.FoundOrder> seen) {
     OrderQuery.FoundOrder found = seen.answer();
     Order order = found.order();
     if (!found.actors().contains(Actor.RESTAURANT)) {
@@ -93,9 +79,9 @@ final class OrderShortening {
       throw invalid("Nothing would be left of the order. Cancel it instead.");
     }
     ShortenOrder facts =
-        new ShortenOrder(order.id(), body.lines(), body.reason(), calls.nowMillis());
+        new ShortenOrder(order.id(), body.lines(), body.reason(), call.nowMillis());
     return call.update(
-            call.callId(key),
+            call.callId(),
             CanonicalHash.requestHash(OrderApi.pathOf(order.id()) + "/shorten", Json.bytes(body)),
             facts)
         .thenApply(
@@ -116,6 +102,6 @@ final class OrderShortening {
   }
 
   private static RequestRefused invalid(String detail) {
-    return Problem.of(ProblemCode.FIELD_INVALID, detail).with("pointer", "/lines").refused();
+    return ProblemCode.FIELD_INVALID.refusedAt("/lines", detail);
   }
 }

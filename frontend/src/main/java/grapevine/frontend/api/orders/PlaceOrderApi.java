@@ -4,10 +4,7 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.orders.QuoteCache.Priced;
-import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -43,23 +40,17 @@ public final class PlaceOrderApi {
     this.calls = calls;
   }
 
-  CompletableFuture<Reply> answer(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answerFirst(request, key, call -> place(call, key));
-  }
-
-  private CompletableFuture<Reply> place(ClusterCall call, IdempotencyKey key) {
-    OrderRequest request = JsonBody.read(call.request(), OrderRequest.class);
+  CompletableFuture<Reply> answer(ClusterCall call) {
+    OrderRequest request = call.body(OrderRequest.class);
     OrderRules.require(request);
     int level = request.toQuoteRequest().level();
     return level <= call.level()
-        ? place(call, key, request)
-        : call.whenOn(level).thenCompose(ready -> place(call, key, request));
+        ? place(call, request)
+        : call.whenOn(level).thenCompose(ready -> place(call, request));
   }
 
-  private CompletableFuture<Reply> place(
-      ClusterCall call, IdempotencyKey key, OrderRequest request) {
-    Placement placement = Placement.of(call, key, request, calls.nowMillis());
+  private CompletableFuture<Reply> place(ClusterCall call, OrderRequest request) {
+    Placement placement = Placement.of(call, request, calls.nowMillis());
     Token token = call.token().orElse(Token.EMPTY);
     Optional<Priced> known =
         quotes
@@ -163,7 +154,7 @@ public final class PlaceOrderApi {
 
   private static void requireSameRequest(Placement placement, OrderQuery.Prepared prepared) {
     if (!placement.requestHash().equals(prepared.existingRequestHash())) {
-      throw Problem.of(ProblemCode.IDEMPOTENCY_KEY_REUSED).refused();
+      throw ProblemCode.IDEMPOTENCY_KEY_REUSED.refused();
     }
   }
 

@@ -3,8 +3,6 @@ package grapevine.frontend.api.orders;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
@@ -34,12 +32,12 @@ record Placement(
     Hash128 requestHash,
     long atMillis) {
 
-  static Placement of(ClusterCall call, IdempotencyKey key, OrderRequest request, long atMillis) {
+  static Placement of(ClusterCall call, OrderRequest request, long atMillis) {
     return new Placement(
         call.customer().id(),
         request,
         request.toQuoteRequest(),
-        call.callId(key),
+        call.callId(),
         request.canonicalHash(),
         atMillis);
   }
@@ -65,7 +63,7 @@ record Placement(
     if (basket.level() >= FeatureLevel.ABOVE_FIRST && quote.arrival() == null) {
       // R26: the replica manager that made the quote has not executed the rise yet. It left out the
       // time and the notes, so the order would be another one.
-      throw Problem.of(ProblemCode.UPGRADE_UNDER_WAY).refused();
+      throw ProblemCode.UPGRADE_UNDER_WAY.refused();
     }
     return new PlaceOrder(
         orderId(),

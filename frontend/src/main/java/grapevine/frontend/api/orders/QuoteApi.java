@@ -2,8 +2,6 @@ package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.JsonBody;
-import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.orders.OrderQuery;
@@ -19,19 +17,15 @@ final class QuoteApi {
   }
 
   void addTo(Router router) {
-    router.post("/v1/quotes", this::quote);
+    router.post("/v1/quotes", calls.endpoint(this::quote));
   }
 
-  private CompletableFuture<Reply> quote(ApiRequest request) {
-    return calls.answer(
-        request,
-        call -> {
-          QuoteRequest basket = JsonBody.read(request, QuoteRequest.class);
-          OrderRules.requirePostcode(basket.postcode());
-          return call.whenOn(basket.level())
-              .thenCompose(ready -> call.ask(query(call, basket)))
-              .thenApply(seen -> Reply.json(200, seen.answer().quote()));
-        });
+  private CompletableFuture<Reply> quote(ClusterCall call) {
+    QuoteRequest basket = call.body(QuoteRequest.class);
+    OrderRules.requirePostcode(basket.postcode());
+    return call.whenOn(basket.level())
+        .thenCompose(ready -> call.ask(query(call, basket)))
+        .thenApply(seen -> Reply.json(200, seen.answer().quote()));
   }
 
   private OrderQuery.GetQuote query(ClusterCall call, QuoteRequest basket) {

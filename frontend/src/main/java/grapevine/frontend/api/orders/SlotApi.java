@@ -6,9 +6,8 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.places.PostcodeField;
@@ -40,9 +39,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -63,8 +60,8 @@ final class SlotApi {
 
   void addTo(Router router) {
     router
-        .get("/v1/restaurants/{id}/slots", this::list)
-        .put("/v1/restaurants/{id}/slots", this::limit);
+        .get("/v1/restaurants/{id}/slots", this::list, "date", "postcode")
+        .put("/v1/restaurants/{id}/slots", calls.firstRepeatableWrite(this::limit));
   }
 
   /**
@@ -81,9 +78,10 @@ final class SlotApi {
     }
   }
 
+  private record Limited(String restaurantId, Integer perQuarter) {}
+
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("date", "postcode"));
     String restaurantId = PathIds.restaurant(request);
     long now = calls.nowMillis();
     LocalDate date = date(parameters, now);
@@ -100,14 +98,11 @@ final class SlotApi {
         call ->
             call.whenOn(FeatureLevel.ABOVE_FIRST)
                 .thenCompose(ready -> call.ask(query))
+                .thenApply(Seen::answer)
                 .thenApply(
-                    seen -> {
-                      OrderQuery.FoundSlots found = seen.answer();
-                      return Reply.json(
-                          200,
-                          new Day(
-                              restaurantId, date.toString(), found.perQuarter(), found.slots()));
-                    }));
+                    found ->
+                        new Day(restaurantId, date.toString(), found.perQuarter(), found.slots()))
+                .thenApply(day -> Reply.json(200, day)));
   }
 
   private static LocalDate date(QueryParameters parameters, long nowMillis) {
@@ -117,7 +112,7 @@ final class SlotApi {
           ? LocalDate.ofInstant(Instant.ofEpochMilli(nowMillis), LONDON)
           : Rfc3339.toDate(typed);
     } catch (DateTimeException e) {
-      throw QueryParameters.refusal("date must look like 2026-12-24.").refused();
+      throw QueryParameters.refusal("date must look like 2026-12-24.");
     }
   }
 
@@ -126,36 +121,23 @@ final class SlotApi {
     return date.atStartOfDay(LONDON).toInstant().toEpochMilli();
   }
 
-  private CompletableFuture<Reply> limit(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call -> {
-          Limit body = JsonBody.read(request, Limit.class);
-          String restaurantId = PathIds.restaurant(request);
-          Map<String, Object> shown = new LinkedHashMap<>();
-          shown.put("restaurantId", restaurantId);
-          shown.put("perQuarter", body.perQuarter());
-          return operators
-              .requireToRun(call, restaurantId)
-              .thenCompose(
-                  allowed ->
-                      call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis())))
-              .thenCompose(
-                  found ->
-                      body.perQuarter() == null || call.level() < Reservation.LEVEL
-                          ? CompletableFuture.completedFuture(null)
-                          : countOpenOrders(call, restaurantId))
-              .thenCompose(
-                  counted ->
-                      ForcedCall.decide(
-                          call,
-                          key,
-                          body,
-                          new SetQuarterLimit(restaurantId, body.perQuarter()),
-                          () -> Reply.json(200, shown)));
-        });
+  private CompletableFuture<Reply> limit(ClusterCall call) {
+    Limit body = call.body(Limit.class);
+    String restaurantId = PathIds.restaurant(call.request());
+
+    return operators
+        .requireToRun(call, restaurantId)
+        .thenCompose(
+            allowed -> call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis())))
+        .thenCompose(
+            found ->
+                body.perQuarter() == null || call.level() < Reservation.LEVEL
+                    ? CompletableFuture.completedFuture(null)
+                    : countOpenOrders(call, restaurantId))
+        .thenCompose(
+            counted ->
+                ForcedCall.decide(call, body, new SetQuarterLimit(restaurantId, body.perQuarter())))
+        .thenApply(done -> Reply.json(200, new Limited(restaurantId, body.perQuarter())));
   }
 
   /** Orders that were placed without a limit have no place yet. None is counted twice. */

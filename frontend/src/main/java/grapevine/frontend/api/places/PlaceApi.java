@@ -9,7 +9,6 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.text.TypedText;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -28,11 +27,12 @@ public final class PlaceApi {
   }
 
   public void addTo(Router router) {
-    router.get("/v1/postcodes", this::list).get("/v1/postcodes/{postcode}", this::postcode);
+    router
+        .get("/v1/postcodes", this::list, "prefix", "limit")
+        .get("/v1/postcodes/{postcode}", this::postcode);
   }
 
   private CompletableFuture<Reply> postcode(ApiRequest request) {
-    request.parameters().requireOnly(List.of());
     Postcode postcode = PostcodeField.require(request.capture(0));
     PlaceQuery.GetPostcode query = new PlaceQuery.GetPostcode(postcode, calls.nowMillis());
     return calls.answer(
@@ -43,17 +43,12 @@ public final class PlaceApi {
 
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("prefix", "limit"));
     String prefix = TypedText.plain(parameters.sent("prefix").orElse(""));
     if (!PREFIX.matcher(prefix).matches()) {
-      throw QueryParameters.refusal("prefix must be the start of a postcode, like DH1.").refused();
+      throw QueryParameters.refusal("prefix must be the start of a postcode, like DH1.");
     }
     PlaceQuery.ListPostcodes query =
         new PlaceQuery.ListPostcodes(prefix.toUpperCase(Locale.ROOT), Paging.limit(parameters));
-    return calls.answer(
-        request,
-        call ->
-            call.ask(query)
-                .thenApply(seen -> Reply.json(200, Map.of("items", seen.answer().items()))));
+    return calls.answer(request, call -> call.show(query, found -> Map.of("items", found.items())));
   }
 }

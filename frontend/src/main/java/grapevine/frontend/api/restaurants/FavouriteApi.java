@@ -6,9 +6,7 @@ import grapevine.frontend.api.IdempotencyKey;
 import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.api.Posts;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -16,7 +14,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.restaurants.SetFavourite;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -33,16 +30,13 @@ final class FavouriteApi {
 
   void addTo(Router router) {
     router
-        .get("/v1/favourites", this::list)
+        .get("/v1/favourites", calls.endpoint(this::list))
         .put(FAVOURITE, request -> set(request, true))
         .delete(FAVOURITE, request -> set(request, false));
   }
 
-  private CompletableFuture<Reply> list(ApiRequest request) {
-    request.parameters().requireOnly(List.of());
-    return calls.answer(
-        request,
-        call -> favourites(call).thenApply(items -> Reply.json(200, Map.of("items", items))));
+  private CompletableFuture<Reply> list(ClusterCall call) {
+    return favourites(call).thenApply(items -> Reply.json(200, Map.of("items", items)));
   }
 
   private CompletableFuture<Reply> set(ApiRequest request, boolean on) {
@@ -54,33 +48,25 @@ final class FavouriteApi {
         call -> {
           var unused = JsonBody.readOr(request, NoFields.class, new NoFields());
           return favourites(call)
-              .thenCompose(now -> set(call, key, restaurantId, on, now))
-              .thenApply(done -> Reply.json(200, shown(restaurantId, on)));
+              .thenCompose(now -> set(call, restaurantId, on, now))
+              .thenApply(done -> Reply.json(200, new Shown(restaurantId, on)));
         });
   }
 
   /** Writes only real changes, because the list reads a limited number of them. */
   private CompletableFuture<?> set(
-      ClusterCall call,
-      IdempotencyKey key,
-      String restaurantId,
-      boolean on,
-      List<RestaurantSummary> now) {
+      ClusterCall call, String restaurantId, boolean on, List<RestaurantSummary> now) {
     boolean isOn = now.stream().anyMatch(each -> each.id().equals(restaurantId));
     if (isOn == on) {
       return CompletableFuture.completedFuture(on);
     }
     if (on && now.size() >= Bounds.FAVOURITES) {
-      throw Problem.of(ProblemCode.FAVOURITES_FULL).refused();
+      throw ProblemCode.FAVOURITES_FULL.refused();
     }
     long at = calls.nowMillis();
     return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, at))
         .thenCompose(
-            known ->
-                call.update(
-                    call.callId(key),
-                    Posts.requestHash(call, on),
-                    new SetFavourite(call.customer().id(), restaurantId, on, at)));
+            known -> call.update(on, new SetFavourite(call.customer().id(), restaurantId, on, at)));
   }
 
   private CompletableFuture<List<RestaurantSummary>> favourites(ClusterCall call) {
@@ -88,10 +74,5 @@ final class FavouriteApi {
         .thenApply(seen -> seen.answer().page().items());
   }
 
-  private static Map<String, Object> shown(String restaurantId, boolean on) {
-    Map<String, Object> shown = new LinkedHashMap<>();
-    shown.put("restaurantId", restaurantId);
-    shown.put("favourite", on);
-    return shown;
-  }
+  private record Shown(String restaurantId, boolean favourite) {}
 }

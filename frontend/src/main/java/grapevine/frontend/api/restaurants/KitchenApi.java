@@ -3,13 +3,9 @@ package grapevine.frontend.api.restaurants;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.api.Posts;
 import grapevine.frontend.api.orders.AffectedOrders;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -22,11 +18,9 @@ import grapevine.ordering.restaurants.KitchenDish;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -47,21 +41,20 @@ final class KitchenApi {
   void addTo(Router router) {
     router
         .get(ITEMS, request -> shown(request, KitchenApi::dishes))
-        .post(ITEMS, this::add)
+        .post(ITEMS, calls.write(this::add))
         .get(ITEM, request -> shown(request, kitchen -> dish(request, kitchen)))
-        .put(ITEM, this::editDish)
-        .put(ITEM + "/availability", this::switchDish)
+        .put(ITEM, calls.repeatableWrite(this::editDish))
+        .put(ITEM + "/availability", calls.repeatableWrite(this::switchDish))
         .get("/v1/restaurants/{id}/hours", request -> shown(request, KitchenApi::hours))
-        .put("/v1/restaurants/{id}/hours", this::setHours)
+        .put("/v1/restaurants/{id}/hours", calls.repeatableWrite(this::setHours))
         .get("/v1/restaurants/{id}/pause", request -> shown(request, KitchenApi::pause))
-        .put("/v1/restaurants/{id}/pause", this::setPause)
+        .put("/v1/restaurants/{id}/pause", calls.repeatableWrite(this::setPause))
         .get("/v1/restaurants/{id}/terms", request -> shown(request, KitchenApi::terms))
-        .put("/v1/restaurants/{id}/terms", this::setTerms)
+        .put("/v1/restaurants/{id}/terms", calls.repeatableWrite(this::setTerms))
         .get("/v1/restaurants/{id}/listed", request -> shown(request, KitchenApi::listed));
   }
 
   private CompletableFuture<Reply> shown(ApiRequest request, Function<Kitchen, Object> part) {
-    request.parameters().requireOnly(List.of());
     String restaurantId = PathIds.restaurant(request);
     return calls.answer(
         request,
@@ -69,96 +62,92 @@ final class KitchenApi {
             kitchen(call, restaurantId).thenApply(kitchen -> Reply.json(200, part.apply(kitchen))));
   }
 
-  private CompletableFuture<Reply> add(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answer(
-        request,
-        call -> {
-          DishRequest body = JsonBody.read(request, DishRequest.class);
-          String restaurantId = PathIds.restaurant(request);
-          String itemId = CanonicalHash.dishId(call.callId(key));
+  private CompletableFuture<Reply> add(ClusterCall call) {
+    DishRequest body = call.body(DishRequest.class);
+    String restaurantId = PathIds.restaurant(call.request());
+    String itemId = CanonicalHash.dishId(call.callId());
 
-          return kitchen(call, restaurantId)
-              .thenCompose(
-                  kitchen -> {
-                    // A retry must succeed even if the menu is full by now.
-                    if (kitchen.dish(itemId).isEmpty() && kitchen.added() >= Bounds.DISHES_ADDED) {
-                      throw Problem.of(ProblemCode.MENU_FULL).refused();
-                    }
-                    DishDetails details = body.within(kitchen, itemId).onto(Optional.empty());
-                    KitchenEdit edit =
-                        new KitchenEdit.AddDish(restaurantId, itemId, details, now());
-                    return make(call, key, body, edit);
-                  })
-              .thenApply(
-                  kitchen ->
-                      Reply.json(201, requireDish(kitchen, itemId))
-                          .with("Location", request.path() + "/" + itemId));
-        });
+    return kitchen(call, restaurantId)
+        .thenCompose(
+            kitchen -> {
+              // A retry must succeed even if the menu is full by now.
+              if (kitchen.dish(itemId).isEmpty() && kitchen.added() >= Bounds.DISHES_ADDED) {
+                throw ProblemCode.MENU_FULL.refused();
+              }
+              DishDetails details = body.within(kitchen, itemId).onto(Optional.empty());
+              KitchenEdit edit = new KitchenEdit.AddDish(restaurantId, itemId, details, now());
+              return make(call, body, edit);
+            })
+        .thenApply(
+            kitchen ->
+                Reply.json(201, requireDish(kitchen, itemId))
+                    .with("Location", call.request().path() + "/" + itemId));
   }
 
-  private CompletableFuture<Reply> editDish(ApiRequest request) {
+  private CompletableFuture<Reply> editDish(ClusterCall call) {
     return set(
-        request,
+        call,
         DishRequest.class,
         (body, kitchen) -> {
-          KitchenDish dish = dish(request, kitchen);
+          KitchenDish dish = dish(call.request(), kitchen);
           DishDetails details = body.within(kitchen, dish.id()).onto(Optional.of(dish));
           return new KitchenEdit.EditDish(kitchen.restaurantId(), dish.id(), details, now());
         },
-        kitchen -> dish(request, kitchen));
+        kitchen -> dish(call.request(), kitchen));
   }
 
-  private CompletableFuture<Reply> switchDish(ApiRequest request) {
+  private CompletableFuture<Reply> switchDish(ClusterCall call) {
     return set(
-        request,
+        call,
         KitchenRequest.Availability.class,
         (body, kitchen) ->
             new KitchenEdit.SwitchDish(
                 kitchen.restaurantId(),
-                dish(request, kitchen).id(),
+                dish(call.request(), kitchen).id(),
                 body.inStock(),
                 now(),
                 body.untilMillis(kitchen.hours(), now())),
-        kitchen -> dish(request, kitchen));
+        kitchen -> dish(call.request(), kitchen));
   }
 
-  private CompletableFuture<Reply> setHours(ApiRequest request) {
+  private CompletableFuture<Reply> setHours(ClusterCall call) {
     return change(
-        request,
-        KitchenRequest.Hours.class,
-        (body, kitchen) ->
-            new KitchenEdit.SetHours(kitchen.restaurantId(), body.onto(kitchen.hours()), now()),
-        (call, kitchen) -> affected(call, kitchen).afterHours(hours(kitchen), kitchen.hours()));
+            call,
+            KitchenRequest.Hours.class,
+            (body, kitchen) ->
+                new KitchenEdit.SetHours(kitchen.restaurantId(), body.onto(kitchen.hours()), now()))
+        .thenCompose(
+            kitchen -> affected(call, kitchen).afterHours(hours(kitchen), kitchen.hours()));
   }
 
-  private CompletableFuture<Reply> setPause(ApiRequest request) {
+  private CompletableFuture<Reply> setPause(ClusterCall call) {
     return change(
-        request,
-        KitchenRequest.Pause.class,
-        (body, kitchen) -> {
-          long at = now();
-          return new KitchenEdit.SetPause(
-              kitchen.restaurantId(), body.untilMillis(kitchen.hours(), at), at);
-        },
-        (call, kitchen) ->
-            affected(call, kitchen).afterPause(pause(kitchen), kitchen.pausedUntilMillis()));
+            call,
+            KitchenRequest.Pause.class,
+            (body, kitchen) -> {
+              long at = now();
+              return new KitchenEdit.SetPause(
+                  kitchen.restaurantId(), body.untilMillis(kitchen.hours(), at), at);
+            })
+        .thenCompose(
+            kitchen ->
+                affected(call, kitchen).afterPause(pause(kitchen), kitchen.pausedUntilMillis()));
   }
 
   private AffectedOrders affected(ClusterCall call, Kitchen kitchen) {
     return new AffectedOrders(call, kitchen.restaurantId(), now());
   }
 
-  private CompletableFuture<Reply> setTerms(ApiRequest request) {
+  private CompletableFuture<Reply> setTerms(ClusterCall call) {
     return set(
-        request,
+        call,
         KitchenRequest.Terms.class,
         (body, kitchen) -> {
           body.check();
           return new KitchenEdit.SetTerms(
               kitchen.restaurantId(),
               body.minimumOrderPence(),
-              body.toBands(),
+              body.bands(),
               now(),
               body.toZones(kitchen.terms().zones()));
         },
@@ -171,49 +160,33 @@ final class KitchenApi {
   }
 
   private <T> CompletableFuture<Reply> set(
-      ApiRequest request, Class<T> type, Plan<T> plan, Function<Kitchen, Object> part) {
-    return change(
-        request,
-        type,
-        plan,
-        (call, kitchen) -> CompletableFuture.completedFuture(Reply.json(200, part.apply(kitchen))));
+      ClusterCall call, Class<T> type, Plan<T> plan, Function<Kitchen, Object> part) {
+    return change(call, type, plan).thenApply(kitchen -> Reply.json(200, part.apply(kitchen)));
   }
 
-  private <T> CompletableFuture<Reply> change(
-      ApiRequest request,
-      Class<T> type,
-      Plan<T> plan,
-      BiFunction<ClusterCall, Kitchen, CompletableFuture<Reply>> reply) {
-    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
-    return calls.answer(
-        request,
-        call -> {
-          T body = JsonBody.read(request, type);
-          return kitchen(call, PathIds.restaurant(request))
-              .thenCompose(kitchen -> make(call, key, body, plan.of(body, kitchen)))
-              .thenCompose(kitchen -> reply.apply(call, kitchen));
-        });
+  private <T> CompletableFuture<Kitchen> change(ClusterCall call, Class<T> type, Plan<T> plan) {
+    T body = call.body(type);
+    return kitchen(call, PathIds.restaurant(call.request()))
+        .thenCompose(kitchen -> make(call, body, plan.of(body, kitchen)));
   }
 
   /** The restaurant as it is run now. Only those who run it get an answer. */
   static CompletableFuture<Kitchen> kitchen(ClusterCall call, String restaurantId) {
     CallerRights.requireAccount(call);
-    return call.ask(new RestaurantQuery.GetKitchen(restaurantId, call.customer().viewer()))
+    return call.ask(new RestaurantQuery.GetKitchen(restaurantId, call.viewer()))
         .thenApply(seen -> seen.answer().kitchen().at(call.nowMillis()));
   }
 
   /** Makes the edit and returns the new settings, which may include somebody else's edit. */
-  private CompletableFuture<Kitchen> make(
-      ClusterCall call, IdempotencyKey key, Object body, KitchenEdit edit) {
-    return call.update(call.callId(key), Posts.requestHash(call, body), edit)
+  private CompletableFuture<Kitchen> make(ClusterCall call, Object body, KitchenEdit edit) {
+    return call.update(body, edit)
         .thenCompose(
             acknowledged ->
                 kitchen(call, edit.restaurantId())
                     // The edit is written, so "nothing was changed" would be wrong.
                     .exceptionallyCompose(
                         failure ->
-                            CompletableFuture.failedFuture(
-                                Problem.of(ProblemCode.OUTCOME_UNKNOWN).refused())));
+                            CompletableFuture.failedFuture(ProblemCode.OUTCOME_UNKNOWN.refused())));
   }
 
   private long now() {
@@ -225,7 +198,7 @@ final class KitchenApi {
   }
 
   private static KitchenDish requireDish(Kitchen kitchen, String itemId) {
-    return kitchen.dish(itemId).orElseThrow(() -> Problem.of(ProblemCode.ITEM_UNKNOWN).refused());
+    return kitchen.dish(itemId).orElseThrow(() -> ProblemCode.ITEM_UNKNOWN.refused());
   }
 
   private static Map<String, Object> dishes(Kitchen kitchen) {

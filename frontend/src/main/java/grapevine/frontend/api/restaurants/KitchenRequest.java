@@ -1,11 +1,12 @@
 package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import grapevine.frontend.http.RequestRefused;
+import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.restaurants.DeliveryTerms;
+import grapevine.ordering.restaurants.DeliveryTerms.Band;
+import grapevine.ordering.restaurants.DeliveryTerms.Zone;
 import grapevine.ordering.text.TypedHours;
 import java.time.DateTimeException;
 import java.util.ArrayList;
@@ -66,13 +67,11 @@ public final class KitchenRequest {
     }
 
     private static void requireDate(String date) {
-      boolean isDate = true;
       try {
         Rfc3339.toDate(date);
       } catch (DateTimeException e) {
-        isDate = false;
+        throw ProblemCode.EDIT_INVALID.refusedAt(DATES, "Write dates like 2026-12-25.");
       }
-      require(isDate, DATES, "Write dates like 2026-12-25.");
     }
 
     private static Map<String, List<List<String>>> template(
@@ -128,7 +127,7 @@ public final class KitchenRequest {
       try {
         return reader.get();
       } catch (IllegalArgumentException e) {
-        throw refusal(pointer, e.getMessage());
+        throw ProblemCode.EDIT_INVALID.refusedAt(pointer, e.getMessage());
       }
     }
   }
@@ -149,12 +148,12 @@ public final class KitchenRequest {
       require(opening.isPresent(), "/until", "No opening is planned. Set the hours first.");
       return opening.get();
     }
-    long millis = 0;
+    long millis;
     try {
       millis = Rfc3339.toMillis(until);
     } catch (DateTimeException e) {
-      require(
-          false, "/until", "This must be a time such as 2026-11-21T14:33:50Z, TOMORROW, or null.");
+      throw ProblemCode.EDIT_INVALID.refusedAt(
+          "/until", "This must be a time such as 2026-11-21T14:33:50Z, TOMORROW, or null.");
     }
     require(
         millis > nowMillis && millis <= nowMillis + TimeUnit.DAYS.toMillis(Bounds.PAUSE_DAYS),
@@ -167,11 +166,8 @@ public final class KitchenRequest {
    * @param zones fees and minimum by distance; left out if they stay as they are
    */
   record Terms(Long minimumOrderPence, List<Band> bands, List<Zone> zones) {
-    record Band(long minimumAmountPence, long feePence) {}
 
-    record Zone(int fromMetres, long extraFeePence, long minimumOrderPence) {}
-
-    List<DeliveryTerms.Zone> toZones(List<DeliveryTerms.Zone> now) {
+    List<Zone> toZones(List<Zone> now) {
       if (zones == null) {
         return now;
       }
@@ -179,22 +175,20 @@ public final class KitchenRequest {
           zones.size() <= Bounds.FEE_BANDS,
           "/zones",
           "There can be at most " + Bounds.FEE_BANDS + " zones.");
-      List<DeliveryTerms.Zone> all = new ArrayList<>();
+
       for (int i = 0; i < zones.size(); i++) {
         Zone zone = zones.get(i);
         String pointer = "/zones/" + i;
         require(zone != null, pointer, "A zone needs fromMetres, a fee and a minimum.");
-        requirePence(pointer + "/extraFeePence", zone.extraFeePence);
-        requirePence(pointer + "/minimumOrderPence", zone.minimumOrderPence);
-        int before = i == 0 ? 0 : zones.get(i - 1).fromMetres;
+        requirePence(pointer + "/extraFeePence", zone.extraFeePence());
+        requirePence(pointer + "/minimumOrderPence", zone.minimumOrderPence());
+        int before = i == 0 ? 0 : zones.get(i - 1).fromMetres();
         require(
-            zone.fromMetres > before && zone.fromMetres <= Bounds.DELIVERY_METRES,
+            zone.fromMetres() > before && zone.fromMetres() <= Bounds.DELIVERY_METRES,
             pointer + "/fromMetres",
             "This must be more than in the zone before.");
-        all.add(
-            new DeliveryTerms.Zone(zone.fromMetres, zone.extraFeePence, zone.minimumOrderPence));
       }
-      return all;
+      return zones;
     }
 
     void check() {
@@ -207,19 +201,13 @@ public final class KitchenRequest {
         Band band = bands.get(i);
         String pointer = "/bands/" + i;
         require(band != null, pointer, "A band needs minimumAmountPence and feePence.");
-        requirePence(pointer + "/minimumAmountPence", band.minimumAmountPence);
-        requirePence(pointer + "/feePence", band.feePence);
+        requirePence(pointer + "/minimumAmountPence", band.minimumAmountPence());
+        requirePence(pointer + "/feePence", band.feePence());
         require(
-            i == 0 || band.minimumAmountPence > bands.get(i - 1).minimumAmountPence,
+            i == 0 || band.minimumAmountPence() > bands.get(i - 1).minimumAmountPence(),
             pointer + "/minimumAmountPence",
             "This must be more than in the band before.");
       }
-    }
-
-    List<DeliveryTerms.Band> toBands() {
-      return bands.stream()
-          .map(band -> new DeliveryTerms.Band(band.minimumAmountPence, band.feePence))
-          .toList();
     }
 
     private static void requirePence(String pointer, Long pence) {
@@ -232,9 +220,5 @@ public final class KitchenRequest {
 
   private static void require(boolean isValid, String pointer, String otherwise) {
     EditRefused.unless(isValid, pointer, otherwise);
-  }
-
-  private static RequestRefused refusal(String pointer, String detail) {
-    return EditRefused.at(pointer, detail);
   }
 }

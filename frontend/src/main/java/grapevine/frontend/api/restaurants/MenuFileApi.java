@@ -48,8 +48,16 @@ final class MenuFileApi {
 
   void addTo(Router router) {
     router
-        .postFile(MENU + "/import", MenuFile.BYTES_MAX, this::read)
-        .get(MENU + "/export", this::write);
+        .postFile(
+            MENU + "/import",
+            MenuFile.BYTES_MAX,
+            this::read,
+            "dryRun",
+            "prices",
+            "replace",
+            "sheet",
+            "column")
+        .get(MENU + "/export", this::write, "format");
   }
 
   record Imported(
@@ -72,13 +80,14 @@ final class MenuFileApi {
 
   private CompletableFuture<Reply> read(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("dryRun", "prices", "replace", "sheet", "column"));
+
     Wanted wanted =
         new Wanted(prices(parameters), parameters.flag("replace"), corrections(parameters));
     boolean isDryRun = parameters.flag("dryRun");
     IdempotencyKey key = isDryRun ? IdempotencyKey.ofOrFresh(request) : IdempotencyKey.of(request);
     return calls.answer(
         request,
+        key,
         call ->
             kitchen(call, request)
                 .thenCompose(
@@ -92,7 +101,7 @@ final class MenuFileApi {
                                 file ->
                                     isDryRun
                                         ? CompletableFuture.completedFuture(Reply.json(200, file))
-                                        : save(call, key, kitchen, file, wanted))));
+                                        : save(call, kitchen, file, wanted))));
   }
 
   private static Prices prices(QueryParameters parameters) {
@@ -100,7 +109,7 @@ final class MenuFileApi {
       case "" -> Prices.UNKNOWN;
       case "pounds" -> Prices.POUNDS;
       case "pence" -> Prices.PENCE;
-      default -> throw QueryParameters.refusal("prices must be pounds or pence.").refused();
+      default -> throw QueryParameters.refusal("prices must be pounds or pence.");
     };
   }
 
@@ -108,7 +117,7 @@ final class MenuFileApi {
     try {
       return Corrections.of(parameters.text("sheet").orElse(null), parameters.all("column"));
     } catch (IllegalArgumentException wrong) {
-      throw QueryParameters.refusal(wrong.getMessage()).refused();
+      throw QueryParameters.refusal(wrong.getMessage());
     }
   }
 
@@ -117,7 +126,7 @@ final class MenuFileApi {
   }
 
   private CompletableFuture<Reply> save(
-      ClusterCall call, IdempotencyKey key, Kitchen kitchen, MenuImport file, Wanted wanted) {
+      ClusterCall call, Kitchen kitchen, MenuImport file, Wanted wanted) {
     if (file.refused() != null) {
       throw refusal(file.refused().name(), whatToDo(file.refused())).refused();
     }
@@ -137,7 +146,7 @@ final class MenuFileApi {
       return CompletableFuture.completedFuture(done);
     }
     if (merged.dishes().size() > Bounds.MENU_DISHES) {
-      throw Problem.of(ProblemCode.MENU_FULL).refused();
+      throw ProblemCode.MENU_FULL.refused();
     }
     KitchenEdit edit =
         new KitchenEdit.SetMenu(kitchen.restaurantId(), merged.dishes(), calls.nowMillis());
@@ -147,7 +156,7 @@ final class MenuFileApi {
     ApiRequest request = call.request();
     // The same file means something else with other parameters, so it is another request.
     String asked = request.path() + " " + wanted.asText();
-    return call.update(call.callId(key), CanonicalHash.requestHash(asked, request.body()), edit)
+    return call.update(call.callId(), CanonicalHash.requestHash(asked, request.body()), edit)
         .thenApply(acknowledged -> done);
   }
 
@@ -186,10 +195,9 @@ final class MenuFileApi {
 
   private CompletableFuture<Reply> write(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("format"));
     String format = parameters.text("format").orElse("csv");
     if (!List.of("csv", "json", "xlsx").contains(format)) {
-      throw QueryParameters.refusal("format must be csv, json or xlsx.").refused();
+      throw QueryParameters.refusal("format must be csv, json or xlsx.");
     }
     return calls.answer(
         request,

@@ -6,15 +6,10 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.api.Posts;
 import grapevine.frontend.api.orders.AffectedOrders;
 import grapevine.frontend.api.places.OpenDataQueries;
-import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -27,7 +22,6 @@ import grapevine.ordering.places.PostcodePlace;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -50,10 +44,10 @@ final class ProfileApi {
 
   void addTo(Router router) {
     router
-        .post("/v1/restaurants", this::open)
-        .get(PROFILE, this::show)
-        .put(PROFILE, this::change)
-        .put("/v1/restaurants/{id}/listed", this::list);
+        .post("/v1/restaurants", calls.firstWrite(this::open))
+        .get(PROFILE, calls.endpoint(this::show))
+        .put(PROFILE, calls.firstRepeatableWrite(this::change))
+        .put("/v1/restaurants/{id}/listed", calls.firstRepeatableWrite(this::list));
   }
 
   record Shown(String restaurantId, @JsonUnwrapped RestaurantProfile profile) {}
@@ -63,27 +57,20 @@ final class ProfileApi {
   record ListedReply(String restaurantId, boolean listed) {}
 
   /** First the account becomes the owner. If the second step fails, a retry completes it. */
-  private CompletableFuture<Reply> open(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call -> {
-          boolean isOwner = call.customer().viewer().is(Role.RESTAURANT);
-          CallerRights.require(
-              call,
-              isOwner || operators.isOperator(call),
-              "Only an account with the role RESTAURANT, or an operator, can open a restaurant.");
-          ProfileRequest body = JsonBody.read(request, ProfileRequest.class);
-          String id = CanonicalHash.restaurantId(call.callId(key));
-          return profile(call, body, Optional.empty())
-              .thenCompose(profile -> open(call, key, body, id, profile, isOwner));
-        });
+  private CompletableFuture<Reply> open(ClusterCall call) {
+    boolean isOwner = call.viewer().is(Role.RESTAURANT);
+    CallerRights.require(
+        call,
+        isOwner || operators.isOperator(call),
+        "Only an account with the role RESTAURANT, or an operator, can open a restaurant.");
+    ProfileRequest body = call.body(ProfileRequest.class);
+    String id = CanonicalHash.restaurantId(call.callId());
+    return profile(call, body, Optional.empty())
+        .thenCompose(profile -> open(call, body, id, profile, isOwner));
   }
 
   private CompletableFuture<Reply> open(
       ClusterCall call,
-      IdempotencyKey key,
       ProfileRequest body,
       String id,
       RestaurantProfile profile,
@@ -91,8 +78,8 @@ final class ProfileApi {
     Operation opened = new KitchenEdit.SetProfile(id, profile, calls.nowMillis());
     return call.whenReadable(opened)
         .thenCompose(
-            ready -> isOwner ? own(call, key, body, id) : CompletableFuture.completedFuture(null))
-        .thenCompose(done -> call.update(call.callId(key), Posts.requestHash(call, body), opened))
+            ready -> isOwner ? own(call, body, id) : CompletableFuture.completedFuture(null))
+        .thenCompose(done -> call.update(body, opened))
         .thenCompose(acknowledged -> call.readBack(new RestaurantQuery.GetRestaurant(id, 0)))
         .thenApply(
             seen ->
@@ -100,21 +87,15 @@ final class ProfileApi {
                     .with("Location", call.request().path() + "/" + id));
   }
 
-  private static CompletableFuture<Void> own(
-      ClusterCall call, IdempotencyKey key, ProfileRequest body, String id) {
-    Operation given = new GiveRestaurant(id, call.customer().viewer().accountId());
-    return call.force(call.callId(key.step("owner")), Posts.requestHash(call, body), given)
+  private static CompletableFuture<Void> own(ClusterCall call, ProfileRequest body, String id) {
+    Operation given = new GiveRestaurant(id, call.viewer().accountId());
+    return call.force(call.callIdOfStep("owner"), call.requestHash(body), given)
         .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }
 
-  private CompletableFuture<Reply> show(ApiRequest request) {
-    request.parameters().requireOnly(List.of());
-    return calls.answer(
-        request,
-        call -> {
-          String id = PathIds.restaurant(request);
-          return found(call, id).thenApply(profile -> Reply.json(200, new Shown(id, profile)));
-        });
+  private CompletableFuture<Reply> show(ClusterCall call) {
+    String id = PathIds.restaurant(call.request());
+    return found(call, id).thenApply(profile -> Reply.json(200, new Shown(id, profile)));
   }
 
   private CompletableFuture<RestaurantProfile> found(ClusterCall call, String id) {
@@ -124,34 +105,24 @@ final class ProfileApi {
 
   private static RestaurantProfile requireProfile(RestaurantQuery.FoundRestaurant found) {
     if (found.profile() == null) {
-      throw Problem.of(ProblemCode.UPGRADE_UNDER_WAY).refused();
+      throw ProblemCode.UPGRADE_UNDER_WAY.refused();
     }
     return found.profile();
   }
 
-  private CompletableFuture<Reply> change(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call -> {
-          ProfileRequest body = JsonBody.read(request, ProfileRequest.class);
-          String id = PathIds.restaurant(request);
-          return operators
-              .requireToRun(call, id)
-              .thenCompose(allowed -> found(call, id))
-              .thenCompose(now -> profile(call, body, Optional.of(now)))
-              .thenCompose(
-                  profile ->
-                      call.update(
-                          call.callId(key),
-                          Posts.requestHash(call, body),
-                          new KitchenEdit.SetProfile(id, profile, calls.nowMillis())))
-              .thenCompose(acknowledged -> call.readBack(new RestaurantQuery.GetRestaurant(id, 0)))
-              .thenApply(seen -> seen.answer().profile())
-              .thenCompose(
-                  changed -> affected(call, id).afterProfile(new Shown(id, changed), changed));
-        });
+  private CompletableFuture<Reply> change(ClusterCall call) {
+    ProfileRequest body = call.body(ProfileRequest.class);
+    String id = PathIds.restaurant(call.request());
+    return operators
+        .requireToRun(call, id)
+        .thenCompose(allowed -> found(call, id))
+        .thenCompose(now -> profile(call, body, Optional.of(now)))
+        .thenCompose(
+            profile ->
+                call.update(body, new KitchenEdit.SetProfile(id, profile, calls.nowMillis())))
+        .thenCompose(acknowledged -> call.readBack(new RestaurantQuery.GetRestaurant(id, 0)))
+        .thenApply(seen -> seen.answer().profile())
+        .thenCompose(changed -> affected(call, id).afterProfile(new Shown(id, changed), changed));
   }
 
   private CompletableFuture<RestaurantProfile> profile(
@@ -167,28 +138,18 @@ final class ProfileApi {
     return place.thenApply(found -> body.onto(now, found));
   }
 
-  private CompletableFuture<Reply> list(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call -> {
-          Listed body = JsonBody.read(request, Listed.class);
-          String id = PathIds.restaurant(request);
-          return operators
-              .requireToRun(call, id)
-              .thenCompose(allowed -> found(call, id))
-              .thenCompose(
-                  known ->
-                      call.update(
-                          call.callId(key),
-                          Posts.requestHash(call, body),
-                          new KitchenEdit.SetListed(id, body.listed(), calls.nowMillis())))
-              .thenCompose(
-                  acknowledged ->
-                      affected(call, id)
-                          .afterListing(new ListedReply(id, body.listed()), body.listed()));
-        });
+  private CompletableFuture<Reply> list(ClusterCall call) {
+    Listed body = call.body(Listed.class);
+    String id = PathIds.restaurant(call.request());
+    return operators
+        .requireToRun(call, id)
+        .thenCompose(allowed -> found(call, id))
+        .thenCompose(
+            known ->
+                call.update(body, new KitchenEdit.SetListed(id, body.listed(), calls.nowMillis())))
+        .thenCompose(
+            acknowledged ->
+                affected(call, id).afterListing(new ListedReply(id, body.listed()), body.listed()));
   }
 
   private AffectedOrders affected(ClusterCall call, String id) {

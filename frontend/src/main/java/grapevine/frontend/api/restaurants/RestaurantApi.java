@@ -15,7 +15,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.text.TypedText;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -36,7 +35,16 @@ final class RestaurantApi {
 
   void addTo(Router router) {
     router
-        .get("/v1/restaurants", this::find)
+        .get(
+            "/v1/restaurants",
+            this::find,
+            "postcode",
+            "cuisine",
+            "q",
+            "openNow",
+            "sort",
+            "limit",
+            "cursor")
         .get("/v1/restaurants/{id}", this::restaurant)
         .get("/v1/restaurants/{id}/menu", this::menu);
   }
@@ -55,16 +63,12 @@ final class RestaurantApi {
   }
 
   private CompletableFuture<Reply> restaurant(ApiRequest request) {
-    request.parameters().requireOnly(List.of());
     RestaurantQuery.GetRestaurant query =
         new RestaurantQuery.GetRestaurant(PathIds.restaurant(request), calls.nowMillis());
-    return calls.answer(
-        request,
-        call -> call.ask(query).thenApply(seen -> Reply.json(200, seen.answer().restaurant())));
+    return calls.answer(request, call -> call.show(query, found -> found.restaurant()));
   }
 
   private CompletableFuture<Reply> menu(ApiRequest request) {
-    request.parameters().requireOnly(List.of());
     RestaurantQuery.GetMenu query =
         new RestaurantQuery.GetMenu(PathIds.restaurant(request), calls.nowMillis());
     return calls.answer(
@@ -84,12 +88,11 @@ final class RestaurantApi {
   }
 
   private RestaurantQuery.FindRestaurants search(QueryParameters parameters) {
-    parameters.requireOnly(
-        List.of("postcode", "cuisine", "q", "openNow", "sort", "limit", "cursor"));
+
     String typed =
         parameters
             .sent("postcode")
-            .orElseThrow(() -> QueryParameters.refusal("postcode is required.").refused());
+            .orElseThrow(() -> QueryParameters.refusal("postcode is required."));
     return new RestaurantQuery.FindRestaurants(
         PostcodeField.require(typed),
         shortText(parameters, "cuisine"),
@@ -103,15 +106,13 @@ final class RestaurantApi {
 
   private static RestaurantSort sort(QueryParameters parameters) {
     return RestaurantSort.ofWord(parameters.sent("sort").orElse(RestaurantSort.DISTANCE.word()))
-        .orElseThrow(
-            () -> QueryParameters.refusal("sort must be distance, rating or fee.").refused());
+        .orElseThrow(() -> QueryParameters.refusal("sort must be distance, rating or fee."));
   }
 
   private static String shortText(QueryParameters parameters, String name) {
     String text = parameters.text(name).orElse(null);
     if (text != null && TypedText.length(text) > Bounds.NAME_CHARS) {
-      throw QueryParameters.refusal(name + " has at most " + Bounds.NAME_CHARS + " characters.")
-          .refused();
+      throw QueryParameters.refusal(name + " has at most " + Bounds.NAME_CHARS + " characters.");
     }
     return text;
   }

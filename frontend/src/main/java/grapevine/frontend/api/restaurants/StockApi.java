@@ -2,13 +2,10 @@ package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.PathIds;
-import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -16,8 +13,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.SetStock;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -35,7 +30,8 @@ final class StockApi {
   }
 
   void addTo(Router router) {
-    router.put("/v1/restaurants/{id}/menu/items/{itemId}/stock", this::set);
+    router.put(
+        "/v1/restaurants/{id}/menu/items/{itemId}/stock", calls.firstRepeatableWrite(this::set));
   }
 
   /** Null means unlimited; the field is required. */
@@ -47,30 +43,19 @@ final class StockApi {
     }
   }
 
-  private CompletableFuture<Reply> set(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call -> {
-          StockRequest body = JsonBody.read(request, StockRequest.class);
-          String restaurantId = PathIds.restaurant(request);
-          String itemId = request.capture(1);
-          return operators
-              .requireToRun(call, restaurantId)
-              .thenCompose(
-                  allowed -> call.ask(new RestaurantQuery.GetMenu(restaurantId, calls.nowMillis())))
-              .thenCompose(
-                  seen -> {
-                    requireOn(seen.answer().menu(), itemId);
-                    return ForcedCall.decide(
-                        call,
-                        key,
-                        body,
-                        new SetStock(restaurantId, itemId, body.portions()),
-                        () -> Reply.json(200, stock(restaurantId, itemId, body.portions())));
-                  });
-        });
+  private CompletableFuture<Reply> set(ClusterCall call) {
+    StockRequest body = call.body(StockRequest.class);
+    String restaurantId = PathIds.restaurant(call.request());
+    String itemId = call.request().capture(1);
+    return operators
+        .requireToRun(call, restaurantId)
+        .thenCompose(
+            allowed -> call.ask(new RestaurantQuery.GetMenu(restaurantId, calls.nowMillis())))
+        .thenAccept(seen -> requireOn(seen.answer().menu(), itemId))
+        .thenCompose(
+            known ->
+                ForcedCall.decide(call, body, new SetStock(restaurantId, itemId, body.portions())))
+        .thenApply(done -> Reply.json(200, new Stock(restaurantId, itemId, body.portions())));
   }
 
   private static void requireOn(Menu menu, String itemId) {
@@ -79,15 +64,9 @@ final class StockApi {
             .flatMap(category -> category.items().stream())
             .anyMatch(item -> item.id().equals(itemId));
     if (!isOn) {
-      throw Problem.of(ProblemCode.ITEM_UNKNOWN).refused();
+      throw ProblemCode.ITEM_UNKNOWN.refused();
     }
   }
 
-  private static Map<String, Object> stock(String restaurantId, String itemId, Integer portions) {
-    Map<String, Object> stock = new LinkedHashMap<>();
-    stock.put("restaurantId", restaurantId);
-    stock.put("itemId", itemId);
-    stock.put("portions", portions);
-    return stock;
-  }
+  private record Stock(String restaurantId, String itemId, Integer portions) {}
 }

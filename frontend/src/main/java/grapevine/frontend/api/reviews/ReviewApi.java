@@ -2,8 +2,6 @@ package grapevine.frontend.api.reviews;
 
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.Posts;
@@ -22,7 +20,6 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.reviews.Review;
 import grapevine.ordering.reviews.WriteReview;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
@@ -39,21 +36,20 @@ public final class ReviewApi {
 
   public void addTo(Router router) {
     router
-        .put("/v1/orders/{id}/review", this::write)
-        .get("/v1/restaurants/{id}/reviews", this::list);
+        .put("/v1/orders/{id}/review", calls.repeatableWrite(this::write))
+        .get("/v1/restaurants/{id}/reviews", this::list, "limit", "cursor");
   }
 
   /** The text is optional. */
   record ReviewRequest(int stars, String text) {
     ReviewRequest {
       Bounds.number("stars", stars, 1, Bounds.STARS);
-      Posts.limitText(text);
+      Bounds.optional("text", text, Bounds.TEXT_CHARS);
     }
   }
 
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("limit", "cursor"));
     String restaurantId = PathIds.restaurant(request);
     RestaurantQuery.GetRestaurant known =
         new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis());
@@ -67,36 +63,26 @@ public final class ReviewApi {
                 .thenApply(seen -> Reply.json(200, seen.answer().page())));
   }
 
-  private CompletableFuture<Reply> write(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.ofOrFresh(request);
-    return calls.answer(
-        request,
-        call -> {
-          ReviewRequest body = JsonBody.read(request, ReviewRequest.class);
-          return part(call, PathIds.order(request))
-              .thenCompose(
-                  part -> {
-                    requireMayReview(part);
-                    return isWritten(body, part.review())
-                        ? CompletableFuture.completedFuture(Reply.json(200, part.review()))
-                        : make(call, key, body, part);
-                  });
-        });
-  }
-
-  private static CompletableFuture<MessageQuery.FoundOrderPart> part(
-      ClusterCall call, String orderId) {
-    return call.ask(partOf(call, orderId)).thenApply(seen -> seen.answer());
+  private CompletableFuture<Reply> write(ClusterCall call) {
+    ReviewRequest body = call.body(ReviewRequest.class);
+    return call.ask(partOf(call, PathIds.order(call.request())))
+        .thenApply(seen -> seen.answer())
+        .thenCompose(
+            part -> {
+              requireMayReview(part);
+              return isWritten(body, part.review())
+                  ? CompletableFuture.completedFuture(Reply.json(200, part.review()))
+                  : make(call, body, part);
+            });
   }
 
   private static Query<MessageQuery.FoundOrderPart> partOf(ClusterCall call, String orderId) {
-    return new MessageQuery.GetOrderPart(orderId, call.customer().viewer());
+    return new MessageQuery.GetOrderPart(orderId, call.viewer());
   }
 
   private static void requireMayReview(MessageQuery.FoundOrderPart part) {
     if (!part.actors().contains(Actor.CUSTOMER)) {
-      throw Problem.of(ProblemCode.NOT_ALLOWED, "Only the customer can review the order.")
-          .refused();
+      throw ProblemCode.NOT_ALLOWED.refused("Only the customer can review the order.");
     }
     if (part.status() != OrderStatus.COMPLETED) {
       throw Problem.of(ProblemCode.NOT_COMPLETED)
@@ -112,7 +98,7 @@ public final class ReviewApi {
   }
 
   private CompletableFuture<Reply> make(
-      ClusterCall call, IdempotencyKey key, ReviewRequest body, MessageQuery.FoundOrderPart part) {
+      ClusterCall call, ReviewRequest body, MessageQuery.FoundOrderPart part) {
     WriteReview facts =
         new WriteReview(
             part.orderId(),
@@ -121,7 +107,7 @@ public final class ReviewApi {
             body.stars(),
             body.text(),
             calls.nowMillis());
-    return call.update(call.callId(key), Posts.requestHash(call, body), facts)
+    return call.update(body, facts)
         .thenCompose(
             acknowledged ->
                 acknowledged.known()

@@ -75,8 +75,7 @@ final class PastOrders {
   private static List<Order> atMost(int most, List<Order> orders) {
     if (orders.size() > most) {
       throw QueryParameters.refusal(
-              "These days have more than " + most + " orders. Ask for fewer days.")
-          .refused();
+          "These days have more than " + most + " orders. Ask for fewer days.");
     }
     return orders;
   }
@@ -86,8 +85,7 @@ final class PastOrders {
    */
   CompletableFuture<Void> read(String cursor, Reader reader) {
     OrderQuery.ListInbox query =
-        new OrderQuery.ListInbox(
-            restaurantId, call.customer().viewer(), false, Query.MAX_LIMIT, cursor);
+        new OrderQuery.ListInbox(restaurantId, call.viewer(), false, Query.MAX_LIMIT, cursor);
     return call.ask(query)
         .thenCompose(
             seen -> {

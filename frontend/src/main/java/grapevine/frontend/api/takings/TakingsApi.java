@@ -47,9 +47,9 @@ public final class TakingsApi {
 
   public void addTo(Router router) {
     router
-        .get(RESTAURANT + "/orders/search", this::search)
-        .get(RESTAURANT + "/orders/export", this::export)
-        .get(RESTAURANT + "/takings", this::takings);
+        .get(RESTAURANT + "/orders/search", this::search, "q", "to", "cursor")
+        .get(RESTAURANT + "/orders/export", this::export, "from", "to")
+        .get(RESTAURANT + "/takings", this::takings, "from", "to");
   }
 
   /** The days that are asked for, both included. */
@@ -65,8 +65,7 @@ public final class TakingsApi {
     BusinessDay to = day(parameters, "to", day(parameters, "from", today));
     Days days = new Days(day(parameters, "from", to), to);
     if (days.count() < 1 || days.count() > most) {
-      throw QueryParameters.refusal("to must be from 0 to " + (most - 1) + " days after from.")
-          .refused();
+      throw QueryParameters.refusal("to must be from 0 to " + (most - 1) + " days after from.");
     }
     return days;
   }
@@ -78,18 +77,16 @@ public final class TakingsApi {
           .map(text -> new BusinessDay(Rfc3339.toDate(text.strip())))
           .orElse(absent);
     } catch (DateTimeParseException e) {
-      throw QueryParameters.refusal(name + " must be a date like 2026-12-24.").refused();
+      throw QueryParameters.refusal(name + " must be a date like 2026-12-24.");
     }
   }
 
   private CompletableFuture<Reply> search(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("q", "to", "cursor"));
     String typed = parameters.text("q").orElse("").strip();
     if (typed.length() < 2) {
       throw QueryParameters.refusal(
-              "q must have at least 2 characters: a number, name, phone or dish.")
-          .refused();
+          "q must have at least 2 characters: a number, name, phone or dish.");
     }
     OrderSearch wanted = new OrderSearch(typed);
     String cursor = Paging.cursor(parameters);
@@ -133,7 +130,6 @@ public final class TakingsApi {
 
   private CompletableFuture<Reply> export(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("from", "to"));
     Days days = days(parameters, FILE_DAYS_MAX);
     String restaurantId = PathIds.restaurant(request);
     return calls.answer(
@@ -187,7 +183,6 @@ public final class TakingsApi {
 
   private CompletableFuture<Reply> takings(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("from", "to"));
     Days days = days(parameters, DAYS_MAX);
     String restaurantId = PathIds.restaurant(request);
     return calls.answer(
@@ -211,7 +206,7 @@ public final class TakingsApi {
     GetTakings query =
         new GetTakings(
             restaurantId,
-            call.customer().viewer(),
+            call.viewer(),
             days.to.plus(1 - now).date().toString(),
             now,
             calls.nowMillis());

@@ -3,13 +3,10 @@ package grapevine.frontend.api.vouchers;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.FieldRefused;
 import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.IdempotencyKey;
-import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.OperatorRights;
-import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -31,7 +28,7 @@ public final class VoucherApi {
   }
 
   public void addTo(Router router) {
-    router.post("/v1/vouchers", this::issue);
+    router.post("/v1/vouchers", calls.firstWrite(this::issue));
   }
 
   /** Also the reply, in which the code has its normal spelling. */
@@ -53,26 +50,13 @@ public final class VoucherApi {
     }
   }
 
-  private CompletableFuture<Reply> issue(ApiRequest request) {
-    IdempotencyKey key = IdempotencyKey.of(request);
-    return calls.answerFirst(
-        request,
-        key,
-        call -> {
-          operators.require(call);
-          VoucherRequest body = JsonBody.read(request, VoucherRequest.class);
-          return call.askIfKnown(new GetVoucher(body.code()))
-              .thenCompose(
-                  known -> {
-                    requireFree(body.code(), known);
-                    return ForcedCall.decide(
-                        call,
-                        key,
-                        body,
-                        body.toOperation(call.level()),
-                        () -> Reply.json(201, body));
-                  });
-        });
+  private CompletableFuture<Reply> issue(ClusterCall call) {
+    operators.require(call);
+    VoucherRequest body = call.body(VoucherRequest.class);
+    return call.askIfKnown(new GetVoucher(body.code()))
+        .thenAccept(known -> requireFree(body.code(), known))
+        .thenCompose(free -> ForcedCall.decide(call, body, body.toOperation(call.level())))
+        .thenApply(done -> Reply.json(201, body));
   }
 
   /**
@@ -86,7 +70,7 @@ public final class VoucherApi {
         known.isPresent()
             && (known.get().answer().builtIn() || !known.get().answer().code().equals(code));
     if (isTaken) {
-      throw Problem.of(ProblemCode.VOUCHER_TAKEN).refused();
+      throw ProblemCode.VOUCHER_TAKEN.refused();
     }
   }
 }

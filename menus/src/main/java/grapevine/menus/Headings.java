@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Understands the column names that people give to their lists. Names are joined here, as {@link
  * ColumnName} joins them.
  */
-final class Headings {
+record Headings(Columns columns) {
   private static final List<String> DISH =
       names(
           "dish dishname nameofdish dishtitle dishes itemname itemtitle nameofitem menuitem menuitemname fooditem foodname item items productname producttitle product products mealname meal food drinkname drink");
@@ -37,12 +37,6 @@ final class Headings {
   private static final List<String> MAYBE_DESCRIPTION = names("ingredients notes");
   private static final List<String> MAYBE_PRICE =
       names("sellat sellsat sellsfor wecharge howmuch cost amount charge eatin");
-
-  private final Columns columns;
-
-  Headings(Columns columns) {
-    this.columns = columns;
-  }
 
   private static List<String> names(String spaced) {
     return List.of(spaced.split(" ", -1));

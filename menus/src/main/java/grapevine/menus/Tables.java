@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  * Finds the column names of a table, and tells by them which program wrote it. All others count as
  * made by hand.
  */
-final class Tables {
+record Tables(List<Row> rows, Prices prices, Corrections corrections, Findings findings) {
   /** Some put a title, a date or instructions above the column names. */
   private static final int ROWS_ABOVE = 30;
 
@@ -33,18 +33,6 @@ final class Tables {
           new Form("WooCommerce", WooCommerce::wrote, WooCommerce::read, Set.of()),
           new Form("Clover", Clover::wrote, Clover::read, Set.of(Use.SIZE)),
           new Form("CoopCycle", CoopCycle::wrote, CoopCycle::read, Set.of(Use.SIZE)));
-
-  private final List<Row> rows;
-  private final Prices prices;
-  private final Corrections corrections;
-  private final Findings findings;
-
-  Tables(List<Row> rows, Prices prices, Corrections corrections, Findings findings) {
-    this.rows = rows;
-    this.prices = prices;
-    this.corrections = corrections;
-    this.findings = findings;
-  }
 
   MenuImport read() {
     List<Columns> candidates = rows.stream().limit(ROWS_ABOVE).map(Columns::new).toList();

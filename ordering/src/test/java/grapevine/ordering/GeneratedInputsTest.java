@@ -79,12 +79,15 @@ class GeneratedInputsTest {
 
   @Test
   void cursors() {
-    optional(
-        random ->
-            new ListCursor(random.nextLong(), new CallId(random.nextLong(), random.nextLong()))
-                .encode(),
-        ListCursor::decode,
-        ListCursor::encode);
+    Fuzz.texts(
+            ROUNDS,
+            random ->
+                new ListCursor(random.nextLong(), new CallId(random.nextLong(), random.nextLong()))
+                    .encode())
+        .drive(
+            ListCursor::decode,
+            ListCursor.Refused.class,
+            (text, cursor) -> assertThat(ListCursor.decode(cursor.encode())).isEqualTo(cursor));
   }
 
   @Test

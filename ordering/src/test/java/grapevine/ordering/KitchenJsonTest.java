@@ -186,7 +186,9 @@ class KitchenJsonTest {
             1,
             OpeningHours.always(),
             5L,
-            new DeliveryTerms(1, List.of(new DeliveryTerms.Band(1, 2)), 3));
+            new DeliveryTerms(1, List.of(new DeliveryTerms.Band(1, 2)), 3),
+            null,
+            null);
     QuoteRequest request = new QuoteRequest("r", Service.COLLECTION, null, List.of(), null, 0);
     Basket basket = new Basket("o-1", request, List.of(new Basket.Missing("i", "I", null)));
     for (Answer answer :

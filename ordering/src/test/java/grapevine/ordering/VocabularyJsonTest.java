@@ -126,7 +126,7 @@ class VocabularyJsonTest {
         {"op":"issue-voucher","code":"LUCKY-7","discountPence":300,"limit":10}\
         """);
     assertReadsBack(
-        new IssueVoucher("LUCKY-7", 300, 10, 1),
+        new IssueVoucher("LUCKY-7", 300, 10, 1, null),
         Operation.class,
         """
         {"op":"issue-voucher","code":"LUCKY-7","discountPence":300,"limit":10,"each":1}\
@@ -272,8 +272,8 @@ class VocabularyJsonTest {
             new RestaurantQuery.FoundRestaurant(restaurant(), KitchenJsonTest.PROFILE),
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(QUOTE),
-            new OrderQuery.Prepared(order(), HASH, QUOTE, "R"),
-            new OrderQuery.Prepared(null, null, QUOTE, "R"),
+            new OrderQuery.Prepared(order(), HASH, QUOTE, "R", false, null, null, null),
+            new OrderQuery.Prepared(null, null, QUOTE, "R", false, null, null, null),
             new OrderQuery.FoundOrder(
                 order(), OrderStatus.PLACED, "c", List.of(Actor.CUSTOMER, Actor.RESTAURANT)),
             new OrderQuery.FoundOrders(new OrderPage(List.of(order()), null)),
@@ -376,7 +376,11 @@ class VocabularyJsonTest {
         1000,
         List.of(35, 45),
         "catalogue",
-        false);
+        false,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static Menu menu() {

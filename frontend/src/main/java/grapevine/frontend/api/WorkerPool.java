@@ -1,7 +1,6 @@
 package grapevine.frontend.api;
 
 import grapevine.frontend.http.ProblemCode;
-import grapevine.frontend.http.RequestRefused;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -45,19 +44,15 @@ public final class WorkerPool {
     try {
       return CompletableFuture.supplyAsync(() -> inTime(sinceNanos, work), threads);
     } catch (RejectedExecutionException e) {
-      throw overloaded();
+      throw ProblemCode.OVERLOADED.refused();
     }
   }
 
   /** Work that nobody waits for any more would only delay the rest. */
   private <T> T inTime(long sinceNanos, Supplier<T> work) {
     if (nanos.getAsLong() - sinceNanos > WAIT_MAX_NANOS) {
-      throw overloaded();
+      throw ProblemCode.OVERLOADED.refused();
     }
     return work.get();
-  }
-
-  private static RequestRefused overloaded() {
-    return ProblemCode.OVERLOADED.refused();
   }
 }

@@ -78,7 +78,7 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
       return match.endpoint().answer(request);
     }
     if (!request.place().take()) {
-      throw overloaded();
+      throw ProblemCode.OVERLOADED.refused();
     }
     CompletableFuture<Reply> answered;
     try {
@@ -87,10 +87,6 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
       answered = CompletableFuture.failedFuture(e);
     }
     return answered.whenComplete((reply, failure) -> request.place().giveBack(reply));
-  }
-
-  private static RequestRefused overloaded() {
-    return ProblemCode.OVERLOADED.refused();
   }
 
   /** The decoded segments of the path. */

@@ -38,7 +38,7 @@ final class BodyReader implements Runnable {
     BodyReader reader = new BodyReader(request, bytesMax);
     if (request.getHeaders().getLongField(HttpHeader.CONTENT_LENGTH)
         > bytesMax + DISCARD_BYTES_MAX) {
-      reader.body.completeExceptionally(tooLarge());
+      reader.body.completeExceptionally(ProblemCode.BODY_TOO_LARGE.refused());
     } else {
       reader.run();
       reader.limitTime();
@@ -98,13 +98,9 @@ final class BodyReader implements Runnable {
 
   private void end() {
     if (bytesRead > bytesMax) {
-      body.completeExceptionally(tooLarge());
+      body.completeExceptionally(ProblemCode.BODY_TOO_LARGE.refused());
     } else {
       body.complete(kept.toByteArray());
     }
-  }
-
-  private static RequestRefused tooLarge() {
-    return ProblemCode.BODY_TOO_LARGE.refused();
   }
 }

@@ -8,7 +8,7 @@ import org.eclipse.jetty.server.Request;
  * Allows pages of the cluster's other front ends to read answers, so that a page whose own front
  * end has failed can continue here (ADR 19). Other origins may not, and cookies are never allowed.
  */
-final class CrossOrigin {
+record CrossOrigin(Predicate<String> isFrontEnd) {
   private static final String METHODS = "GET, HEAD, POST, PUT, DELETE";
   private static final String ASKED_HEADERS =
       "Authorization, Causal-Token, Content-Type, Grapevine-Guest, Idempotency-Key, Last-Event-ID,"
@@ -19,12 +19,6 @@ final class CrossOrigin {
 
   /** How long browsers may cache the answer to a preflight request. */
   private static final String PREFLIGHT_SECONDS = "600";
-
-  private final Predicate<String> isFrontEnd;
-
-  CrossOrigin(Predicate<String> isFrontEnd) {
-    this.isFrontEnd = isFrontEnd;
-  }
 
   /**
    * The page that a request comes from.

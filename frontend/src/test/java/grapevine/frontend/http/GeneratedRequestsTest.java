@@ -32,7 +32,7 @@ class GeneratedRequestsTest {
     server.bind();
     Router router =
         new Router(metrics)
-            .get("/v1/restaurants/{id}", GeneratedRequestsTest::search)
+            .get("/v1/restaurants/{id}", GeneratedRequestsTest::search, "limit", "q", "openNow")
             .post("/v1/quotes", request -> answered(Map.of("bytes", request.body().length)));
     server.start(router, new Admission(new VirtualTime()), origin -> false, new VirtualTime());
   }
@@ -44,7 +44,7 @@ class GeneratedRequestsTest {
 
   private static CompletableFuture<Reply> search(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    parameters.requireOnly(List.of("limit", "q", "openNow"));
+
     return answered(
         Map.of(
             "id", request.capture(0),

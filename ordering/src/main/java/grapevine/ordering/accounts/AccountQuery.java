@@ -51,8 +51,7 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
       implements AccountQuery<FoundAccounts> {
     public ListAccounts {
       Bounds.optional("pattern", pattern, Bounds.NAME_CHARS);
-      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
-      Bounds.limit(limit);
+      Bounds.page(limit, cursor);
     }
   }
 

@@ -19,20 +19,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads accounts, their sessions and their restaurants from one committed state. */
-public final class AccountReader {
+public record AccountReader(CommittedState committed, FactReader facts) {
   /**
    * The most accounts that one page looks at. So a page can be shorter than its limit, although
    * more pages follow.
    */
   private static final int ROWS_MAX = 2_000;
-
-  private final CommittedState committed;
-  private final FactReader facts;
-
-  public AccountReader(CommittedState committed, FactReader facts) {
-    this.committed = committed;
-    this.facts = facts;
-  }
 
   public Answer answer(AccountQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof AccountQuery.GetName get) {
@@ -84,15 +76,12 @@ public final class AccountReader {
   }
 
   private Answer list(AccountQuery.ListAccounts list) throws CommittedState.Outdated {
-    Optional<ListCursor> after = ListCursor.decodeOrStart(list.cursor());
-    if (after.isEmpty()) {
-      return ListCursor.refusal();
-    }
+    ListCursor after = ListCursor.decodeOrStart(list.cursor());
     String all = list.pattern() == null || list.pattern().isBlank() ? "*" : list.pattern();
     NamePattern pattern = new NamePattern(all);
     List<OperationRow> rows =
         committed.newest(
-            RowIndex.SUBJECT, IndexEntry.ACCOUNTS, OperationKind.FACT, after.get(), ROWS_MAX + 1);
+            RowIndex.SUBJECT, IndexEntry.ACCOUNTS, OperationKind.FACT, after, ROWS_MAX + 1);
     List<Account> found = new ArrayList<>();
     int looked = 0;
     while (looked < Math.min(rows.size(), ROWS_MAX) && found.size() < list.limit()) {

@@ -42,17 +42,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Reads the facts that forced updates have left, from one committed state. */
-public final class FactReader {
+public record FactReader(CommittedState committed, FactMemory memory) {
   /** The longest preparation and way that an order can have. */
   private static final long TODAY_MILLIS_MAX = TimeUnit.HOURS.toMillis(8);
-
-  private final CommittedState committed;
-  private final FactMemory memory;
-
-  FactReader(CommittedState committed, FactMemory memory) {
-    this.committed = committed;
-    this.memory = memory;
-  }
 
   public Answer name(NameKind kind, String name) throws CommittedState.Outdated {
     Optional<UniqueName> unique = UniqueName.parse(name);

@@ -2,7 +2,6 @@ package grapevine.ordering.answer;
 
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
-import java.util.Optional;
 
 /** The kinds of lists, each with its own cursors. The first letter of a cursor shows its kind. */
 public enum PageCursor {
@@ -25,23 +24,13 @@ public enum PageCursor {
   /**
    * @param text null for the first page
    */
-  public ListCursor decode(String text) throws Refused {
+  public ListCursor decode(String text) {
     if (text == null) {
       return ListCursor.START;
     }
-    Optional<ListCursor> cursor =
-        text.isEmpty() || text.charAt(0) != letter
-            ? Optional.empty()
-            : ListCursor.decode(text.substring(1));
-    return cursor.orElseThrow(Refused::new);
-  }
-
-  /** The text is not a cursor of this list. */
-  public static final class Refused extends Exception {
-    private static final long serialVersionUID = 1;
-
-    Refused() {
-      super(null, null, false, false);
+    if (text.isEmpty() || text.charAt(0) != letter) {
+      throw new ListCursor.Refused();
     }
+    return ListCursor.decode(text.substring(1));
   }
 }

@@ -30,59 +30,24 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.reviews.ReviewReader;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.TakingsReader;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.VoucherReader;
 import grapevine.protocol.Payload;
 
-/** Passes each query to the readers of its feature. They all read the same committed state. */
-public final class QueryAnswers {
-  private final FactReader facts;
-  private final OrderAnswers orderAnswers;
-  private final WorkLists lists;
-  private final AreaAnswers areas;
-  private final AccountReader accounts;
-  private final PlaceReader places;
-  private final ReviewReader reviews;
-  private final RestaurantAnswers restaurants;
-  private final VoucherReader vouchers;
-  private final TakingsReader takings;
-  private final OrderQueries orders;
-  private final DeliveryAnswers deliveries;
-  private final MessageAnswers messages;
-
-  /**
-   * @param providers whether this replica manager uses providers of open data
-   */
-  QueryAnswers(
-      CommittedState committed,
-      Safety safety,
-      CatalogueQueries catalogue,
-      RestaurantMemory memory,
-      ProviderMode providers) {
-    OrderReader reader = new OrderReader(committed, safety);
-    KitchenReader kitchens = new KitchenReader(committed, memory, catalogue.catalogue());
-    facts = new FactReader(committed, memory.facts());
-    orderAnswers = new OrderAnswers(committed, reader, facts, memory.orders());
-    lists = new WorkLists(committed);
-    areas = new AreaAnswers(lists, orderAnswers, kitchens);
-    accounts = new AccountReader(committed, facts);
-    places = new PlaceReader(committed, memory.facts(), catalogue, providers);
-    reviews = new ReviewReader(committed, memory);
-    restaurants =
-        new RestaurantAnswers(
-            kitchens, reviews, new FavouriteReader(committed), facts, catalogue, places);
-    vouchers = new VoucherReader(committed, facts, catalogue.catalogue());
-    takings = new TakingsReader(committed, reader, memory.takings());
-    BasketAnswers baskets =
-        new BasketAnswers(
-            committed, kitchens, facts, vouchers, reader, orderAnswers, catalogue, places);
-    orders = new OrderQueries(committed, baskets, orderAnswers, lists, facts, takings::looks);
-    deliveries = new DeliveryAnswers(lists, reader, orderAnswers, areas, facts);
-    messages = new MessageAnswers(committed, reader, orderAnswers, reviews);
-  }
-
+/**
+ * Passes each query to the readers of its feature. They all read the same committed state.
+ *
+ * @param providers whether this replica manager uses providers of open data
+ */
+record QueryAnswers(
+    CommittedState committed,
+    Safety safety,
+    CatalogueQueries catalogue,
+    RestaurantMemory memory,
+    ProviderMode providers) {
   Answer answer(Payload payload) throws CommittedState.Outdated {
     Query<?> query;
     try {
@@ -94,23 +59,48 @@ public final class QueryAnswers {
   }
 
   private Answer answer(Query<?> query) throws CommittedState.Outdated {
+    try {
+      return ofFeature(query);
+    } catch (ListCursor.Refused e) {
+      return new Answer.Invalid(
+          "PARAMETER_INVALID", "cursor", "not a cursor of this list: leave it out to start again");
+    }
+  }
+
+  private Answer ofFeature(Query<?> query) throws CommittedState.Outdated {
+    OrderReader reader = new OrderReader(committed, safety);
+    FactReader facts = new FactReader(committed, memory.facts());
+    OrderAnswers orders = new OrderAnswers(committed, reader, facts, memory.orders());
+    WorkLists lists = new WorkLists(committed);
+    KitchenReader kitchens = new KitchenReader(committed, memory, catalogue.catalogue());
+    AreaAnswers areas = new AreaAnswers(lists, orders, kitchens);
+    PlaceReader places = new PlaceReader(committed, memory.facts(), catalogue, providers);
+    ReviewReader reviews = new ReviewReader(committed, memory);
+    VoucherReader vouchers = new VoucherReader(committed, facts, catalogue.catalogue());
+    TakingsReader takings = new TakingsReader(committed, reader, memory.takings());
     if (query instanceof ReadWatched read) {
-      return new WatchAnswers(lists, orderAnswers, areas, facts, this::answer).answer(read);
+      return new WatchAnswers(lists, orders, areas, facts, this::answer).answer(read);
     }
     if (query instanceof OrderQuery<?> asked) {
-      return orders.answer(asked);
+      BasketAnswers baskets =
+          new BasketAnswers(
+              committed, kitchens, facts, vouchers, reader, orders, catalogue, places);
+      return new OrderQueries(committed, baskets, orders, lists, facts, takings::looks)
+          .answer(asked);
     }
     if (query instanceof AccountQuery<?> asked) {
-      return accounts.answer(asked);
+      return new AccountReader(committed, facts).answer(asked);
     }
     if (query instanceof RestaurantQuery<?> asked) {
-      return restaurants.answer(asked);
+      FavouriteReader favourites = new FavouriteReader(committed);
+      return new RestaurantAnswers(kitchens, reviews, favourites, facts, catalogue, places)
+          .answer(asked);
     }
     if (query instanceof DeliveryQuery<?> asked) {
-      return deliveries.answer(asked);
+      return new DeliveryAnswers(lists, reader, orders, areas, facts).answer(asked);
     }
     if (query instanceof MessageQuery<?> asked) {
-      return messages.answer(asked);
+      return new MessageAnswers(committed, reader, orders, reviews).answer(asked);
     }
     if (query instanceof PlaceQuery<?> asked) {
       return places.answer(asked);

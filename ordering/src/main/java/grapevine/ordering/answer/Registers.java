@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * Reads registers. The newest row of a register by (lamport, call id) counts. The index lists it
  * first.
  */
-public final class Registers {
+public record Registers(CommittedState committed) {
   /**
    * How many rows are read to find a register's newest one. Some can belong to other registers with
    * the same fingerprint.
@@ -27,12 +27,6 @@ public final class Registers {
   private static final int NEWEST = 3;
 
   private static final int ALL_ROWS = 1_000;
-
-  private final CommittedState committed;
-
-  public Registers(CommittedState committed) {
-    this.committed = committed;
-  }
 
   /**
    * @param isAsked whether a row belongs to this register, and not to another with the same

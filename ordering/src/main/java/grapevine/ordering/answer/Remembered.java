@@ -2,7 +2,6 @@ package grapevine.ordering.answer;
 
 import grapevine.ordering.state.CommittedState;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -19,18 +18,10 @@ final class Remembered<T> {
   private final ToLongFunction<Long> lastRow;
 
   /**
-   * @param byRestaurant an empty map for any number of threads; it may forget entries
+   * @param kept finds a value; any number of threads use the store, and it may forget entries
    * @param indexedUnder the keys of all rows that can change a restaurant's value
    * @param lastRow the sequence number of the last row of a key; 0 if there is none since the start
    */
-  Remembered(
-      Map<String, Read<T>> byRestaurant,
-      Function<String, List<Long>> indexedUnder,
-      ToLongFunction<Long> lastRow) {
-    this(byRestaurant::get, byRestaurant::put, indexedUnder, lastRow);
-  }
-
-  /** The same with another store than a map. */
   Remembered(
       Function<String, Read<T>> kept,
       BiConsumer<String, Read<T>> keep,

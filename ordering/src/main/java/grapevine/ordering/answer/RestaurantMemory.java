@@ -76,11 +76,15 @@ public final class RestaurantMemory {
 
   private final Map<String, Read<RestaurantCard>> cardsRead = new ConcurrentHashMap<>();
   private final Remembered<RestaurantCard> cards =
-      new Remembered<>(cardsRead, this::watchedEdits, this::last);
+      new Remembered<>(cardsRead::get, cardsRead::put, this::watchedEdits, this::last);
 
+  private final Map<String, Read<Rating>> ratingsRead = new ConcurrentHashMap<>();
   private final Remembered<Rating> ratings =
       new Remembered<>(
-          new ConcurrentHashMap<>(), id -> List.of(WriteReview.audienceOf(id)), this::last);
+          ratingsRead::get,
+          ratingsRead::put,
+          id -> List.of(WriteReview.audienceOf(id)),
+          this::last);
 
   private final ProfiledRestaurants profiled = new ProfiledRestaurants();
 

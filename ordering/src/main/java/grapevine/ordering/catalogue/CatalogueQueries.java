@@ -17,7 +17,6 @@ import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantCard;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSearch;
-import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.reviews.Rating;
 import grapevine.ordering.text.TypedPostcode;
 import java.util.Collection;
@@ -28,12 +27,7 @@ import java.util.Optional;
  * Answers that need the whole catalogue. They depend only on the catalogue and the arguments: the
  * time, the limits and the owners' changes are passed in. Safe for any number of threads.
  */
-public final class CatalogueQueries {
-  private final Catalogue catalogue;
-  private final Pricing pricing;
-  private final RestaurantSearch search;
-  private final PostcodeChain places;
-
+public record CatalogueQueries(Catalogue catalogue) {
   private static final class BuiltIn {
     private static final CatalogueQueries CATALOGUE = new CatalogueQueries(Catalogue.load());
   }
@@ -55,20 +49,9 @@ public final class CatalogueQueries {
     return BuiltIn.CATALOGUE;
   }
 
-  public CatalogueQueries(Catalogue catalogue) {
-    this.catalogue = catalogue;
-    pricing = new Pricing(catalogue);
-    search = new RestaurantSearch(catalogue);
-    places = new PostcodeChain(catalogue);
-  }
-
-  public Catalogue catalogue() {
-    return catalogue;
-  }
-
   /** Finds the positions of postcodes. */
   public PostcodeChain places() {
-    return places;
+    return new PostcodeChain(catalogue);
   }
 
   /** The restaurants of the catalogue that deliver to the place, in order of id. */
@@ -89,7 +72,7 @@ public final class CatalogueQueries {
       Rating.Reader<E> ratings,
       Shown shown)
       throws E {
-    return search.find(query, place, candidates, ratings, shown);
+    return new RestaurantSearch(catalogue).find(query, place, candidates, ratings, shown);
   }
 
   /**
@@ -120,11 +103,6 @@ public final class CatalogueQueries {
         postcode + " is being looked up, and not told yet; nothing has happened: try again");
   }
 
-  /** A restaurant as in a list, but without a distance. */
-  public static RestaurantSummary summary(Restaurant restaurant, Rating rating, long atMillis) {
-    return RestaurantSearch.summary(restaurant, rating, null, atMillis, false);
-  }
-
   /**
    * @param place the place of the request's postcode; empty if it is not known or not given
    */
@@ -134,7 +112,7 @@ public final class CatalogueQueries {
       Optional<Place> place,
       Limits limits,
       long atMillis) {
-    return pricing.quote(restaurant, request, place, limits, atMillis);
+    return new Pricing(catalogue).quote(restaurant, request, place, limits, atMillis);
   }
 
   /**

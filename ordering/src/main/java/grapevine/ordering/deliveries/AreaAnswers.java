@@ -19,29 +19,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Finds the offers of an area in the cells that it touches, from one committed state. */
-public final class AreaAnswers {
-  private final WorkLists lists;
-  private final OrderAnswers orders;
-  private final KitchenReader kitchens;
-
-  public AreaAnswers(WorkLists lists, OrderAnswers orders, KitchenReader kitchens) {
-    this.lists = lists;
-    this.orders = orders;
-    this.kitchens = kitchens;
-  }
-
+public record AreaAnswers(WorkLists lists, OrderAnswers orders, KitchenReader kitchens) {
   private record Near(ListCursor rank, int metres, Listing listing) {}
 
   public Answer answer(DeliveryQuery.ListOffersNear list) throws CommittedState.Outdated {
-    Optional<ListCursor> after =
-        list.cursor() == null
-            ? Optional.of(ListCursor.endOf(-1))
-            : ListCursor.decode(list.cursor());
-    if (after.isEmpty()) {
-      return ListCursor.refusal();
-    }
+    ListCursor after =
+        list.cursor() == null ? ListCursor.endOf(-1) : ListCursor.decode(list.cursor());
     List<Near> near = near(list.area(), list.atMillis());
-    near.removeIf(offer -> ListCursor.OLDEST_FIRST.compare(offer.rank, after.get()) <= 0);
+    near.removeIf(offer -> ListCursor.OLDEST_FIRST.compare(offer.rank, after) <= 0);
     near.sort(Comparator.comparing(Near::rank, ListCursor.OLDEST_FIRST));
     List<Order> page = new ArrayList<>();
     List<Integer> metres = new ArrayList<>();

@@ -12,26 +12,8 @@ import grapevine.ordering.state.ListCursor;
 import java.util.Optional;
 
 /** Lists the work of couriers. A page reads only the orders that it shows. */
-public final class DeliveryAnswers {
-  private final WorkLists lists;
-  private final OrderReader reader;
-  private final OrderAnswers orders;
-  private final AreaAnswers areas;
-  private final FactReader facts;
-
-  public DeliveryAnswers(
-      WorkLists lists,
-      OrderReader reader,
-      OrderAnswers orders,
-      AreaAnswers areas,
-      FactReader facts) {
-    this.lists = lists;
-    this.reader = reader;
-    this.orders = orders;
-    this.areas = areas;
-    this.facts = facts;
-  }
-
+public record DeliveryAnswers(
+    WorkLists lists, OrderReader reader, OrderAnswers orders, AreaAnswers areas, FactReader facts) {
   public Answer answer(DeliveryQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof DeliveryQuery.GetClaim get) {
       return claim(get);
@@ -58,25 +40,19 @@ public final class DeliveryAnswers {
   }
 
   private Answer offers(DeliveryQuery.ListOffers list) throws CommittedState.Outdated {
-    Optional<ListCursor> after = ListCursor.decodeOrStart(list.cursor());
-    if (after.isEmpty()) {
-      return ListCursor.refusal();
-    }
+    ListCursor after = ListCursor.decodeOrStart(list.cursor());
     String id = list.restaurantId();
     long key = id == null ? Subjects.ofDeliveries() : Subjects.ofOffers(id);
     return orders.page(
-        lists.offers(key, list.atMillis(), after.get(), list.limit() + 1),
+        lists.offers(key, list.atMillis(), after, list.limit() + 1),
         list.limit(),
         order -> Optional.of(order.withoutDoor()));
   }
 
   private Answer claimed(DeliveryQuery.ListClaimed list) throws CommittedState.Outdated {
-    Optional<ListCursor> after = ListCursor.decodeOrStart(list.cursor());
-    if (after.isEmpty()) {
-      return ListCursor.refusal();
-    }
+    ListCursor after = ListCursor.decodeOrStart(list.cursor());
     return orders.page(
-        lists.claimed(list.courier(), after.get(), list.limit() + 1),
+        lists.claimed(list.courier(), after, list.limit() + 1),
         list.limit(),
         order -> Optional.of(order).filter(own -> list.courier().equals(own.courier())));
   }

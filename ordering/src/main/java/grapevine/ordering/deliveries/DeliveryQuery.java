@@ -32,8 +32,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
       implements DeliveryQuery<OrderQuery.FoundOrders> {
     public ListOffers {
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
-      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
-      Bounds.limit(limit);
+      Bounds.page(limit, cursor);
     }
   }
 
@@ -42,8 +41,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
       implements DeliveryQuery<OrderQuery.FoundOrders> {
     public ListClaimed {
       Bounds.required("courier", courier, Bounds.ID_CHARS);
-      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
-      Bounds.limit(limit);
+      Bounds.page(limit, cursor);
     }
   }
 

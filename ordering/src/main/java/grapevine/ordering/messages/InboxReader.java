@@ -14,7 +14,6 @@ import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -24,7 +23,7 @@ import java.util.TreeSet;
  * belongs to. A message stays unread until the account marks it as read, so people still find it
  * when they have been away.
  */
-final class InboxReader {
+record InboxReader(CommittedState committed, OrderReader orders) {
   /**
    * The number of a customer's newest orders that count. The customer gets the broadcasts of their
    * restaurants.
@@ -44,21 +43,6 @@ final class InboxReader {
    * unread again.
    */
   private static final int MARKS = 1000;
-
-  private static final Comparator<OperationRow> NEWEST_FIRST =
-      Comparator.comparingLong((OperationRow row) -> row.indexEntry().atMillis())
-          .thenComparing(OperationRow::callId)
-          .reversed();
-
-  private final CommittedState committed;
-  private final OrderReader orders;
-  private final MessageReader messages;
-
-  InboxReader(CommittedState committed, OrderReader orders) {
-    this.committed = committed;
-    this.orders = orders;
-    this.messages = new MessageReader(committed);
-  }
 
   /** The newest messages before the cursor, the oldest of them first. */
   MessagePage list(Viewer viewer, boolean unread, ListCursor before, int limit)
@@ -90,7 +74,7 @@ final class InboxReader {
     TreeSet<String> inboxes = inboxesOf(viewer);
     List<OperationRow> rows = new ArrayList<>();
     for (String id : new TreeSet<>(ids)) {
-      messages
+      new MessageReader(committed)
           .find(id)
           .filter(found -> found.facts().inbox() != null)
           .filter(found -> inboxes.contains(found.facts().inbox()))
@@ -129,9 +113,9 @@ final class InboxReader {
     for (String inbox : inboxes) {
       rows.addAll(
           committed.newest(
-              RowIndex.AUDIENCE, MessageKeys.inbox(inbox), PostMessage.KIND, before, limit));
+              RowIndex.AUDIENCE, Subjects.ofInbox(inbox), PostMessage.KIND, before, limit));
     }
-    rows.sort(NEWEST_FIRST);
+    rows.sort(CommittedState.NEWEST_FIRST);
     return rows.subList(0, Math.min(limit, rows.size()));
   }
 
@@ -148,7 +132,7 @@ final class InboxReader {
     for (int looked = 0; looked < MARKS; looked += MARKS_AT_ONCE) {
       List<OperationRow> marks =
           committed.newest(
-              RowIndex.SUBJECT, MessageKeys.readsOf(inbox), MarkRead.KIND, at, MARKS_AT_ONCE);
+              RowIndex.SUBJECT, Subjects.ofReads(inbox), MarkRead.KIND, at, MARKS_AT_ONCE);
       for (OperationRow mark : marks) {
         mark.as(MarkRead.class)
             .filter(facts -> facts.inbox().equals(inbox))

@@ -3,6 +3,7 @@ package grapevine.ordering.messages;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
@@ -28,6 +29,6 @@ public record MarkRead(String inbox, List<String> ids, long atMillis) implements
     return fields.inbox() == null
         ? Optional.empty()
         : Optional.of(
-            new IndexEntry(KIND, MessageKeys.readsOf(fields.inbox()), null, fields.lamport()));
+            new IndexEntry(KIND, Subjects.ofReads(fields.inbox()), null, fields.lamport()));
   }
 }

@@ -33,14 +33,6 @@ public final class MessageAnswers {
   }
 
   public Answer answer(MessageQuery<?> query) throws CommittedState.Outdated {
-    try {
-      return list(query);
-    } catch (PageCursor.Refused e) {
-      return ListCursor.refusal();
-    }
-  }
-
-  private Answer list(MessageQuery<?> query) throws CommittedState.Outdated, PageCursor.Refused {
     if (query instanceof MessageQuery.ListNotices list) {
       ListCursor before = PageCursor.NOTICES.decode(list.cursor());
       return new MessageQuery.FoundNotices(notices.list(before, list.limit()));
@@ -59,16 +51,7 @@ public final class MessageAnswers {
       return new MessageQuery.FoundMessages(
           inboxes.list(list.viewer(), list.unread(), before, list.limit()));
     }
-    return single(query);
-  }
 
-  private Answer thread(String thread, String cursor, int limit)
-      throws CommittedState.Outdated, PageCursor.Refused {
-    ListCursor before = PageCursor.THREAD.decode(cursor);
-    return new MessageQuery.FoundMessages(messages.thread(thread, before, limit));
-  }
-
-  private Answer single(MessageQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof MessageQuery.GetNotice get) {
       return notices
           .find(get.id())
@@ -85,6 +68,11 @@ public final class MessageAnswers {
       return new MessageQuery.FoundUnread(inboxes.unread(find.viewer(), find.ids()));
     }
     return part((MessageQuery.GetOrderPart) query);
+  }
+
+  private Answer thread(String thread, String cursor, int limit) throws CommittedState.Outdated {
+    ListCursor before = PageCursor.THREAD.decode(cursor);
+    return new MessageQuery.FoundMessages(messages.thread(thread, before, limit));
   }
 
   private Answer part(MessageQuery.GetOrderPart get) throws CommittedState.Outdated {

@@ -11,24 +11,11 @@ import grapevine.ordering.state.IndexEntry;
  */
 public final class MessageKeys {
 
-  private static final long BOARD = Subjects.of("board/notices");
+  static final long BOARD = Subjects.of("board/notices");
 
   private MessageKeys() {}
 
-  public static long board() {
-    return BOARD;
-  }
-
   public static long thread(String thread) {
     return Subjects.of("thread/" + thread);
-  }
-
-  public static long inbox(String inbox) {
-    return Subjects.ofInbox(inbox);
-  }
-
-  /** The subject of the marks for messages that the owner of an inbox has read. */
-  public static long readsOf(String inbox) {
-    return Subjects.ofReads(inbox);
   }
 }

@@ -12,13 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads messages from one committed state. */
-final class MessageReader {
-  private final CommittedState committed;
-
-  MessageReader(CommittedState committed) {
-    this.committed = committed;
-  }
-
+record MessageReader(CommittedState committed) {
   /** A message, with data that clients do not see. */
   public record Found(OperationRow row, PostMessage facts) {
     Message message() {

@@ -12,14 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the notice board from one committed state. */
-final class NoticeReader {
+record NoticeReader(CommittedState committed) {
   private static final String PREFIX = Notice.idOf(new Hash128(0, 0)).substring(0, 2);
-
-  private final CommittedState committed;
-
-  NoticeReader(CommittedState committed) {
-    this.committed = committed;
-  }
 
   Optional<Notice> find(String id) throws CommittedState.Outdated {
     Optional<Hash128> callId =
@@ -34,7 +28,7 @@ final class NoticeReader {
   /** The newest notices before the cursor, the oldest of them first. */
   NoticePage list(ListCursor before, int limit) throws CommittedState.Outdated {
     List<OperationRow> rows =
-        committed.newest(RowIndex.SUBJECT, MessageKeys.board(), PostNotice.KIND, before, limit + 1);
+        committed.newest(RowIndex.SUBJECT, MessageKeys.BOARD, PostNotice.KIND, before, limit + 1);
     List<Notice> notices = new ArrayList<>();
     for (OperationRow row : rows.subList(0, Math.min(limit, rows.size()))) {
       read(row).ifPresent(notices::add);

@@ -3,6 +3,7 @@ package grapevine.ordering.messages;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.state.IndexEntry;
@@ -51,7 +52,7 @@ public record PostMessage(
     if (fields.thread() == null) {
       return Optional.empty();
     }
-    Long audience = fields.inbox() == null ? null : MessageKeys.inbox(fields.inbox());
+    Long audience = fields.inbox() == null ? null : Subjects.ofInbox(fields.inbox());
     return Optional.of(
         new IndexEntry(KIND, MessageKeys.thread(fields.thread()), audience, fields.lamport()));
   }

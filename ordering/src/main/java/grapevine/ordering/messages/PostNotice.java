@@ -26,6 +26,6 @@ public record PostNotice(Author by, String text, long atMillis) implements Opera
   }
 
   private static Optional<IndexEntry> index(IndexedFields fields) {
-    return Optional.of(new IndexEntry(KIND, MessageKeys.board(), null, fields.lamport()));
+    return Optional.of(new IndexEntry(KIND, MessageKeys.BOARD, null, fields.lamport()));
   }
 }

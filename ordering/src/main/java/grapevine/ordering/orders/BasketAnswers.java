@@ -22,35 +22,15 @@ import grapevine.protocol.CallId;
 import java.util.Optional;
 
 /** Answers what a customer asks before an order: the price, the free times, the last basket. */
-public final class BasketAnswers {
-  private final CommittedState committed;
-  private final KitchenReader kitchens;
-  private final FactReader facts;
-  private final VoucherReader vouchers;
-  private final OrderReader orders;
-  private final OrderAnswers orderAnswers;
-  private final CatalogueQueries catalogue;
-  private final PlaceReader places;
-
-  public BasketAnswers(
-      CommittedState committed,
-      KitchenReader kitchens,
-      FactReader facts,
-      VoucherReader vouchers,
-      OrderReader orders,
-      OrderAnswers orderAnswers,
-      CatalogueQueries catalogue,
-      PlaceReader places) {
-    this.committed = committed;
-    this.kitchens = kitchens;
-    this.facts = facts;
-    this.vouchers = vouchers;
-    this.orders = orders;
-    this.orderAnswers = orderAnswers;
-    this.catalogue = catalogue;
-    this.places = places;
-  }
-
+public record BasketAnswers(
+    CommittedState committed,
+    KitchenReader kitchens,
+    FactReader facts,
+    VoucherReader vouchers,
+    OrderReader orders,
+    OrderAnswers orderAnswers,
+    CatalogueQueries catalogue,
+    PlaceReader places) {
   Answer quoted(OrderQuery.GetQuote get) throws CommittedState.Outdated {
     QuoteRequest request = meant(get.request());
     Optional<Restaurant> restaurant = restaurant(request.restaurantId());

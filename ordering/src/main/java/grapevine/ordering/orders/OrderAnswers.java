@@ -24,20 +24,8 @@ import java.util.function.Function;
  * Answers queries about orders for those who may see them, such as their customers, restaurants and
  * couriers.
  */
-public final class OrderAnswers {
-  private final CommittedState committed;
-  private final OrderReader orders;
-  private final FactReader facts;
-  private final OrderMemory memory;
-
-  public OrderAnswers(
-      CommittedState committed, OrderReader orders, FactReader facts, OrderMemory memory) {
-    this.memory = memory;
-    this.committed = committed;
-    this.orders = orders;
-    this.facts = facts;
-  }
-
+public record OrderAnswers(
+    CommittedState committed, OrderReader orders, FactReader facts, OrderMemory memory) {
   /** An order, and the roles in which the viewer may act on it. */
   public record Part(Found found, List<Actor> actors) {}
 
@@ -97,17 +85,14 @@ public final class OrderAnswers {
   }
 
   public Answer own(OrderQuery.ListOrders list) throws CommittedState.Outdated {
-    Optional<ListCursor> after = ListCursor.decodeOrStart(list.cursor());
-    if (after.isEmpty()) {
-      return ListCursor.refusal();
-    }
+    ListCursor after = ListCursor.decodeOrStart(list.cursor());
     // One more row shows whether there is a next page.
     List<OperationRow> rows =
         committed.newest(
             RowIndex.SUBJECT,
             Subjects.of(list.customerId()),
             OperationKind.ORDER,
-            after.get(),
+            after,
             list.limit() + 1);
     List<Order> shown = new ArrayList<>();
     for (OperationRow row : rows.subList(0, Math.min(list.limit(), rows.size()))) {

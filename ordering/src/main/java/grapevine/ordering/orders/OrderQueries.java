@@ -10,33 +10,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 
-/** Passes each {@link OrderQuery} to its reader, and lists the orders of a kitchen. */
-public final class OrderQueries {
-  private final CommittedState committed;
-  private final BasketAnswers baskets;
-  private final OrderAnswers orders;
-  private final WorkLists lists;
-  private final FactReader facts;
-  private final ObjLongConsumer<String> looks;
-
-  /**
-   * @param looks is told at what time a kitchen looks at its orders
-   */
-  public OrderQueries(
-      CommittedState committed,
-      BasketAnswers baskets,
-      OrderAnswers orders,
-      WorkLists lists,
-      FactReader facts,
-      ObjLongConsumer<String> looks) {
-    this.committed = committed;
-    this.baskets = baskets;
-    this.orders = orders;
-    this.lists = lists;
-    this.facts = facts;
-    this.looks = looks;
-  }
-
+/**
+ * Passes each {@link OrderQuery} to its reader, and lists the orders of a kitchen.
+ *
+ * @param looks is told at what time a kitchen looks at its orders
+ */
+public record OrderQueries(
+    CommittedState committed,
+    BasketAnswers baskets,
+    OrderAnswers orders,
+    WorkLists lists,
+    FactReader facts,
+    ObjLongConsumer<String> looks) {
   public Answer answer(OrderQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof OrderQuery.GetOrder get) {
       return orders.order(get);
@@ -69,16 +54,13 @@ public final class OrderQueries {
     if (list.atMillis() != null) {
       looks.accept(list.restaurantId(), list.atMillis());
     }
-    Optional<ListCursor> after = ListCursor.decodeOrStart(list.cursor());
-    if (after.isEmpty()) {
-      return ListCursor.refusal();
-    }
+    ListCursor after = ListCursor.decodeOrStart(list.cursor());
     String id = list.restaurantId();
     // Front ends of the first release know no orders for later, and send no time.
     long now = list.atMillis() == null ? Long.MAX_VALUE : list.atMillis();
     Watched.Status due = list.openOnly() ? Watched.Status.OPEN : Watched.Status.ALL;
     Watched.Status status = Boolean.TRUE.equals(list.later()) ? Watched.Status.LATER : due;
-    List<Listing> listed = lists.board(id, status, now, after.get(), list.limit() + 1);
+    List<Listing> listed = lists.board(id, status, now, after, list.limit() + 1);
     // Two restaurants can have the same fingerprint.
     return orders.page(
         listed,

@@ -69,13 +69,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
       @JsonInclude(JsonInclude.Include.NON_NULL) String voucher,
       @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp)
-      implements Answer {
-    /** For a basket in which nothing is limited. */
-    public Prepared(
-        Order existing, Hash128 existingRequestHash, Quote quote, String restaurantName) {
-      this(existing, existingRequestHash, quote, restaurantName, false, null, null, null);
-    }
-  }
+      implements Answer {}
 
   /** If the viewer may not see the order, the answer is the same as for an unknown order. */
   record GetOrder(String orderId, Viewer viewer) implements OrderQuery<FoundOrder> {
@@ -107,8 +101,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   record ListOrders(String customerId, int limit, String cursor)
       implements OrderQuery<FoundOrders> {
     public ListOrders {
-      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
-      Bounds.limit(limit);
+      Bounds.page(limit, cursor);
     }
   }
 
@@ -137,8 +130,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
     public ListInbox {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
       Bounds.present("viewer", viewer);
-      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
-      Bounds.limit(limit);
+      Bounds.page(limit, cursor);
       if (later != null && atMillis == null) {
         throw new IllegalArgumentException("later needs atMillis");
       }

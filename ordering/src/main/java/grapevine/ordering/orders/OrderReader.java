@@ -23,18 +23,10 @@ import java.util.Optional;
  * Assembles orders from the rows of one committed state. The status of an order is the join of its
  * events.
  */
-public final class OrderReader {
+public record OrderReader(CommittedState committed, Safety safety) {
   private static final Comparator<Event> BY_TIME =
       Comparator.comparingLong((Event event) -> event.operation.atMillis())
           .thenComparing(event -> event.row.callId());
-
-  private final CommittedState committed;
-  private final Safety safety;
-
-  public OrderReader(CommittedState committed, Safety safety) {
-    this.committed = committed;
-    this.safety = safety;
-  }
 
   /** How safely the shown data is stored. */
   public record Safety(VectorTimestamp settled, int durability) {
@@ -79,10 +71,6 @@ public final class OrderReader {
       Order seen = order.seenAs(dots.stream().allMatch(safety::isSettled), safety.durability());
       return new Found(seen, exactStatus, customerId, requestHash, version, bytes, dots);
     }
-  }
-
-  Safety safety() {
-    return safety;
   }
 
   /** Finds an order of this customer. Empty if it belongs to another customer. */

@@ -20,16 +20,10 @@ import java.util.Optional;
  * Prices a basket. The result depends only on the arguments and the catalogue. A basket with
  * problems is not an error. It gets a price for its valid lines, and a list of the problems.
  */
-public final class Pricing {
+public record Pricing(Catalogue catalogue) {
   private static final int SERVICE_FEE_PERCENT = 5;
   private static final long SERVICE_FEE_MIN_PENCE = 50;
   private static final long SERVICE_FEE_MAX_PENCE = 199;
-
-  private final Catalogue catalogue;
-
-  public Pricing(Catalogue catalogue) {
-    this.catalogue = catalogue;
-  }
 
   /** Prices a basket for a restaurant as its owner runs it now. */
   public Quote quote(

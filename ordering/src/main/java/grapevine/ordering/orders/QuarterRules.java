@@ -10,13 +10,7 @@ import java.util.Optional;
  * Decides whether a restaurant takes one more order for a quarter of an hour, and counts it (R23).
  * New orders are counted only while the restaurant has a limit; see {@link ReservePlaces}.
  */
-final class QuarterRules {
-  private final ForcedState state;
-
-  QuarterRules(ForcedState state) {
-    this.state = state;
-  }
-
+record QuarterRules(ForcedState state) {
   /** Empty unless the order is to be counted. */
   Optional<Long> quarterOf(PlaceOrder order) {
     return Optional.ofNullable(order.timing())

@@ -13,7 +13,6 @@ import java.util.Optional;
  * Reservation#LEVEL} it writes only the facts that earlier releases write.
  */
 final class ReservationRules {
-  private static final ForcedResult DONE = ForcedResult.DONE;
 
   private final ForcedState state;
   private final StockRules stock;
@@ -52,19 +51,19 @@ final class ReservationRules {
       return refusal.get();
     }
     change(order.orderId(), wanted, Reserved.ALL);
-    return DONE;
+    return ForcedResult.DONE;
   }
 
   ForcedResult adjust(AdjustReservation adjust) {
     Optional<Reservation> meant =
         find(adjust.orderId()).filter(found -> found.turn() == adjust.turn());
     if (meant.isEmpty()) {
-      return DONE;
+      return ForcedResult.DONE;
     }
     Reservation before = meant.get().shortened(adjust.left());
     Optional<ForcedResult> refusal = adjust.mayCancel() ? refusalAgain(before) : Optional.empty();
     change(adjust.orderId(), before, refusal.isPresent() ? before.reserved() : adjust.to());
-    return refusal.orElse(DONE);
+    return refusal.orElse(ForcedResult.DONE);
   }
 
   private Optional<ForcedResult> refusalAgain(Reservation before) {
@@ -88,7 +87,7 @@ final class ReservationRules {
         keep(place.orderId(), after);
       }
     }
-    return DONE;
+    return ForcedResult.DONE;
   }
 
   /** For an order without a reservation: whether a lower feature level has decided it. */

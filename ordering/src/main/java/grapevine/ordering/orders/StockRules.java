@@ -12,13 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Counts the portions of limited dishes (R23). */
-final class StockRules {
-  private final ForcedState state;
-
-  StockRules(ForcedState state) {
-    this.state = state;
-  }
-
+record StockRules(ForcedState state) {
   /** The limited dishes of an order, in the sequence of its lines. */
   List<Portions> portionsOf(PlaceOrder order) {
     StockFact stock = StockFacts.stock(state, order.restaurantId());

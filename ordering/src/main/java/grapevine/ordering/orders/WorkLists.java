@@ -16,14 +16,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * The lists of open work as kitchens and couriers see them at one time, from one committed state.
  */
-public final class WorkLists {
+public record WorkLists(CommittedState committed) {
   public static final long OFFERED_MILLIS = TimeUnit.DAYS.toMillis(1);
-
-  private final CommittedState committed;
-
-  public WorkLists(CommittedState committed) {
-    this.committed = committed;
-  }
 
   /** A restaurant's orders: the newest first, but of those for later the next one first. */
   public List<Listing> board(

@@ -9,13 +9,7 @@ import java.util.Optional;
  * answer, unless it is too old; the built-in position; the middle of the outcode's built-in
  * postcodes. The result depends only on the arguments and the catalogue.
  */
-public final class PostcodeChain {
-  private final Catalogue catalogue;
-
-  public PostcodeChain(Catalogue catalogue) {
-    this.catalogue = catalogue;
-  }
-
+public record PostcodeChain(Catalogue catalogue) {
   /**
    * What is known now.
    *

@@ -17,17 +17,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Reads the answers of providers from one committed state. */
-public final class ProviderReader {
+public record ProviderReader(CommittedState committed) {
   /** The most postcodes of one area that are read, to make suggestions. */
   private static final int LISTED = 500;
-
-  private final CommittedState committed;
-  private final Registers registers;
-
-  public ProviderReader(CommittedState committed) {
-    this.committed = committed;
-    this.registers = new Registers(committed);
-  }
 
   Optional<AreaLoaded> area(Tile tile) throws CommittedState.Outdated {
     return newest(
@@ -102,6 +94,6 @@ public final class ProviderReader {
   private <T extends ProviderFact> Optional<T> newest(
       Class<T> type, OperationKind kind, String key, Predicate<T> isAsked)
       throws CommittedState.Outdated {
-    return registers.newest(type, kind.register(key), kind, isAsked);
+    return new Registers(committed).newest(type, kind.register(key), kind, isAsked);
   }
 }

@@ -25,17 +25,7 @@ import java.util.function.ToLongBiFunction;
  * replaces the built-in one. Dishes that were added one by one follow it. Of each dish the newest
  * edit counts, by whichever way it was made.
  */
-final class DishReader {
-  private final CommittedState committed;
-  private final Registers registers;
-  private final String restaurantId;
-
-  DishReader(CommittedState committed, Registers registers, String restaurantId) {
-    this.committed = committed;
-    this.registers = registers;
-    this.restaurantId = restaurantId;
-  }
-
+record DishReader(CommittedState committed, Registers registers, String restaurantId) {
   /**
    * @param added how many were added one by one, and are not part of a menu saved since then
    * @param isOwnMenu whether a saved menu has replaced what was invented

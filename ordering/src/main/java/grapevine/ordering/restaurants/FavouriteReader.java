@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * Reads a customer's favourites from one committed state. The customer's last change counts for
  * each restaurant.
  */
-public final class FavouriteReader {
+public record FavouriteReader(CommittedState committed) {
   /**
    * The most changes that are looked at. A favourite that was last changed before them is not
    * listed.
@@ -22,12 +22,6 @@ public final class FavouriteReader {
   private static final int LOOKED_AT_MAX = 2_000;
 
   private static final int ROWS_AT_ONCE = 100;
-
-  private final CommittedState committed;
-
-  public FavouriteReader(CommittedState committed) {
-    this.committed = committed;
-  }
 
   /** Ids of restaurants, the newest favourite first. */
   List<String> of(String customerId) throws CommittedState.Outdated {

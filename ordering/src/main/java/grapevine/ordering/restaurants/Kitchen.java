@@ -32,17 +32,6 @@ public record Kitchen(
     listed = Boolean.FALSE.equals(listed) ? false : null;
   }
 
-  /** A restaurant of which only the first release's settings are known. */
-  public Kitchen(
-      String restaurantId,
-      List<KitchenDish> dishes,
-      int added,
-      OpeningHours hours,
-      Long pausedUntilMillis,
-      DeliveryTerms terms) {
-    this(restaurantId, dishes, added, hours, pausedUntilMillis, terms, null, null);
-  }
-
   /** The restaurant at this time: dishes that had run out can be back. */
   public Kitchen at(long atMillis) {
     return new Kitchen(

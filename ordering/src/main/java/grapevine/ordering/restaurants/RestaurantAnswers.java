@@ -20,29 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Answers queries about restaurants, as their owners run them now, from one committed state. */
-public final class RestaurantAnswers {
-  private final KitchenReader kitchens;
-  private final ReviewReader reviews;
-  private final FavouriteReader favourites;
-  private final FactReader facts;
-  private final CatalogueQueries catalogue;
-  private final PlaceReader places;
-
-  public RestaurantAnswers(
-      KitchenReader kitchens,
-      ReviewReader reviews,
-      FavouriteReader favourites,
-      FactReader facts,
-      CatalogueQueries catalogue,
-      PlaceReader places) {
-    this.kitchens = kitchens;
-    this.reviews = reviews;
-    this.favourites = favourites;
-    this.facts = facts;
-    this.catalogue = catalogue;
-    this.places = places;
-  }
-
+public record RestaurantAnswers(
+    KitchenReader kitchens,
+    ReviewReader reviews,
+    FavouriteReader favourites,
+    FactReader facts,
+    CatalogueQueries catalogue,
+    PlaceReader places) {
   public Answer answer(RestaurantQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof RestaurantQuery.FindRestaurants find) {
       return search(find);
@@ -144,7 +128,8 @@ public final class RestaurantAnswers {
 
   private RestaurantSummary summary(Run run, long atMillis) throws CommittedState.Outdated {
     Restaurant restaurant = run.restaurant();
-    return CatalogueQueries.summary(restaurant, reviews.rating(restaurant.id()), atMillis);
+    return RestaurantSearch.summary(
+        restaurant, reviews.rating(restaurant.id()), null, atMillis, false);
   }
 
   private Answer kitchen(RestaurantQuery.GetKitchen get) throws CommittedState.Outdated {

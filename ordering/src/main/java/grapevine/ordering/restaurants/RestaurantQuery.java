@@ -33,8 +33,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
       }
       Bounds.optional("cuisine", cuisine, Bounds.NAME_CHARS);
       Bounds.optional("q", q, Bounds.NAME_CHARS);
-      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
-      Bounds.limit(limit);
+      Bounds.page(limit, cursor);
     }
   }
 

@@ -25,14 +25,8 @@ import java.util.Queue;
  * restaurant shown. All pages are sorted for the first one's time, so none is missing or repeated
  * if some open or close in between.
  */
-public final class RestaurantSearch {
+public record RestaurantSearch(Catalogue catalogue) {
   private static final String OWN = "own";
-
-  private final Catalogue catalogue;
-
-  public RestaurantSearch(Catalogue catalogue) {
-    this.catalogue = catalogue;
-  }
 
   public <E extends Exception> Answer find(
       RestaurantQuery.FindRestaurants query,

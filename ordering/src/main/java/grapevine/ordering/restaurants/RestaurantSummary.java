@@ -43,37 +43,4 @@ public record RestaurantSummary(
     etaMinutes = List.copyOf(etaMinutes);
     services = services == null ? null : List.copyOf(services);
   }
-
-  /** A restaurant of the catalogue. */
-  public RestaurantSummary(
-      String id,
-      String name,
-      List<String> cuisines,
-      Integer distanceMetres,
-      boolean openNow,
-      Double rating,
-      int reviewCount,
-      long deliveryFeePence,
-      long minimumOrderPence,
-      List<Integer> etaMinutes,
-      String source,
-      boolean degraded) {
-    this(
-        id,
-        name,
-        cuisines,
-        distanceMetres,
-        openNow,
-        rating,
-        reviewCount,
-        deliveryFeePence,
-        minimumOrderPence,
-        etaMinutes,
-        source,
-        degraded,
-        null,
-        null,
-        null,
-        null);
-  }
 }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * Reads reviews from one committed state. If an order has several reviews, the newest by (lamport,
  * call id) counts. The index lists them newest first, too.
  */
-public final class ReviewReader {
+public record ReviewReader(CommittedState committed, RestaurantMemory memory) {
   /** The average of a restaurant is made from at most this many of its newest rows. */
   private static final int COUNTED = 500;
 
@@ -29,14 +29,6 @@ public final class ReviewReader {
    */
   private static final int NEWEST = 3;
 
-  private final CommittedState committed;
-  private final RestaurantMemory memory;
-
-  public ReviewReader(CommittedState committed, RestaurantMemory memory) {
-    this.committed = committed;
-    this.memory = memory;
-  }
-
   private record Written(OperationRow row, WriteReview facts) {}
 
   /** The review of an order that counts. */
@@ -44,9 +36,11 @@ public final class ReviewReader {
     return newest(order, orderId).map(written -> Review.of(written.facts));
   }
 
-  public ReviewPage list(String restaurantId, ListCursor after, int limit)
-      throws CommittedState.Outdated {
-    List<OperationRow> rows = rows(restaurantId, after, limit + 1);
+  public Answer answer(ListReviews list) throws CommittedState.Outdated {
+    String restaurantId = list.restaurantId();
+    int limit = list.limit();
+    List<OperationRow> rows =
+        rows(restaurantId, PageCursor.REVIEWS.decode(list.cursor()), limit + 1);
     List<ReviewPage.Item> items = new ArrayList<>();
     for (OperationRow row : rows.subList(0, Math.min(limit, rows.size()))) {
       Optional<Written> written = read(row, restaurantId);
@@ -55,13 +49,9 @@ public final class ReviewReader {
       }
     }
     String next = rows.size() > limit ? PageCursor.REVIEWS.after(rows.get(limit - 1)) : null;
-    return page(restaurantId, items, next);
-  }
-
-  private ReviewPage page(String restaurantId, List<ReviewPage.Item> items, String next)
-      throws CommittedState.Outdated {
     Rating rating = readRating(restaurantId);
-    return new ReviewPage(restaurantId, rating.average(), rating.count(), items, next);
+    return new ListReviews.FoundReviews(
+        new ReviewPage(restaurantId, rating.average(), rating.count(), items, next));
   }
 
   /**
@@ -117,14 +107,5 @@ public final class ReviewReader {
 
   private static Optional<Written> written(OperationRow row) {
     return row.as(WriteReview.class).map(facts -> new Written(row, facts));
-  }
-
-  public Answer answer(ListReviews list) throws CommittedState.Outdated {
-    try {
-      ListCursor after = PageCursor.REVIEWS.decode(list.cursor());
-      return new ListReviews.FoundReviews(list(list.restaurantId(), after, list.limit()));
-    } catch (PageCursor.Refused e) {
-      return ListCursor.refusal();
-    }
   }
 }

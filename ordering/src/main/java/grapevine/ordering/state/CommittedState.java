@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public final class CommittedState {
   /** Newest first, as {@link WrittenRows#newest} orders them. */
-  private static final Comparator<OperationRow> NEWEST_FIRST =
+  public static final Comparator<OperationRow> NEWEST_FIRST =
       Comparator.comparingLong((OperationRow row) -> row.indexEntry().atMillis())
           .thenComparing(OperationRow::callId)
           .reversed();

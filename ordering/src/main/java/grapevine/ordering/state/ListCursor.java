@@ -1,11 +1,9 @@
 package grapevine.ordering.state;
 
-import grapevine.ordering.Answer;
 import grapevine.protocol.CallId;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Comparator;
-import java.util.Optional;
 
 /**
  * Marks where a page of a list ended. It is opaque to clients, has a fixed length and contains no
@@ -45,26 +43,31 @@ public record ListCursor(long atMillis, CallId callId) {
   }
 
   /** Decodes a cursor. The text is null for the first page. */
-  public static Optional<ListCursor> decodeOrStart(String text) {
-    return text == null ? Optional.of(START) : decode(text);
+  public static ListCursor decodeOrStart(String text) {
+    return text == null ? START : decode(text);
   }
 
-  public static Answer refusal() {
-    return new Answer.Invalid(
-        "PARAMETER_INVALID", "cursor", "not a cursor of this list: leave it out to start again");
-  }
-
-  /** Empty when the text is no cursor of this kind. */
-  public static Optional<ListCursor> decode(String text) {
+  /**
+   * @throws Refused if the text is no cursor of this kind
+   */
+  public static ListCursor decode(String text) {
     try {
       ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
       if (bytes.remaining() != BYTES || bytes.getShort() != KIND) {
-        return Optional.empty();
+        throw new Refused();
       }
-      return Optional.of(
-          new ListCursor(bytes.getLong(), new CallId(bytes.getLong(), bytes.getLong())));
+      return new ListCursor(bytes.getLong(), new CallId(bytes.getLong(), bytes.getLong()));
     } catch (IllegalArgumentException notBase64) {
-      return Optional.empty();
+      throw new Refused();
+    }
+  }
+
+  /** The text is not a cursor of this list. The query is then answered with a refusal. */
+  public static final class Refused extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    public Refused() {
+      super(null, null, false, false);
     }
   }
 }

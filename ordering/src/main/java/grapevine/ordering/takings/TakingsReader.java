@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Adds up a restaurant's orders. It reads only the rows of the days that are asked for. */
-public final class TakingsReader {
+public record TakingsReader(CommittedState committed, OrderReader orders, TakingsMemory memory) {
   private static final int ROWS_AT_ONCE = 500;
 
   /** For one day, because most restaurants have few orders. */
@@ -31,16 +31,6 @@ public final class TakingsReader {
     OfDay() {
       this(new Takings.Sum(), new ArrayList<>());
     }
-  }
-
-  private final CommittedState committed;
-  private final OrderReader orders;
-  private final TakingsMemory memory;
-
-  public TakingsReader(CommittedState committed, OrderReader orders, TakingsMemory memory) {
-    this.committed = committed;
-    this.orders = orders;
-    this.memory = memory;
   }
 
   public Answer answer(GetTakings get) throws CommittedState.Outdated {
@@ -91,7 +81,7 @@ public final class TakingsReader {
       return;
     }
     long forgotten = memory.forgotten();
-    ListCursor at = new ListCursor(days.getFirst().endMillis() - 1, ListCursor.START.callId());
+    ListCursor at = ListCursor.endOf(days.getFirst().endMillis() - 1);
     OfDay ofDay = new OfDay();
     boolean hasMore = true;
     int limit = days.size() == 1 ? FEW_ROWS : ROWS_AT_ONCE;

@@ -36,11 +36,7 @@ public record IssueVoucher(
   }
 
   public IssueVoucher(String code, long discountPence, int limit) {
-    this(code, discountPence, limit, null);
-  }
-
-  public IssueVoucher(String code, long discountPence, int limit, Integer each) {
-    this(code, discountPence, limit, each, null);
+    this(code, discountPence, limit, null, null);
   }
 
   @Override

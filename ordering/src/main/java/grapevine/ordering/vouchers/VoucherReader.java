@@ -10,17 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Finds issued and built-in vouchers in one committed state. */
-public final class VoucherReader {
-  private final CommittedState committed;
-  private final FactReader facts;
-  private final Catalogue catalogue;
-
-  public VoucherReader(CommittedState committed, FactReader facts, Catalogue catalogue) {
-    this.committed = committed;
-    this.facts = facts;
-    this.catalogue = catalogue;
-  }
-
+public record VoucherReader(CommittedState committed, FactReader facts, Catalogue catalogue) {
   public Answer answer(GetVoucher get) throws CommittedState.Outdated {
     String code = get.code();
     return catalogue.hasVoucher(code)

@@ -11,13 +11,7 @@ import java.util.Optional;
  * voucher are in a fact. The terms of a built-in voucher come with the order, because they can
  * differ between releases.
  */
-public final class VoucherRules {
-  private final ForcedState state;
-
-  public VoucherRules(ForcedState state) {
-    this.state = state;
-  }
-
+public record VoucherRules(ForcedState state) {
   /** Empty unless the order has a voucher whose uses are counted. */
   public Optional<ReservedVoucher> voucherOf(String typed, String customerId, VoucherUse builtIn) {
     return VoucherCode.parse(typed)

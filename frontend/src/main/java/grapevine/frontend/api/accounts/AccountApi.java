@@ -28,17 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/accounts}: signing up, and listing and deleting accounts. */
-final class AccountApi {
-  private final CallHandler calls;
-  private final OperatorRights operators;
-  private final Passwords passwords;
-
-  AccountApi(CallHandler calls, OperatorRights operators, Passwords passwords) {
-    this.calls = calls;
-    this.operators = operators;
-    this.passwords = passwords;
-  }
-
+record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwords) {
   void addTo(Router router) {
     router
         .post("/v1/accounts", calls.firstWrite(this::create))

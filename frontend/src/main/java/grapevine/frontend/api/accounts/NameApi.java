@@ -12,13 +12,7 @@ import grapevine.ordering.accounts.UniqueName;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code POST /v1/names}: registers a name. The first to ask for it keeps it for ever. */
-final class NameApi {
-  private final CallHandler calls;
-
-  NameApi(CallHandler calls) {
-    this.calls = calls;
-  }
-
+record NameApi(CallHandler calls) {
   void addTo(Router router) {
     router.post("/v1/names", calls.firstWrite(this::register));
   }

@@ -18,15 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code PUT /v1/restaurants/{id}/owner}: operators give a restaurant to an account. */
-final class OwnerApi {
-  private final CallHandler calls;
-  private final OperatorRights operators;
-
-  OwnerApi(CallHandler calls, OperatorRights operators) {
-    this.calls = calls;
-    this.operators = operators;
-  }
-
+record OwnerApi(CallHandler calls, OperatorRights operators) {
   void addTo(Router router) {
     router.put("/v1/restaurants/{id}/owner", calls.firstRepeatableWrite(this::give));
   }

@@ -22,21 +22,11 @@ import org.slf4j.LoggerFactory;
  * Passes operators' instructions to one replica manager: its status, and faults to inject if it was
  * started with --chaos. On a playground, everybody may inject faults. Each instruction is logged.
  */
-final class ClusterActions {
+record ClusterActions(CallHandler calls, OperatorRights operators, ClusterFeed feed) {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(2);
   private static final int DELAY_MILLIS_MAX = 10_000;
   private static final int PEERS_MAX = 64;
   private static final Logger LOG = LoggerFactory.getLogger(ClusterActions.class);
-
-  private final CallHandler calls;
-  private final OperatorRights operators;
-  private final ClusterFeed feed;
-
-  ClusterActions(CallHandler calls, OperatorRights operators, ClusterFeed feed) {
-    this.calls = calls;
-    this.operators = operators;
-    this.feed = feed;
-  }
 
   enum WantedStatus {
     ACTIVE,

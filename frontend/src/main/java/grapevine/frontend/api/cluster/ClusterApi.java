@@ -24,16 +24,8 @@ import java.util.function.UnaryOperator;
  * The state of the cluster as this front end sees it, and whether the front end can serve requests.
  * For operators, scripts and load balancers.
  */
-final class ClusterApi {
+record ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
   private static final HexFormat HEX = HexFormat.of();
-
-  private final FrontEndLoop loop;
-  private final UnaryOperator<String> urlOfReplica;
-
-  ClusterApi(FrontEndLoop loop, UnaryOperator<String> urlOfReplica) {
-    this.loop = loop;
-    this.urlOfReplica = urlOfReplica;
-  }
 
   /**
    * @param level the feature level that all processes have agreed on

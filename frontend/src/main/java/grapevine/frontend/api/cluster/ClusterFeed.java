@@ -1,5 +1,7 @@
 package grapevine.frontend.api.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.common.time.HostClock;
@@ -12,15 +14,18 @@ import grapevine.frontend.http.EventStream;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Rfc3339;
 import grapevine.protocol.ReplicaView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +40,7 @@ public final class ClusterFeed implements AutoCloseable {
   private static final long FRAME_MILLIS = 200;
   private static final int QUIET_FRAMES = 5;
   private static final int DETAIL_FRAMES = 5;
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
   private static final long STUCK_NANOS = 20_000_000_000L;
   private static final Logger LOG = LoggerFactory.getLogger(ClusterFeed.class);
 
@@ -99,6 +105,35 @@ public final class ClusterFeed implements AutoCloseable {
   /** The replica manager's URL; empty if it is unknown. */
   String urlOf(String replica) {
     return urlOf.apply(replica);
+  }
+
+  /** Reads a page of every replica manager. The page is a missing node if one does not answer. */
+  <T> CompletableFuture<List<T>> askAll(String path, BiFunction<String, JsonNode, T> read) {
+    return loop.view()
+        .thenApply(
+            view -> view.replicas().stream().map(each -> ask(each.name(), path, read)).toList())
+        .thenCompose(
+            asked ->
+                CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+                    .thenApply(done -> asked.stream().map(CompletableFuture::join).toList()));
+  }
+
+  private <T> CompletableFuture<T> ask(
+      String replica, String path, BiFunction<String, JsonNode, T> read) {
+    T silent = read.apply(replica, MissingNode.getInstance());
+    String url = urlOf(replica);
+    if (url.isEmpty()) {
+      return CompletableFuture.completedFuture(silent);
+    }
+    return port.get(url, path, ANSWER_MAX)
+        .thenApply(
+            answer ->
+                answer.status() == 200
+                    ? Json.read(answer.body(), JsonNode.class)
+                    : MissingNode.getInstance())
+        .thenApply(
+            page -> page.path("name").asText().equals(replica) ? read.apply(replica, page) : silent)
+        .exceptionally(failure -> silent);
   }
 
   void requireRoom() {

@@ -1,15 +1,10 @@
 package grapevine.frontend.api.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import grapevine.common.Hash128;
-import grapevine.common.Json;
 import grapevine.frontend.api.CausalTokens;
-import grapevine.frontend.api.Futures;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.TimestampNames;
-import grapevine.frontend.cluster.FrontEndLoop;
-import grapevine.frontend.cluster.ReplicaPort;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -18,7 +13,6 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Rfc3339;
 import grapevine.protocol.Dot;
 import grapevine.protocol.Token;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,17 +27,14 @@ import java.util.function.LongSupplier;
  * everybody may read it.
  */
 final class ClusterLive {
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
   private static final int FOLLOWED_MAX = 16;
 
-  private final FrontEndLoop loop;
   private final ClusterFeed feed;
   private final CausalTokens tokens;
   private final LongSupplier nowMillis;
   private final Semaphore followed = new Semaphore(FOLLOWED_MAX);
 
-  ClusterLive(FrontEndLoop loop, ClusterFeed feed, CausalTokens tokens, LongSupplier nowMillis) {
-    this.loop = loop;
+  ClusterLive(ClusterFeed feed, CausalTokens tokens, LongSupplier nowMillis) {
     this.feed = feed;
     this.tokens = tokens;
     this.nowMillis = nowMillis;
@@ -103,37 +94,14 @@ final class ClusterLive {
     if (!followed.tryAcquire()) {
       throw ProblemCode.OVERLOADED.refused();
     }
-    return loop.view()
-        .thenCompose(
-            view ->
-                Futures.all(
-                    view.replicas().stream().map(replica -> ask(replica.name(), path)).toList()))
+    return feed.askAll(path, ClusterLive::place)
         .whenComplete((places, failure) -> followed.release())
         .thenApply(places -> Reply.json(200, document(orderId, places)));
   }
 
-  private CompletableFuture<Place> ask(String name, String path) {
-    String url = feed.urlOf(name);
-    if (url.isEmpty()) {
-      return CompletableFuture.completedFuture(silent(name));
-    }
-    return feed.port()
-        .get(url, path, ANSWER_MAX)
-        .thenApply(answer -> place(name, answer))
-        .exceptionally(failure -> silent(name));
-  }
-
-  private static Place silent(String name) {
-    return new Place(name, false, List.of(), null, null, null, null, null);
-  }
-
-  private static Place place(String name, ReplicaPort.Answer answer) {
-    JsonNode page =
-        answer.status() == 200
-            ? Json.read(answer.body(), JsonNode.class)
-            : MissingNode.getInstance();
-    if (!page.path("name").asText().equals(name)) {
-      return silent(name);
+  private static Place place(String name, JsonNode page) {
+    if (page.isMissingNode()) {
+      return new Place(name, false, List.of(), null, null, null, null, null);
     }
     List<RecordEntry> records = new ArrayList<>();
     for (JsonNode each : page.path("records")) {

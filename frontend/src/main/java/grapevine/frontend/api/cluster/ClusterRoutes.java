@@ -18,9 +18,9 @@ public final class ClusterRoutes {
       ClusterFeed feed,
       CausalTokens tokens) {
     new ClusterApi(loop, feed::urlOf).addTo(router);
-    new ClusterLive(loop, feed, tokens, calls::nowMillis).addTo(router);
+    new ClusterLive(feed, tokens, calls::nowMillis).addTo(router);
     new ClusterActions(calls, operators, feed).addTo(router);
-    new ClusterSteps(loop, feed, calls::nowMillis).addTo(router);
+    new ClusterSteps(feed, calls::nowMillis).addTo(router);
     new TestOrders(calls).addTo(router);
   }
 }

@@ -4,16 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Hash128;
-import grapevine.common.Json;
-import grapevine.frontend.api.Futures;
-import grapevine.frontend.cluster.FrontEndLoop;
-import grapevine.frontend.cluster.ReplicaPort;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Rfc3339;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +21,6 @@ import java.util.function.LongSupplier;
  */
 final class ClusterSteps {
   private static final String PATH = "/internal/steps";
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
 
   /** All readers get the same answer for so long, so that many of them cost no more than one. */
   private static final long KEPT_MILLIS = 400;
@@ -34,7 +28,6 @@ final class ClusterSteps {
   private static final int TAG_FROM = 2;
   private static final int TAG_TO = 10;
 
-  private final FrontEndLoop loop;
   private final ClusterFeed feed;
   private final LongSupplier nowMillis;
   private Asked last = new Asked(Long.MIN_VALUE, null);
@@ -46,8 +39,7 @@ final class ClusterSteps {
 
   private record Steps(String at, List<Of> replicaManagers) {}
 
-  ClusterSteps(FrontEndLoop loop, ClusterFeed feed, LongSupplier nowMillis) {
-    this.loop = loop;
+  ClusterSteps(ClusterFeed feed, LongSupplier nowMillis) {
     this.feed = feed;
     this.nowMillis = nowMillis;
   }
@@ -66,31 +58,14 @@ final class ClusterSteps {
   }
 
   private CompletableFuture<Reply> ask() {
-    return loop.view()
-        .thenCompose(
-            view ->
-                Futures.all(view.replicas().stream().map(replica -> ask(replica.name())).toList()))
+    return feed.askAll(PATH, ClusterSteps::stepsOf)
         .thenApply(
             found -> Reply.json(200, new Steps(Rfc3339.ofMillis(nowMillis.getAsLong()), found)));
   }
 
-  private CompletableFuture<Of> ask(String name) {
-    String url = feed.urlOf(name);
-    if (url.isEmpty()) {
-      return CompletableFuture.completedFuture(new Of(name, List.of()));
-    }
-    return feed.port()
-        .get(url, PATH, ANSWER_MAX)
-        .thenApply(answer -> stepsOf(name, answer))
-        .exceptionally(failure -> new Of(name, List.of()));
-  }
-
-  private static Of stepsOf(String name, ReplicaPort.Answer answer) {
+  private static Of stepsOf(String name, JsonNode page) {
     List<JsonNode> steps = new ArrayList<>();
-    if (answer.status() == 200
-        && Json.read(answer.body(), JsonNode.class) instanceof ObjectNode page
-        && page.path("name").asText().equals(name)
-        && page.path("steps") instanceof ArrayNode found) {
+    if (page.path("steps") instanceof ArrayNode found) {
       for (JsonNode step : found) {
         tag(step);
         step.path("records").forEach(ClusterSteps::tag);

@@ -18,21 +18,15 @@ import java.util.concurrent.CompletableFuture;
  * exist. So no kitchen sees it, and it counts in nobody's takings. It ends by itself, as every
  * order does that no restaurant answers.
  */
-final class TestOrders {
+record TestOrders(CallHandler calls) {
   /** No restaurant can have this id: theirs are in the catalogue or begin with a prefix. */
   static final String RESTAURANT = "test-order";
 
   private static final String NAME = "Test order";
   private static final Hash128 REQUEST = Hash128.of("grapevine/test-order/1");
 
-  private final CallHandler calls;
-
   /** The body has no fields yet. */
   record Empty() {}
-
-  TestOrders(CallHandler calls) {
-    this.calls = calls;
-  }
 
   void addTo(Router router) {
     router.post("/v1/cluster/test-orders", calls.firstWrite(this::place));

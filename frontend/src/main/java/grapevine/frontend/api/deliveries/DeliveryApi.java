@@ -36,15 +36,7 @@ import java.util.concurrent.CompletableFuture;
  * Couriers list offers and their own deliveries, and claim or release one. Only one courier can
  * have a delivery.
  */
-public final class DeliveryApi {
-  private final CallHandler calls;
-  private final OpenDataQueries openData;
-
-  public DeliveryApi(CallHandler calls, OpenDataQueries openData) {
-    this.openData = openData;
-    this.calls = calls;
-  }
-
+public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
   public void addTo(Router router) {
     router
         .get(

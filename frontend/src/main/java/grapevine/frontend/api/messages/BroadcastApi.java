@@ -18,13 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * Sends one message to many accounts: {@code POST /v1/restaurants/{id}/broadcasts} to everybody who
  * has ordered there, and {@code POST /v1/broadcasts} to all couriers.
  */
-final class BroadcastApi {
-  private final CallHandler calls;
-
-  BroadcastApi(CallHandler calls) {
-    this.calls = calls;
-  }
-
+record BroadcastApi(CallHandler calls) {
   void addTo(Router router) {
     router
         .post("/v1/restaurants/{id}/broadcasts", calls.write(this::toCustomers))

@@ -25,13 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/messages}: messages between accounts, and the caller's inbox. */
-final class MessageApi {
-  private final CallHandler calls;
-
-  MessageApi(CallHandler calls) {
-    this.calls = calls;
-  }
-
+record MessageApi(CallHandler calls) {
   void addTo(Router router) {
     router
         .get("/v1/messages", this::list, "unread", "with", "limit", "cursor")

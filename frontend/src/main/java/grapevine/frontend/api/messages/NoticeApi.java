@@ -16,13 +16,7 @@ import grapevine.ordering.messages.PostNotice;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/notices}: the notice board, which everybody can read and write. */
-final class NoticeApi {
-  private final CallHandler calls;
-
-  NoticeApi(CallHandler calls) {
-    this.calls = calls;
-  }
-
+record NoticeApi(CallHandler calls) {
   void addTo(Router router) {
     router
         .get("/v1/notices", this::list, "limit", "cursor")

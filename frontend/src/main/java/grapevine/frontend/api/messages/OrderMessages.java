@@ -21,13 +21,7 @@ import java.util.concurrent.CompletableFuture;
  * {@code /v1/orders/{id}/messages}: messages between an order's customer, its restaurant and the
  * courier who has the delivery. Operators can only read them.
  */
-final class OrderMessages {
-  private final CallHandler calls;
-
-  OrderMessages(CallHandler calls) {
-    this.calls = calls;
-  }
-
+record OrderMessages(CallHandler calls) {
   void addTo(Router router) {
     router
         .get("/v1/orders/{id}/messages", this::list, "limit", "cursor")

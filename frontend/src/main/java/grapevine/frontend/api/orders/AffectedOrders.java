@@ -29,17 +29,7 @@ import java.util.function.Predicate;
  * They stay as they are: the owner keeps or ends each one. Only orders count that the kitchen has
  * not answered, or has accepted for later. The caller has checked the rights and made the change.
  */
-public final class AffectedOrders {
-  private final ClusterCall call;
-  private final String restaurantId;
-  private final long nowMillis;
-
-  public AffectedOrders(ClusterCall call, String restaurantId, long nowMillis) {
-    this.call = call;
-    this.restaurantId = restaurantId;
-    this.nowMillis = nowMillis;
-  }
-
+public record AffectedOrders(ClusterCall call, String restaurantId, long nowMillis) {
   record Affected(String id, String number, String wantedAt) {}
 
   /**

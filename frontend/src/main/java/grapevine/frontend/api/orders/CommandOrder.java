@@ -31,13 +31,7 @@ import java.util.concurrent.CompletableFuture;
  * restaurant or courier. {@link CommandRuling} decides by the order's status whether the command is
  * allowed. A concurrent command may still win, so the answer says {@code "settled":false}.
  */
-final class CommandOrder {
-  private final CallHandler calls;
-
-  CommandOrder(CallHandler calls) {
-    this.calls = calls;
-  }
-
+record CommandOrder(CallHandler calls) {
   private record Command(String orderId, OrderCommandKind kind, CommandBody body) {}
 
   void addTo(Router router) {

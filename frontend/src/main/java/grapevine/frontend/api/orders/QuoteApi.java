@@ -9,13 +9,7 @@ import grapevine.ordering.orders.QuoteRequest;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code POST /v1/quotes}: prices a basket. If it cannot be ordered, the quote lists why. */
-final class QuoteApi {
-  private final CallHandler calls;
-
-  QuoteApi(CallHandler calls) {
-    this.calls = calls;
-  }
-
+record QuoteApi(CallHandler calls) {
   void addTo(Router router) {
     router.post("/v1/quotes", calls.endpoint(this::quote));
   }

@@ -46,17 +46,9 @@ import java.util.concurrent.CompletableFuture;
  * {@code /v1/restaurants/{id}/slots}: the quarters of an hour for which a restaurant takes orders.
  * Its owner or an operator limits how many.
  */
-final class SlotApi {
+record SlotApi(CallHandler calls, OperatorRights operators) {
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final int OFFERED = 4;
-
-  private final CallHandler calls;
-  private final OperatorRights operators;
-
-  SlotApi(CallHandler calls, OperatorRights operators) {
-    this.calls = calls;
-    this.operators = operators;
-  }
 
   void addTo(Router router) {
     router

@@ -15,16 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /** {@code /v1/postcodes}: looks up a postcode, and completes one as it is typed. */
-public final class PlaceApi {
+public record PlaceApi(CallHandler calls, OpenDataQueries openData) {
   private static final Pattern PREFIX = Pattern.compile("[A-Za-z][A-Za-z0-9 ]{0,7}");
-
-  private final CallHandler calls;
-  private final OpenDataQueries openData;
-
-  public PlaceApi(CallHandler calls, OpenDataQueries openData) {
-    this.calls = calls;
-    this.openData = openData;
-  }
 
   public void addTo(Router router) {
     router

@@ -19,14 +19,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/favourites}: a customer's favourite restaurants. */
-final class FavouriteApi {
+record FavouriteApi(CallHandler calls) {
   private static final String FAVOURITE = "/v1/favourites/{restaurantId}";
-
-  private final CallHandler calls;
-
-  FavouriteApi(CallHandler calls) {
-    this.calls = calls;
-  }
 
   void addTo(Router router) {
     router

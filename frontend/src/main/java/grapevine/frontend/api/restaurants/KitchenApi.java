@@ -28,15 +28,9 @@ import java.util.function.Function;
  * first query of each request also checks the caller's rights. Each {@code PUT} replaces one
  * setting, so the idempotency key is optional. The reply shows the setting after the change.
  */
-final class KitchenApi {
+record KitchenApi(CallHandler calls) {
   private static final String ITEMS = "/v1/restaurants/{id}/menu/items";
   private static final String ITEM = ITEMS + "/{itemId}";
-
-  private final CallHandler calls;
-
-  KitchenApi(CallHandler calls) {
-    this.calls = calls;
-  }
 
   void addTo(Router router) {
     router

@@ -29,18 +29,8 @@ import java.util.concurrent.CompletableFuture;
  * Opens restaurants, and shows and changes what they say of themselves. An account of the role
  * RESTAURANT opens its own. Operators open them for others, and assign the owner later.
  */
-final class ProfileApi {
+record ProfileApi(CallHandler calls, OperatorRights operators, OpenDataQueries openData) {
   private static final String PROFILE = "/v1/restaurants/{id}/profile";
-
-  private final CallHandler calls;
-  private final OperatorRights operators;
-  private final OpenDataQueries openData;
-
-  ProfileApi(CallHandler calls, OperatorRights operators, OpenDataQueries openData) {
-    this.calls = calls;
-    this.operators = operators;
-    this.openData = openData;
-  }
 
   void addTo(Router router) {
     router

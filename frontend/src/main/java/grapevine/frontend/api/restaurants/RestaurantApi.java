@@ -21,17 +21,9 @@ import java.util.concurrent.CompletableFuture;
  * {@code /v1/restaurants}: the search around a postcode, one restaurant, and its menu. "Open now"
  * uses this front end's clock.
  */
-final class RestaurantApi {
+record RestaurantApi(CallHandler calls, OpenDataQueries openData) {
   private static final WrappedBody PAGE = new WrappedBody(RestaurantQuery.FoundRestaurants.class);
   private static final WrappedBody MENU = new WrappedBody(RestaurantQuery.FoundMenu.class);
-
-  private final CallHandler calls;
-  private final OpenDataQueries openData;
-
-  RestaurantApi(CallHandler calls, OpenDataQueries openData) {
-    this.calls = calls;
-    this.openData = openData;
-  }
 
   void addTo(Router router) {
     router

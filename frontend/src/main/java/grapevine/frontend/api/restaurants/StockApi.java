@@ -20,15 +20,7 @@ import java.util.concurrent.CompletableFuture;
  * sets how many portions of a dish are left. With an {@code Idempotency-Key}, a retry does not
  * bring back portions that were sold in between.
  */
-final class StockApi {
-  private final CallHandler calls;
-  private final OperatorRights operators;
-
-  StockApi(CallHandler calls, OperatorRights operators) {
-    this.calls = calls;
-    this.operators = operators;
-  }
-
+record StockApi(CallHandler calls, OperatorRights operators) {
   void addTo(Router router) {
     router.put(
         "/v1/restaurants/{id}/menu/items/{itemId}/stock", calls.firstRepeatableWrite(this::set));

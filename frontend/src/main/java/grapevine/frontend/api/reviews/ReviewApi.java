@@ -27,13 +27,7 @@ import java.util.concurrent.CompletableFuture;
  * {@code PUT /v1/orders/{id}/review} and {@code GET /v1/restaurants/{id}/reviews}. An order has one
  * review, which a later one replaces, so the idempotency key is optional.
  */
-public final class ReviewApi {
-  private final CallHandler calls;
-
-  public ReviewApi(CallHandler calls) {
-    this.calls = calls;
-  }
-
+public record ReviewApi(CallHandler calls) {
   public void addTo(Router router) {
     router
         .put("/v1/orders/{id}/review", calls.repeatableWrite(this::write))

@@ -15,15 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads a restaurant's orders, newest first, from any day on, page after page. */
-final class PastOrders {
-  private final ClusterCall call;
-  private final String restaurantId;
-
-  PastOrders(ClusterCall call, String restaurantId) {
-    this.call = call;
-    this.restaurantId = restaurantId;
-  }
-
+record PastOrders(ClusterCall call, String restaurantId) {
   /** Takes orders until it has enough. */
   interface Reader {
     /** Returns whether it wants another page. */
@@ -32,13 +24,12 @@ final class PastOrders {
 
   /** The cursor of a list that starts with the last order of this day. */
   static String cursorAtEndOf(BusinessDay day) {
-    return new ListCursor(day.endMillis() - 1, ListCursor.START.callId()).encode();
+    return ListCursor.endOf(day.endMillis() - 1).encode();
   }
 
   /** Whether the page after this one can have orders of this day or a later one. */
   private static boolean continuesIn(BusinessDay day, OrderPage page) {
-    return ListCursor.decodeOrStart(page.nextCursor()).orElseThrow().atMillis()
-        >= day.startMillis();
+    return ListCursor.decodeOrStart(page.nextCursor()).atMillis() >= day.startMillis();
   }
 
   /**

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** What a restaurant's owner looks up afterwards: past orders, takings, and both as files. */
-public final class TakingsApi {
+public record TakingsApi(CallHandler calls) {
   static final int DAYS_MAX = 366;
 
   /** So many days can be in one file of orders. */
@@ -38,12 +38,6 @@ public final class TakingsApi {
 
   private static final int DISHES_SHOWN = 20;
   private static final String RESTAURANT = "/v1/restaurants/{id}";
-
-  private final CallHandler calls;
-
-  public TakingsApi(CallHandler calls) {
-    this.calls = calls;
-  }
 
   public void addTo(Router router) {
     router

@@ -18,15 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code POST /v1/vouchers}: operators issue vouchers with a limited number of uses. */
-public final class VoucherApi {
-  private final CallHandler calls;
-  private final OperatorRights operators;
-
-  public VoucherApi(CallHandler calls, OperatorRights operators) {
-    this.calls = calls;
-    this.operators = operators;
-  }
-
+public record VoucherApi(CallHandler calls, OperatorRights operators) {
   public void addTo(Router router) {
     router.post("/v1/vouchers", calls.firstWrite(this::issue));
   }

@@ -22,7 +22,6 @@ import java.io.PrintWriter;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,16 +53,6 @@ final class ProvidersMain implements Callable<Integer> {
   @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli
   @Option(names = "--help", usageHelp = true, description = "this text")
   private boolean isHelpWanted;
-
-  static CommandLine commandLine() {
-    return new CommandLine(new ProvidersMain())
-        .setParameterExceptionHandler(
-            (e, arguments) -> {
-              String reason = e.getMessage().lines().findFirst().orElse("");
-              e.getCommandLine().getErr().println("providers: " + reason + " (see --help)");
-              return ExitCode.WRONG_ARGUMENTS.number();
-            });
-  }
 
   @Override
   public Integer call() {

@@ -181,28 +181,25 @@ public final class ReplicaMain implements Callable<Integer> {
   public static void main(String[] arguments) {
     CommandLine other =
         switch (arguments.length == 0 ? "" : arguments[0]) {
-          case "restore" -> RestoreMain.commandLine();
-          case "providers" -> ProvidersMain.commandLine();
+          case "restore" -> commandLine(new RestoreMain());
+          case "providers" -> commandLine(new ProvidersMain());
           default -> null;
         };
     System.exit(
         other == null
-            ? commandLine().execute(arguments)
+            ? commandLine(new ReplicaMain()).execute(arguments)
             : other.execute(Arrays.copyOfRange(arguments, 1, arguments.length)));
   }
 
-  static CommandLine commandLine() {
-    return new CommandLine(new ReplicaMain())
-        .setParameterExceptionHandler(
-            (e, arguments) -> {
-              e.getCommandLine()
-                  .getErr()
-                  .println(
-                      "replica: "
-                          + e.getMessage().lines().findFirst().orElse("")
-                          + " (see --help)");
-              return ExitCode.WRONG_ARGUMENTS.number();
-            });
+  /** Reports wrong arguments in one line. */
+  static CommandLine commandLine(Object command) {
+    CommandLine line = new CommandLine(command);
+    return line.setParameterExceptionHandler(
+        (e, arguments) -> {
+          String reason = e.getMessage().lines().findFirst().orElse("");
+          line.getErr().println(line.getCommandName() + ": " + reason + " (see --help)");
+          return ExitCode.WRONG_ARGUMENTS.number();
+        });
   }
 
   @Override

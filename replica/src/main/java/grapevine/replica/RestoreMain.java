@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -86,16 +85,6 @@ final class RestoreMain implements Callable<Integer> {
   @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli
   @Option(names = "--help", usageHelp = true, description = "this text")
   private boolean isHelpWanted;
-
-  static CommandLine commandLine() {
-    return new CommandLine(new RestoreMain())
-        .setParameterExceptionHandler(
-            (e, arguments) -> {
-              String reason = e.getMessage().lines().findFirst().orElse("");
-              e.getCommandLine().getErr().println("restore: " + reason + " (see --help)");
-              return ExitCode.WRONG_ARGUMENTS.number();
-            });
-  }
 
   @Override
   public Integer call() {

@@ -61,7 +61,7 @@ class FullDiskTest {
   void below_the_reserve_updates_are_refused_and_gossip_goes_on() {
     try (TestCluster cluster = new TestCluster(directory, "rm1", "rm2")) {
       cluster.stop("rm2");
-      cluster.restart("rm2", Long.MAX_VALUE / 2);
+      cluster.withDiskReserve(Long.MAX_VALUE / 2).restart("rm2");
       await().until(() -> isShortOf(cluster, "rm2"));
 
       UpdateReply placed = cluster.link("rm1").place(BEFORE, Token.EMPTY);

@@ -65,7 +65,7 @@ class ProvidersMainTest {
   }
 
   private int run(String... arguments) {
-    CommandLine commandLine = ProvidersMain.commandLine();
+    CommandLine commandLine = ReplicaMain.commandLine(new ProvidersMain());
     commandLine.setErr(new PrintWriter(errors, true));
     commandLine.setOut(new PrintWriter(out, true));
     return commandLine.execute(arguments);

@@ -79,9 +79,7 @@ class RecoveryTest {
     ReplicaConfiguration configuration;
     try (TestCluster cluster = new TestCluster(directory, "rm1")) {
       place(cluster, "rm1", 1);
-      configuration =
-          new ReplicaConfiguration(
-              "rm1", cluster.address("rm1"), directory.resolve("rm1"), TestCluster.KEY, 0);
+      configuration = cluster.configuration("rm1", cluster.address("rm1"));
     }
     damage("rm1", "UPDATE state SET digest = digest + 1");
     assertRefused(configuration, peers, "no peer");

@@ -93,7 +93,7 @@ class ReplicaMainTest {
   }
 
   private int run(String... arguments) {
-    CommandLine commandLine = ReplicaMain.commandLine();
+    CommandLine commandLine = ReplicaMain.commandLine(new ReplicaMain());
     commandLine.setErr(new PrintWriter(errors, true));
     return commandLine.execute(arguments);
   }

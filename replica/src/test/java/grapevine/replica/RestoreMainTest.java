@@ -144,7 +144,7 @@ class RestoreMainTest {
       arguments.addAll(List.of("--data", directory.resolve("new").toString()));
     }
     arguments.addAll(List.of(more));
-    CommandLine commandLine = RestoreMain.commandLine();
+    CommandLine commandLine = ReplicaMain.commandLine(new RestoreMain());
     commandLine.setOut(new PrintWriter(said, true));
     commandLine.setErr(new PrintWriter(errors, true));
     return commandLine.execute(arguments.toArray(String[]::new));

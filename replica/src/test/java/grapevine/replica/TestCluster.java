@@ -68,6 +68,7 @@ public final class TestCluster implements AutoCloseable {
       name -> LiveProviders.of(ProviderSettings.OFFLINE, HostClock.SYSTEM);
   private Function<String, Scheduler> schedulers = ThreadScheduler::new;
   private boolean isChaosAllowed;
+  private long diskReserveBytes = (long) ReplicaConfiguration.DISK_RESERVE_MEBIBYTES << 20;
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
   private final Map<String, Integer> levels = new TreeMap<>();
   private final TreeMap<String, Replica> running = new TreeMap<>();
@@ -91,6 +92,12 @@ public final class TestCluster implements AutoCloseable {
   /** To be broken on purpose. */
   TestCluster withChaos() {
     isChaosAllowed = true;
+    return this;
+  }
+
+  /** For those that start from now on. */
+  TestCluster withDiskReserve(long bytes) {
+    diskReserveBytes = bytes;
     return this;
   }
 
@@ -155,10 +162,7 @@ public final class TestCluster implements AutoCloseable {
   void join(String name, String via, ClusterKey key) {
     HostPort address = addresses.getOrDefault(name, new HostPort("127.0.0.1", 0));
     URI member = addresses.get(via).uri("http", "/");
-    Replica replica =
-        Replica.listen(
-            configuration(name, address, key)
-                .with(ReplicaConfiguration.Membership.joining(List.of(member))));
+    Replica replica = Replica.listen(configuration(name, address, key, List.of(member)));
     running.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));
     sayFailure(name);
@@ -247,26 +251,6 @@ public final class TestCluster implements AutoCloseable {
     run(name);
   }
 
-  void restart(String name, long diskReserveBytes) {
-    HostPort address = address(name);
-    Path data = directory.resolve(name);
-    running.put(
-        name,
-        Replica.listen(
-            new ReplicaConfiguration(
-                name,
-                address,
-                data,
-                KEY,
-                0,
-                diskReserveBytes,
-                0,
-                true,
-                ReplicaConfiguration.Membership.FOUNDER,
-                ProviderSettings.OFFLINE)));
-    run(name);
-  }
-
   /** Waits until this one cannot go on. */
   ReplicaFailure awaitFailure(String name) {
     return replica(name)
@@ -327,15 +311,28 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  private ReplicaConfiguration configuration(String name, HostPort address) {
-    return configuration(name, address, KEY);
+  /** Of a founder. */
+  ReplicaConfiguration configuration(String name, HostPort address) {
+    return configuration(name, address, KEY, List.of());
   }
 
-  private ReplicaConfiguration configuration(String name, HostPort address, ClusterKey key) {
-    ReplicaConfiguration usual =
-        new ReplicaConfiguration(name, address, directory.resolve(name), key, 0)
-            .withLevelMax(levels.getOrDefault(name, FeatureLevel.KNOWN));
-    return isChaosAllowed ? usual.withChaos(() -> halted.add(name)) : usual;
+  private ReplicaConfiguration configuration(
+      String name, HostPort address, ClusterKey key, List<URI> join) {
+    return new ReplicaConfiguration(
+        name,
+        address,
+        directory.resolve(name),
+        key,
+        0,
+        diskReserveBytes,
+        ReplicaConfiguration.SCRUB_ROWS_PER_SECOND,
+        true,
+        new ReplicaConfiguration.Membership(
+            Optional.empty(), join, ReplicaConfiguration.Membership.FAN_OUT),
+        ProviderSettings.OFFLINE,
+        levels.getOrDefault(name, FeatureLevel.KNOWN),
+        isChaosAllowed ? Optional.of(() -> halted.add(name)) : Optional.empty(),
+        true);
   }
 
   private void listen(String name, int port) {

@@ -217,7 +217,8 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
             configuration(
                 name,
                 new HostPort("127.0.0.1", 0),
-                ReplicaConfiguration.Membership.joining(List.of(URI.create(replica(via))))));
+                List.of(URI.create(replica(via))),
+                Optional.empty()));
     replicas.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));
     replica.start(new TreeMap<>());
@@ -249,14 +250,13 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     HostPort address = new HostPort("127.0.0.1", port);
     Replica replica =
         Replica.listen(
-            configuration(name, address, ReplicaConfiguration.Membership.FOUNDER)
-                .withChaos(() -> halted.add(name)));
+            configuration(name, address, List.of(), Optional.of(() -> halted.add(name))));
     replicas.put(name, replica);
     addresses.put(name, new HostPort(address.host(), replica.port()));
   }
 
   private ReplicaConfiguration configuration(
-      String name, HostPort address, ReplicaConfiguration.Membership membership) {
+      String name, HostPort address, List<URI> join, Optional<Runnable> chaos) {
     return new ReplicaConfiguration(
         name,
         address,
@@ -266,8 +266,12 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
         0,
         0,
         true,
-        membership,
-        providers.apply(name));
+        new ReplicaConfiguration.Membership(
+            Optional.empty(), join, ReplicaConfiguration.Membership.FAN_OUT),
+        providers.apply(name),
+        FeatureLevel.KNOWN,
+        chaos,
+        true);
   }
 
   private void start(String name) {

@@ -1,7 +1,6 @@
 package grapevine.replica.endpoint;
 
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.FeatureLevel;
@@ -10,18 +9,15 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.link.IncomingLink;
 import grapevine.replica.link.IncomingLinks;
-import grapevine.replica.member.MemberClient;
 import grapevine.replica.process.Problem;
 import grapevine.replica.repair.OperationSource;
 import grapevine.replica.status.ReportedStatus;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -34,7 +30,6 @@ import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
  */
 public final class HttpEndpoint extends Handler.Abstract {
   static final String PROVIDERS = "/providers";
-  static final int BODY_BYTES_MAX = 64 << 10;
   private static final Map<String, String> METHODS =
       Map.ofEntries(
           Map.entry("/healthz", "GET"),
@@ -110,24 +105,21 @@ public final class HttpEndpoint extends Handler.Abstract {
   public boolean handle(Request request, Response response, Callback callback) throws IOException {
     String path = Request.getPathInContext(request);
     String method = methodOf(path);
+    Exchange exchange = new Exchange(request, response, callback);
     Optional<Problem> refusal = rights.refusal(request, path);
     if (refusal.isPresent()) {
       if (refusal.get().status() == 401) {
-        response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Bearer");
+        exchange.header(HttpHeader.WWW_AUTHENTICATE, "Bearer");
       }
       refusal.get().write(response, callback);
     } else if (method == null) {
-      refuse(
-          404,
-          "NOT_FOUND",
-          "there is nothing here; see /status, /metrics and /healthz",
-          response,
-          callback);
+      exchange.refuse(
+          404, "NOT_FOUND", "there is nothing here; see /status, /metrics and /healthz");
     } else if (!method.equals(request.getMethod())) {
-      response.getHeaders().put(HttpHeader.ALLOW, method);
-      refuse(405, "METHOD_NOT_ALLOWED", "use " + method, response, callback);
+      exchange.header(HttpHeader.ALLOW, method);
+      exchange.refuse(405, "METHOD_NOT_ALLOWED", "use " + method);
     } else {
-      serve(path, request, response, callback);
+      serve(path, exchange);
     }
     return true;
   }
@@ -139,89 +131,62 @@ public final class HttpEndpoint extends Handler.Abstract {
     return METHODS.getOrDefault(path, MemberEndpoint.METHODS.get(path));
   }
 
-  private void serve(String path, Request request, Response response, Callback callback)
-      throws IOException {
+  private void serve(String path, Exchange exchange) throws IOException {
     if (path.startsWith(OperationSource.PATH)) {
-      operation(path, response, callback);
+      operation(path, exchange);
       return;
     }
     if (path.startsWith(LiveViewEndpoint.CALLS)) {
-      liveView.find(path, response, callback);
-      return;
-    }
-    if (path.equals(LiveViewEndpoint.CHAOS)) {
-      byte[] body = jsonBody(request, response, callback);
-      if (body != null) {
-        liveView.order(body, response, callback);
-      }
+      liveView.find(path, exchange);
       return;
     }
     if (MemberEndpoint.METHODS.containsKey(path)) {
-      // A request to leave has no body.
-      boolean isBodyWanted = path.equals(MemberClient.JOIN) || path.equals(MemberEndpoint.RETIRE);
-      byte[] body = isBodyWanted ? jsonBody(request, response, callback) : new byte[0];
-      if (body != null) {
-        members.serve(path, body, rights.identity(request), response, callback);
-      }
-      return;
-    }
-    if (path.equals(CertificateIssuer.PATH)) {
-      byte[] body = jsonBody(request, response, callback);
-      if (body != null) {
-        certificates.serve(body, CallerRights.certificates(request), response, callback);
-      }
+      members.serve(path, rights.identity(exchange.request()), exchange);
       return;
     }
     switch (path) {
-      case "/internal/link" -> link(request, response, callback);
-      case SnapshotEndpoint.PATH -> snapshots.serve(request, response, callback);
-      case "/admin/status" -> order(request, response, callback);
+      case "/internal/link" -> link(exchange);
+      case SnapshotEndpoint.PATH -> snapshots.serve(exchange);
+      case "/admin/status" -> exchange.readJson(body -> order(body, exchange));
+      case LiveViewEndpoint.CHAOS -> exchange.readJson(body -> liveView.order(body, exchange));
+      case CertificateIssuer.PATH -> exchange.readJson(body -> certificates.serve(body, exchange));
       case "/status" -> {
         liveView.watch(); // the live view asks for this page every second
-        answer(200, statusPage.get(), response, callback);
+        exchange.give(statusPage.get());
       }
-      case LiveViewEndpoint.STEPS -> liveView.steps(response, callback);
-      case PROVIDERS -> answer(200, providersPage.get(), response, callback);
-      case ProcessMetrics.PATH ->
-          answer(200, ProcessMetrics.CONTENT_TYPE, metrics.scrape(), response, callback);
-      case "/readyz" -> ready(response, callback);
-      default -> answer(200, Map.of("alive", true), response, callback);
+      case LiveViewEndpoint.STEPS -> liveView.steps(exchange);
+      case PROVIDERS -> exchange.give(providersPage.get());
+      case ProcessMetrics.PATH -> exchange.give(ProcessMetrics.CONTENT_TYPE, metrics.scrape());
+      case "/readyz" -> ready(exchange);
+      default -> exchange.give(Map.of("alive", true));
     }
   }
 
-  private void operation(String path, Response response, Callback callback) {
+  private void operation(String path, Exchange exchange) {
     Optional<byte[]> found = OperationSource.callIdOf(path).flatMap(operations::find);
     if (found.isPresent()) {
-      answer(200, "application/octet-stream", found.get(), response, callback);
+      exchange.give("application/octet-stream", found.get());
     } else {
-      refuse(404, "OPERATION_UNKNOWN", "no such operation is executed here", response, callback);
+      exchange.refuse(404, "OPERATION_UNKNOWN", "no such operation is executed here");
     }
   }
 
-  private void link(Request request, Response response, Callback callback) {
+  private void link(Exchange exchange) {
+    Request request = exchange.request();
     if (!connections.hasRoom()) {
-      response.getHeaders().put(HttpHeader.RETRY_AFTER, 1);
-      refuse(
-          503,
-          "TOO_MANY_LINKS",
-          "all places for links are taken; try again later",
-          response,
-          callback);
+      exchange.header(HttpHeader.RETRY_AFTER, 1);
+      exchange.refuse(503, "TOO_MANY_LINKS", "all places for links are taken; try again later");
       return;
     }
     int levelThere = FeatureLevel.parse(request.getHeaders().get(FeatureLevel.HEADER));
     if (!level.admits(levelThere)) { // R26
-      refuse(409, "RELEASE_TOO_OLD", level.refusal(levelThere), response, callback);
+      exchange.refuse(409, "RELEASE_TOO_OLD", level.refusal(levelThere));
       return;
     }
     Optional<ProcessIdentity> identity = rights.identity(request);
     if (identity.isEmpty() && rights.areLinksEncrypted()) {
-      refuse(
-          403,
-          "ENCRYPTION_REQUIRED",
-          "open the link with TLS and this process's certificate",
-          response,
-          callback);
+      exchange.refuse(
+          403, "ENCRYPTION_REQUIRED", "open the link with TLS and this process's certificate");
       return;
     }
     boolean isTaken =
@@ -233,84 +198,34 @@ public final class HttpEndpoint extends Handler.Abstract {
               return new IncomingLink(connections, traffic, levelThere, identity);
             },
             request,
-            response,
-            callback);
+            exchange.response(),
+            exchange.callback());
     if (!isTaken) {
-      response.getHeaders().put(HttpHeader.UPGRADE, "websocket");
-      refuse(426, "UPGRADE_REQUIRED", "a link is a WebSocket", response, callback);
+      exchange.header(HttpHeader.UPGRADE, "websocket");
+      exchange.refuse(426, "UPGRADE_REQUIRED", "a link is a WebSocket");
     }
   }
 
-  /** Returns null if the body was refused. The refusal is then already sent. */
-  private static byte[] jsonBody(Request request, Response response, Callback callback)
-      throws IOException {
-    String type = request.getHeaders().get(HttpHeader.CONTENT_TYPE);
-    if (type == null || !type.split(";", 2)[0].trim().equalsIgnoreCase("application/json")) {
-      refuse(415, "JSON_REQUIRED", "send application/json", response, callback);
-      return null;
-    }
-    byte[] body = Content.Source.asInputStream(request).readNBytes(BODY_BYTES_MAX + 1);
-    if (body.length > BODY_BYTES_MAX) {
-      refuse(
-          413,
-          "BODY_TOO_LARGE",
-          "a body has at most " + BODY_BYTES_MAX + " bytes",
-          response,
-          callback);
-      return null;
-    }
-    return body;
-  }
-
-  private void order(Request request, Response response, Callback callback) throws IOException {
-    byte[] body = jsonBody(request, response, callback);
-    if (body == null) {
+  private void order(byte[] body, Exchange exchange) {
+    OrderedStatus ordered = Json.read(body, StatusOrder.class).status();
+    if (ordered == null) {
+      exchange.refuse(400, "FIELD_INVALID", "give a status: ACTIVE, OVERLOADED, OFFLINE or AUTO");
       return;
     }
-    try {
-      OrderedStatus ordered = Json.read(body, StatusOrder.class).status();
-      if (ordered == null) {
-        refuse(
-            400,
-            "FIELD_INVALID",
-            "give a status: ACTIVE, OVERLOADED, OFFLINE or AUTO",
-            response,
-            callback);
-        return;
-      }
-      reported.order(
-          ordered == OrderedStatus.AUTO
-              ? Optional.empty()
-              : Optional.of(ReplicaStatus.valueOf(ordered.name())));
-      answer(200, statusPage.get(), response, callback);
-    } catch (JsonRefused e) {
-      refuse(400, e.code(), e.pointer() + " " + e.getMessage(), response, callback);
-    }
+    reported.order(
+        ordered == OrderedStatus.AUTO
+            ? Optional.empty()
+            : Optional.of(ReplicaStatus.valueOf(ordered.name())));
+    exchange.give(statusPage.get());
   }
 
-  private void ready(Response response, Callback callback) {
+  private void ready(Exchange exchange) {
     StatusPage page = statusPage.get();
     if (page.starting() || page.status() == ReplicaStatus.OFFLINE) {
       String why = page.starting() ? "it has not heard from its peers yet" : "it is OFFLINE";
-      refuse(503, "NOT_READY", "no call would be answered: " + why, response, callback);
+      exchange.refuse(503, "NOT_READY", "no call would be answered: " + why);
     } else {
-      answer(200, new Readiness(true), response, callback);
+      exchange.give(new Readiness(true));
     }
-  }
-
-  private static void answer(int status, Object body, Response response, Callback callback) {
-    answer(status, "application/json", Json.bytes(body), response, callback);
-  }
-
-  private static void answer(
-      int status, String contentType, byte[] body, Response response, Callback callback) {
-    response.setStatus(status);
-    response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);
-    response.write(true, ByteBuffer.wrap(body), callback);
-  }
-
-  private static void refuse(
-      int status, String code, String detail, Response response, Callback callback) {
-    Problem.of(status, code, detail.trim()).write(response, callback);
   }
 }

@@ -1,21 +1,16 @@
 package grapevine.replica.endpoint;
 
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
 import grapevine.protocol.CallId;
 import grapevine.replica.chaos.Chaos;
 import grapevine.replica.chaos.ChaosOrder;
 import grapevine.replica.loop.CallPage;
 import grapevine.replica.loop.CallTracer;
-import grapevine.replica.process.Problem;
 import grapevine.replica.repair.OperationSource;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.util.Callback;
 
 /**
  * Serves the front ends' live view: it reports how far an update has come and what happened last,
@@ -37,16 +32,15 @@ public final class LiveViewEndpoint {
     this.tracer = tracer;
   }
 
-  public void find(String path, Response response, Callback callback) {
+  void find(String path, Exchange exchange) {
     Optional<CallId> callId = OperationSource.callIdOf(path);
     if (callId.isEmpty()) {
-      Problem.of(400, "PARAMETER_INVALID", "the path ends with 32 hexadecimal digits")
-          .write(response, callback);
+      exchange.refuse(400, "PARAMETER_INVALID", "the path ends with 32 hexadecimal digits");
       return;
     }
     Optional<CompletableFuture<CallPage>> found = tracer.find(callId.get());
     if (found.isEmpty()) {
-      busy(response, callback);
+      busy(exchange);
       return;
     }
     var unused =
@@ -56,65 +50,33 @@ public final class LiveViewEndpoint {
             .whenComplete(
                 (page, failure) -> {
                   if (failure == null) {
-                    give(page, response, callback);
+                    exchange.give(page);
                   } else {
-                    busy(response, callback);
+                    busy(exchange);
                   }
                 });
   }
 
-  void steps(Response response, Callback callback) {
-    give(tracer.steps(name), response, callback);
+  void steps(Exchange exchange) {
+    exchange.give(tracer.steps(name));
   }
 
-  private static void busy(Response response, Callback callback) {
-    response.getHeaders().put(HttpHeader.RETRY_AFTER, 1);
-    Problem.of(503, "BUSY", "too much is asked at once, or the disk is full; ask again")
-        .write(response, callback);
+  private static void busy(Exchange exchange) {
+    exchange.header(HttpHeader.RETRY_AFTER, 1);
+    exchange.refuse(503, "BUSY", "too much is asked at once, or the disk is full; ask again");
   }
 
-  public void order(byte[] body, Response response, Callback callback) {
+  void order(byte[] body, Exchange exchange) {
     if (!chaos.isAllowed()) {
-      Problem.of(
-              403,
-              "CHAOS_OFF",
-              "this process was not started with --chaos; start it so to break it on purpose")
-          .write(response, callback);
+      exchange.refuse(
+          403,
+          "CHAOS_OFF",
+          "this process was not started with --chaos; start it so to break it on purpose");
       return;
     }
-    try {
-      chaos.order(Json.read(body, ChaosOrder.class));
-    } catch (JsonRefused e) {
-      Problem.of(400, e.code(), (e.pointer() + " " + e.getMessage()).strip())
-          .write(response, callback);
-      return;
-    }
-    give(chaos.order(), response, new HaltAfter(callback));
-  }
-
-  private static void give(Object page, Response response, Callback callback) {
-    response.setStatus(200);
-    response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json");
-    response.write(true, ByteBuffer.wrap(Json.bytes(page)), callback);
-  }
-
-  /** Ends the process, if that was the instruction, after the answer is sent. */
-  private final class HaltAfter extends Callback.Nested {
-    HaltAfter(Callback callback) {
-      super(callback);
-    }
-
-    @Override
-    public void succeeded() {
-      super.succeeded();
-      chaos.haltIfKilled();
-    }
-
-    @Override
-    public void failed(Throwable cause) {
-      super.failed(cause);
-      chaos.haltIfKilled();
-    }
+    chaos.order(Json.read(body, ChaosOrder.class));
+    // If the instruction is to end the process, that happens after the answer is sent.
+    exchange.afterwards(chaos::haltIfKilled).give(chaos.order());
   }
 
   /** Somebody looks, so calls are traced for a while. */

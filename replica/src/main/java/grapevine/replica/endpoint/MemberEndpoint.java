@@ -2,20 +2,16 @@ package grapevine.replica.endpoint;
 
 import grapevine.common.HostPort;
 import grapevine.common.Json;
-import grapevine.common.JsonRefused;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.protocol.MemberId;
 import grapevine.replica.link.PeerTargets;
 import grapevine.replica.member.MemberAdmin;
 import grapevine.replica.member.MemberClient;
-import grapevine.replica.process.Problem;
 import grapevine.replica.process.ReplicaConfiguration;
-import java.nio.ByteBuffer;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.util.Callback;
 
 /**
  * Serves the list of members over HTTP, and requests from operators and new members to change it.
@@ -40,25 +36,16 @@ public final class MemberEndpoint {
   }
 
   /**
-   * @param body the request's body; empty if the path needs none
    * @param caller whom the caller's certificate names
    */
-  public void serve(
-      String path,
-      byte[] body,
-      Optional<ProcessIdentity> caller,
-      Response response,
-      Callback callback) {
-    MemberAdmin.Answer answer = new HttpAnswer(response, callback);
-    try {
-      switch (path) {
-        case MemberClient.JOIN -> join(Json.read(body, Join.class), caller, answer);
-        case RETIRE -> retire(Json.read(body, Retire.class), answer);
-        case LEAVE -> admin.leave(answer);
-        default -> answer.give(admin.page());
-      }
-    } catch (JsonRefused e) {
-      answer.refuse(400, e.code(), e.pointer() + " " + e.getMessage());
+  void serve(String path, Optional<ProcessIdentity> caller, Exchange exchange) throws IOException {
+    MemberAdmin.Answer answer = new HttpAnswer(exchange);
+    switch (path) {
+      case MemberClient.JOIN ->
+          exchange.readJson(body -> join(Json.read(body, Join.class), caller, answer));
+      case RETIRE -> exchange.readJson(body -> retire(Json.read(body, Retire.class), answer));
+      case LEAVE -> admin.leave(answer);
+      default -> answer.give(admin.page());
     }
   }
 
@@ -101,20 +88,18 @@ public final class MemberEndpoint {
     }
   }
 
-  private record HttpAnswer(Response response, Callback callback) implements MemberAdmin.Answer {
+  private record HttpAnswer(Exchange exchange) implements MemberAdmin.Answer {
     @Override
     public void give(Object page) {
-      response.setStatus(200);
-      response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json");
-      response.write(true, ByteBuffer.wrap(Json.bytes(page)), callback);
+      exchange.give(page);
     }
 
     @Override
     public void refuse(int status, String code, String detail) {
       if (status == 503) {
-        response.getHeaders().put(HttpHeader.RETRY_AFTER, 1);
+        exchange.header(HttpHeader.RETRY_AFTER, 1);
       }
-      Problem.of(status, code, detail).write(response, callback);
+      exchange.refuse(status, code, detail);
     }
   }
 }

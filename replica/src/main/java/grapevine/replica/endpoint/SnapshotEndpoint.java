@@ -1,7 +1,6 @@
 package grapevine.replica.endpoint;
 
 import grapevine.common.snapshot.SnapshotDownload;
-import grapevine.replica.process.Problem;
 import grapevine.replica.repair.SnapshotStore;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -13,7 +12,6 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.util.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,27 +33,26 @@ public final class SnapshotEndpoint {
     this.store = store;
   }
 
-  public void serve(Request request, Response response, Callback callback) {
+  void serve(Exchange exchange) {
     if (!places.tryAcquire()) {
-      response.getHeaders().put(HttpHeader.RETRY_AFTER, 5);
-      Problem.of(503, "TOO_MANY_SNAPSHOTS", "others are downloading: try again later")
-          .write(response, callback);
+      exchange.header(HttpHeader.RETRY_AFTER, 5);
+      exchange.refuse(503, "TOO_MANY_SNAPSHOTS", "others are downloading: try again later");
       return;
     }
-    Runnable leave = places::release;
-    Callback ended = Callback.from(callback, leave);
+    Request request = exchange.request();
+    Exchange ended = exchange.afterwards(places::release);
     // The connection is idle while the copy is made, and must not time out.
     request.addIdleTimeoutListener(silence -> false);
     Optional<SnapshotStore.Snapshot> begun = begun(request);
     if (begun.isPresent()) {
-      send(begun.get(), offset(request), response, ended);
+      send(begun.get(), offset(request), ended);
     } else {
       store.make(
           (snapshot, failure) -> {
             if (failure == null) {
-              send(snapshot, 0, response, ended);
+              send(snapshot, 0, ended);
             } else {
-              refuse(failure, response, ended);
+              refuse(failure, ended);
             }
           });
     }
@@ -74,39 +71,39 @@ public final class SnapshotEndpoint {
     return rest.matches() ? Long.parseLong(rest.group(1)) : 0;
   }
 
-  private static void send(
-      SnapshotStore.Snapshot snapshot, long offset, Response response, Callback callback) {
+  private static void send(SnapshotStore.Snapshot snapshot, long offset, Exchange exchange) {
+    Response response = exchange.response();
     long bytes = snapshot.bytes();
-    response.getHeaders().put(HttpHeader.ETAG, "\"" + snapshot.sha256() + "\"");
-    response.getHeaders().put(HttpHeader.ACCEPT_RANGES, "bytes");
+    exchange.header(HttpHeader.ETAG, "\"" + snapshot.sha256() + "\"");
+    exchange.header(HttpHeader.ACCEPT_RANGES, "bytes");
     if (offset >= bytes) {
-      response.getHeaders().put(HttpHeader.CONTENT_RANGE, "bytes */" + bytes);
-      Problem.of(416, "RANGE_NOT_SATISFIABLE", "the snapshot has " + bytes + " bytes")
-          .write(response, callback);
+      exchange.header(HttpHeader.CONTENT_RANGE, "bytes */" + bytes);
+      exchange.refuse(416, "RANGE_NOT_SATISFIABLE", "the snapshot has " + bytes + " bytes");
       return;
     }
     byte[] sha256 = HexFormat.of().parseHex(snapshot.sha256());
     response
         .getHeaders()
         .put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(sha256) + ":");
-    response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/vnd.sqlite3");
-    response.getHeaders().put(HttpHeader.CONTENT_LENGTH, bytes - offset);
+    exchange.header(HttpHeader.CONTENT_TYPE, "application/vnd.sqlite3");
+    exchange.header(HttpHeader.CONTENT_LENGTH, bytes - offset);
     if (offset > 0) {
       response.setStatus(206);
-      response
-          .getHeaders()
-          .put(HttpHeader.CONTENT_RANGE, "bytes " + offset + "-" + (bytes - 1) + "/" + bytes);
+      exchange.header(
+          HttpHeader.CONTENT_RANGE, "bytes " + offset + "-" + (bytes - 1) + "/" + bytes);
     }
-    Content.copy(Content.Source.from(snapshot.file(), offset, bytes - offset), response, callback);
+    Content.copy(
+        Content.Source.from(snapshot.file(), offset, bytes - offset),
+        response,
+        exchange.callback());
   }
 
-  private static void refuse(Throwable failure, Response response, Callback callback) {
+  private static void refuse(Throwable failure, Exchange exchange) {
     if (failure instanceof SnapshotStore.NoRoom) {
-      Problem.of(507, "DISK_FULL", failure.getMessage()).write(response, callback);
+      exchange.refuse(507, "DISK_FULL", failure.getMessage());
     } else {
       LOG.warn("no snapshot could be made", failure);
-      Problem.of(503, "SNAPSHOT_FAILED", "no snapshot could be made: " + failure.getMessage())
-          .write(response, callback);
+      exchange.refuse(503, "SNAPSHOT_FAILED", "no snapshot could be made: " + failure.getMessage());
     }
   }
 }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +34,23 @@ public final class MemberAdmin {
     void give(Object page);
 
     void refuse(int status, String code, String detail);
+
+    /**
+     * An answer that takes the next step instead of giving the page, and refuses as this one does.
+     */
+    default Answer onPage(Consumer<Object> next) {
+      return new Answer() {
+        @Override
+        public void give(Object page) {
+          next.accept(page);
+        }
+
+        @Override
+        public void refuse(int status, String code, String detail) {
+          Answer.this.refuse(status, code, detail);
+        }
+      };
+    }
   }
 
   private record ShutOut(String name, Member.State state) {}
@@ -171,17 +189,8 @@ public final class MemberAdmin {
   }
 
   private Answer thenShutOut(MemberId id, Answer answer) {
-    return new Answer() {
-      @Override
-      public void give(Object page) {
-        shutOut(ProcessIdentity.replicaManager(id.name()), () -> page, answer);
-      }
-
-      @Override
-      public void refuse(int status, String code, String detail) {
-        answer.refuse(status, code, detail);
-      }
-    };
+    return answer.onPage(
+        page -> shutOut(ProcessIdentity.replicaManager(id.name()), () -> page, answer));
   }
 
   /**
@@ -209,19 +218,12 @@ public final class MemberAdmin {
                     + ": it goes on; ask again when they answer, or retire those that are dead");
           };
       Answer thenGo =
-          new Answer() {
-            @Override
-            public void give(Object page) {
-              isLeaving = true;
-              answer.give(page);
-              keepProposing(new ForcedCommand.Fence(report.member()));
-            }
-
-            @Override
-            public void refuse(int status, String code, String detail) {
-              answer.refuse(status, code, detail);
-            }
-          };
+          answer.onPage(
+              page -> {
+                isLeaving = true;
+                answer.give(page);
+                keepProposing(new ForcedCommand.Fence(report.member()));
+              });
       await(() -> {}, hasHandedOver, late, RETIRE_MAX, thenGo);
     }
   }

@@ -1,7 +1,6 @@
 package grapevine.replica.process;
 
 import grapevine.common.HostPort;
-import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.replica.provider.ProviderSettings;
 import java.net.URI;
@@ -55,91 +54,9 @@ public record ReplicaConfiguration(
    */
   public record Membership(Optional<HostPort> advertised, List<URI> join, int fanOut) {
     public static final int FAN_OUT = 2;
-    public static final Membership FOUNDER = new Membership(Optional.empty(), List.of(), FAN_OUT);
 
     public Membership {
       join = List.copyOf(join);
     }
-
-    public static Membership joining(List<URI> members) {
-      return new Membership(Optional.empty(), members, FAN_OUT);
-    }
-  }
-
-  public ReplicaConfiguration(
-      String name,
-      HostPort listen,
-      Path data,
-      ClusterKey clusterKey,
-      double simulatedStatusProbability) {
-    this(
-        name,
-        listen,
-        data,
-        clusterKey,
-        simulatedStatusProbability,
-        (long) DISK_RESERVE_MEBIBYTES << 20,
-        SCRUB_ROWS_PER_SECOND,
-        true,
-        Membership.FOUNDER,
-        ProviderSettings.OFFLINE);
-  }
-
-  public ReplicaConfiguration(
-      String name,
-      HostPort listen,
-      Path data,
-      ClusterKey clusterKey,
-      double simulatedStatusProbability,
-      long diskReserveBytes,
-      int scrubRowsPerSecond,
-      boolean isExpiring,
-      Membership membership,
-      ProviderSettings providers) {
-    this(
-        name,
-        listen,
-        data,
-        clusterKey,
-        simulatedStatusProbability,
-        diskReserveBytes,
-        scrubRowsPerSecond,
-        isExpiring,
-        membership,
-        providers,
-        FeatureLevel.KNOWN,
-        Optional.empty(),
-        true);
-  }
-
-  /** The same configuration, but faults may be injected. */
-  public ReplicaConfiguration withChaos(Runnable halt) {
-    return with(membership, levelMax, Optional.of(halt));
-  }
-
-  public ReplicaConfiguration with(Membership other) {
-    return with(other, levelMax, chaos);
-  }
-
-  /** The same configuration, limited to the feature level of an older release. */
-  public ReplicaConfiguration withLevelMax(int level) {
-    return with(membership, level, chaos);
-  }
-
-  private ReplicaConfiguration with(Membership other, int level, Optional<Runnable> halt) {
-    return new ReplicaConfiguration(
-        name,
-        listen,
-        data,
-        clusterKey,
-        simulatedStatusProbability,
-        diskReserveBytes,
-        scrubRowsPerSecond,
-        isExpiring,
-        other,
-        providers,
-        level,
-        halt,
-        showsDemo);
   }
 }

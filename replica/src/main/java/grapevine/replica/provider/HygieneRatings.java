@@ -24,8 +24,11 @@ import okhttp3.Request;
 /**
  * The <a href="https://api.ratings.food.gov.uk/help">FSA's hygiene ratings</a>, version 2.
  * Coordinates are text or null, ratings numbers or words, and a date of the year 1 means none.
+ *
+ * <p>Each request blocks for up to eight seconds. An area needs several requests,
+ * a second apart. So use this only in the background.
  */
-final class HygieneRatings implements HygieneProvider {
+public final class HygieneRatings {
   /** Restaurants, cafes and canteens; takeaways and sandwich shops. The API takes one at a time. */
   private static final List<Integer> BUSINESS_TYPES = List.of(1, 7844);
 
@@ -52,7 +55,6 @@ final class HygieneRatings implements HygieneProvider {
   private record Page(List<Inspection> inspections, int pages) {}
 
   /** Returns everything or fails, because half an area would look complete. */
-  @Override
   public ProviderResult<HygieneArea> near(Tile tile) {
     TreeMap<Long, Inspection> inspections = new TreeMap<>();
     boolean isTruncated = false;
@@ -72,7 +74,6 @@ final class HygieneRatings implements HygieneProvider {
         new HygieneArea(tile, List.copyOf(inspections.values()), isTruncated, clock.millis()));
   }
 
-  @Override
   public ProviderResult<Inspection> inspection(long fhrsId) {
     HttpUrl url = establishments().addPathSegment(Long.toString(fhrsId)).build();
     return line.ask(

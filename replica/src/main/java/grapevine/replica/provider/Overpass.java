@@ -26,8 +26,11 @@ import okhttp3.Request;
 /**
  * OpenStreetMap through the <a href="https://wiki.openstreetmap.org/wiki/Overpass_API">Overpass
  * API</a>. An answer counts only when it is whole (no {@code remark}) and the mirror is not frozen.
+ *
+ * <p>Calls block for up to 30 seconds. Only one call is possible at a time, and calls must be ten
+ * seconds apart. So use this only in the background.
  */
-final class Overpass implements MapProvider {
+public final class Overpass {
   private static final int ELEMENTS_MAX = 200;
   private static final int ADDRESSES_MAX = 50;
   private static final int TIMESTAMP_CHARS = 40;
@@ -64,7 +67,6 @@ final class Overpass implements MapProvider {
     this.clock = clock;
   }
 
-  @Override
   public ProviderResult<FoundArea> restaurants(Tile tile) {
     Coordinates centre = Coordinates.centreOf(tile);
     String query =
@@ -77,7 +79,6 @@ final class Overpass implements MapProvider {
     return line.ask(request(query), answer -> read(answer, body -> area(body, tile)));
   }
 
-  @Override
   public ProviderResult<PostcodeAddresses> addresses(Postcode postcode) {
     // A postcode has only letters, digits and a space, so it cannot end the quoted text.
     String query = "nwr[\"addr:postcode\"=\"" + postcode.text() + "\"](" + BRITISH_ISLES + ");";

@@ -14,8 +14,11 @@ import okhttp3.Request;
 /**
  * <a href="https://postcodes.io/docs">postcodes.io</a>: {@code GET /postcodes/{postcode}}.
  * Malformed, unknown and retired postcodes all get a 404. The body shows which case it is.
+ *
+ * <p>Finds the place of a postcode. Blocks for up to two seconds, so never call it on the core's
+ * thread.
  */
-final class PostcodesIo implements PostcodeProvider {
+public final class PostcodesIo {
   private static final int ERROR_CHARS = 100;
 
   private final ProviderClient line;
@@ -28,7 +31,6 @@ final class PostcodesIo implements PostcodeProvider {
     this.clock = clock;
   }
 
-  @Override
   public ProviderResult<ResolvedPostcode> resolve(Postcode postcode) {
     if (!postcode.hasPlace()) {
       return new NotThere<>(Absence.UNKNOWN);

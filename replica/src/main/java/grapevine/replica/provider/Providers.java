@@ -58,15 +58,15 @@ public final class Providers implements AutoCloseable {
     return client.build();
   }
 
-  public PostcodeProvider postcodes() {
+  public PostcodesIo postcodes() {
     return postcodes;
   }
 
-  public MapProvider map() {
+  public Overpass map() {
     return map;
   }
 
-  public HygieneProvider hygiene() {
+  public HygieneRatings hygiene() {
     return hygiene;
   }
 

@@ -12,7 +12,10 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -36,6 +39,10 @@ final class Authority {
   /** The lower bits of a serial number are random. The upper ones say when it was invited. */
   private static final int RANDOM_BITS = 32;
 
+  /** Deriving takes several operations on the curve. An entry goes when its key does. */
+  private static final Map<ClusterKey, Authority> DERIVED =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
   private final X509Certificate certificate;
   private final Optional<HeldCertificate> signer;
 
@@ -50,6 +57,10 @@ final class Authority {
   }
 
   static Authority of(ClusterKey key) {
+    return DERIVED.computeIfAbsent(key, Authority::derive);
+  }
+
+  private static Authority derive(ClusterKey key) {
     Optional<ProcessKey> ofProcess = key.ofProcess();
     if (ofProcess.isPresent()) {
       return of(Certificates.decodeCertificatePem(ofProcess.get().authority()));

@@ -39,7 +39,7 @@ public final class CertificateIssuer {
 
   public CertificateIssuer(ClusterKey key, ClusterTls tls, LongSupplier nowMillis) {
     this.key = key;
-    this.authority = tls.authority();
+    this.authority = Authority.of(key);
     this.check = new PeerCheck(authority, nowMillis, address -> null, tls::retiredAtMillis);
     this.nowMillis = nowMillis;
   }

@@ -42,7 +42,7 @@ public final class ClusterTls {
   private final ProcessIdentity me;
   private final ClusterLevel level;
   private final boolean isPlain;
-  private final Authority authority;
+
   private final OwnCertificate own;
   private final PeerCheck check;
   private final SSLContext context;
@@ -65,7 +65,7 @@ public final class ClusterTls {
     this.level = level;
     Optional<ProcessKey> invited = key.requireFor(me.toString()).ofProcess();
     this.isPlain = isPlain && invited.isEmpty();
-    authority = Authority.of(key);
+    Authority authority = Authority.of(key);
     own = new OwnCertificate(authority, me, System::currentTimeMillis);
     invited.ifPresent(this::renewed);
     check =
@@ -164,10 +164,6 @@ public final class ClusterTls {
   /** Up to when invitations of this process no longer count; 0 if it was never retired. */
   long retiredAtMillis(ProcessIdentity process) {
     return retired.getOrDefault(process, 0L);
-  }
-
-  Authority authority() {
-    return authority;
   }
 
   boolean isRenewalDue() {

@@ -25,8 +25,8 @@ import okhttp3.Request;
  * The <a href="https://api.ratings.food.gov.uk/help">FSA's hygiene ratings</a>, version 2.
  * Coordinates are text or null, ratings numbers or words, and a date of the year 1 means none.
  *
- * <p>Each request blocks for up to eight seconds. An area needs several requests,
- * a second apart. So use this only in the background.
+ * <p>Each request blocks for up to eight seconds. An area needs several requests, a second apart.
+ * So use this only in the background.
  */
 public final class HygieneRatings {
   /** Restaurants, cafes and canteens; takeaways and sandwich shops. The API takes one at a time. */

@@ -1,8 +1,8 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.api.internal.Answer;
 import grapevine.api.internal.RequestFailed;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class AccountsTest {
   private static final String PASSWORD = "correct horse";
 
-  /** Five seconds, and more for a slow machine. */
-  private static final Duration ENDED_MAX = Duration.ofSeconds(20);
+  /** A front end trusts a session that it has checked for this long. */
+  private static final Duration TRUSTED_MAX = Duration.ofSeconds(5);
 
   @TempDir static Path folder;
 
@@ -41,7 +41,6 @@ class AccountsTest {
     // The phone has no token, so the replica manager that answers may not have the account yet.
     await()
         .pollInterval(Duration.ofSeconds(1))
-        .pollDelay(Duration.ZERO)
         .ignoreException(RequestFailed.class)
         .until(() -> phone.through(fe2).logIn("ann", PASSWORD) != null);
     assertThat(phone.statusOf(fe2, orderId)).isEqualTo("PLACED");
@@ -62,8 +61,11 @@ class AccountsTest {
 
     calls.logOut();
     assertThat(calls.whoAmI().json().path("account").isNull()).isTrue();
+    cluster.awaitConvergence();
+    cluster.skip(TRUSTED_MAX);
+    // The status of the cluster can be older than the logout. Then fe2 may trust it once more.
     await()
-        .atMost(ENDED_MAX)
+        .atMost(TRUSTED_MAX.multipliedBy(3))
         .until(
             () -> {
               RequestFailed failure =

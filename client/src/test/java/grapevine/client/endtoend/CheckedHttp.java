@@ -20,7 +20,7 @@ import okhttp3.Response;
 final class CheckedHttp {
   private static final MediaType JSON = MediaType.get("application/json");
 
-  private final OkHttpClient http =
+  private static final OkHttpClient HTTP =
       new OkHttpClient.Builder().addInterceptor(new ContractInterceptor(new Coverage())).build();
 
   /** An answer with its headers and its parsed body. */
@@ -49,7 +49,7 @@ final class CheckedHttp {
   }
 
   private Checked send(Request request) {
-    try (Response response = http.newCall(request).execute()) {
+    try (Response response = HTTP.newCall(request).execute()) {
       JsonNode json = Json.mapper().readTree(response.body().string());
       return new Checked(response.code(), response.headers(), json);
     } catch (IOException e) {

@@ -1,7 +1,7 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.Answer;
@@ -31,7 +31,6 @@ final class Customer {
 
   private static final Duration CALL_MAX = Duration.ofSeconds(5);
   private static final Duration CONVERGENCE_MAX = Duration.ofSeconds(15);
-  private static final Duration POLL = Duration.ofMillis(20);
 
   private final SessionFile session;
   private final TreeMap<String, Calls> byFrontEnd = new TreeMap<>();
@@ -126,10 +125,17 @@ final class Customer {
     return order.path("status").asText();
   }
 
+  /** Waits until every replica manager has this order. */
+  void awaitSettled(String frontEnd, String orderId) {
+    await()
+        .atMost(CONVERGENCE_MAX)
+        .until(() -> through(frontEnd).order(orderId).json().path("settled").asBoolean());
+  }
+
+  /** The front end's view can be a moment old, so it may not show the last write yet. */
   void awaitConvergence(String frontEnd) {
     await()
         .atMost(CONVERGENCE_MAX)
-        .pollInterval(POLL)
         .until(() -> RunningCluster.isConverged(through(frontEnd).cluster().json()));
   }
 }

@@ -32,7 +32,7 @@ class DesksTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 1);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
 
   private static Customer owner;
   private static Customer courier;
@@ -47,8 +47,10 @@ class DesksTest {
     account("Rita", "COURIER");
   }
 
+  /** A kitchen looks for messages only every few seconds, which pass here anyway. */
   @Test
-  void a_delivery_that_waits_while_250_others_are_completed_stays_at_both_desks() throws Exception {
+  void an_order_that_waits_while_250_others_are_completed_stays_at_both_desks_and_gets_its_message()
+      throws Exception {
     OrderRequest basket = basketIn(PLYMOUTH);
     JsonNode buried = offer(basket);
     move(owner, buried, "prepare", "ready");
@@ -56,6 +58,9 @@ class DesksTest {
         PipedClient rival = run("Rita", "courier")) {
       assertIsReadyIn(kitchen.awaitText("kitchen > "), buried);
       assertIsReadyIn(rival.awaitText("courier > "), buried);
+      customer
+          .through(fe1)
+          .sendToOrder(buried.path("id").asText(), "also allergic to walnuts!", key());
       for (int i = 0; i < 250; i++) {
         JsonNode order = offer(basket);
         move(owner, order, "prepare", "ready");
@@ -65,6 +70,8 @@ class DesksTest {
       String last = total(offer(Customer.oneMoreOf(basket)));
       kitchen.awaitText(last);
       rival.awaitText(last);
+      assertThat(kitchen.awaitText("walnuts!"))
+          .contains(number(buried) + ". ALLERGY! The customer writes: also allergic to");
       assertIsReadyIn(kitchen.answerTo("list"), buried);
       assertIsReadyIn(rival.answerTo("list"), buried);
     }
@@ -175,20 +182,6 @@ class DesksTest {
       assertThat(ticket(printer)).contains(number(later));
       kitchen.awaitText(number(later) + ", PREPARING");
       assertThat(kitchen.answerTo("list")).containsPattern(number(later) + " +PREPARING");
-    }
-  }
-
-  @Test
-  void a_kitchen_reads_what_a_customer_writes_about_an_order() throws Exception {
-    OrderRequest basket = basketIn(YORK);
-    try (PipedClient kitchen = run("Olga", "kitchen", basket.restaurantId())) {
-      kitchen.awaitText("kitchen > ");
-      JsonNode order = offer(basket);
-      customer
-          .through(fe1)
-          .sendToOrder(order.path("id").asText(), "also allergic to walnuts!", key());
-      assertThat(kitchen.awaitText("walnuts!"))
-          .contains(number(order) + ". ALLERGY! The customer writes: also allergic to");
     }
   }
 

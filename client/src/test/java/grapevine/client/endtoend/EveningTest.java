@@ -23,7 +23,7 @@ class EveningTest {
     ByteArrayOutputStream told = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(told, true, StandardCharsets.UTF_8);
     try (RunningCluster cluster = new RunningCluster(folder.resolve("data"), 3, 2)) {
-      cluster.awaitConvergence();
+
       Screen screen = new Screen(out, out, 100, false, "\u00a3");
       new DemoScenario(new InThisJvm(cluster, folder.resolve("people")), screen, Duration.ZERO)
           .tell();

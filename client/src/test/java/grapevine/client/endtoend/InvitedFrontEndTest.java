@@ -1,13 +1,12 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import grapevine.client.ClientFixture;
 import grapevine.common.security.ClusterKey;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -29,7 +28,7 @@ class InvitedFrontEndTest {
     Path whole = Files.writeString(folder.resolve("key"), "ffeeddccbbaa99887766554433221100");
     Path own = folder.resolve("fe3.key");
     try (RunningCluster cluster = new RunningCluster(folder.resolve("data"), 2, 1)) {
-      cluster.awaitConvergence();
+
       Customer customer = new Customer(folder.resolve("session.json"));
       String fe1 = cluster.frontEnd(1);
       String order = customer.order(fe1, customer.basket(fe1), "one", 2);
@@ -72,8 +71,6 @@ class InvitedFrontEndTest {
 
   private static int readiness(String frontEnd) throws Exception {
     HttpRequest request = HttpRequest.newBuilder(URI.create(frontEnd + "/readyz")).build();
-    return HttpClient.newHttpClient()
-        .send(request, HttpResponse.BodyHandlers.discarding())
-        .statusCode();
+    return RunningCluster.HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
   }
 }

@@ -42,6 +42,10 @@ import org.junit.jupiter.api.io.TempDir;
 class LaunchTest {
   private static final int REPLICA_PORT_OFFSET = 100;
 
+  /** The processes live for seconds, so a second compiler and a parallel collector only cost. */
+  private static final String SHORT_LIVED =
+      "-Xmx256m -Xms128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+
   @TempDir private Path root;
   private Path data;
 
@@ -70,29 +74,12 @@ class LaunchTest {
     }
   }
 
+  /**
+   * One story, because each real process takes seconds to start. The certificate is given once, and
+   * the front end that is added later has it too.
+   */
   @Test
-  void an_order_outlives_the_added_front_end_that_took_it() throws Exception {
-    launch(0, "--detach", "--port", "" + freePorts(), "2", "1", "0");
-    String fe2 = url("fe2");
-    launch(0, "--retire", "fe1");
-    assertThat(names()).containsExactly("rm1", "fe2");
-
-    launch(0, "--add-frontend");
-    assertThat(names()).containsExactly("rm1", "fe1", "fe2");
-    String added = url("fe1");
-    Customer customer = new Customer(root.resolve("session.json"));
-    OrderRequest basket = customer.basket(added);
-    String order = customer.order(added, basket, "through-the-added-one", 1);
-
-    launch(0, "--retire", "fe1");
-    assertThat(customer.statusOf(fe2, order)).isEqualTo("PLACED");
-    assertThat(launch(1, "--retire", "fe2")).contains("only front end", "--add-frontend");
-    assertThat(launch(1, "--detach")).contains("already runs at " + fe2 + ";");
-  }
-
-  /** The certificate is given once, and a front end that is added later has it too. */
-  @Test
-  void clients_go_on_from_a_front_end_with_https_to_one_without() throws Exception {
+  void an_order_and_a_client_with_https_outlive_the_added_front_end() throws Exception {
     HeldCertificate held =
         new HeldCertificate.Builder().addSubjectAlternativeName("127.0.0.1").build();
     Files.writeString(root.resolve("chain.pem"), held.certificatePem());
@@ -100,13 +87,25 @@ class LaunchTest {
     String[] files = {"--tls-certificate", "chain.pem", "--tls-key", "key.pem"};
     launch(0, concat(files, "--detach", "--port", "" + freePorts(), "2", "1", "0"));
     launch(0, "--retire", "fe1");
+    assertThat(names()).containsExactly("rm1", "fe2");
+    String fe2 = url("fe2");
+
     launch(0, "--add-frontend");
-    String withHttps = url("fe1").replace("http:", "https:");
-    String without = url("fe2");
+    assertThat(names()).containsExactly("rm1", "fe1", "fe2");
+    String added = url("fe1");
+    String withHttps = added.replace("http:", "https:");
     assertThat(restaurants(withHttps, held)).contains("dh1-3le-burger");
+    Customer customer = new Customer(root.resolve("session.json"));
+    OrderRequest basket = customer.basket(added);
+    String order = customer.order(added, basket, "through-the-added-one", 1);
 
     launch(0, "--retire", "fe1");
-    assertThat(restaurants(withHttps + "," + without, held)).contains("dh1-3le-burger");
+    assertThat(customer.statusOf(fe2, order)).isEqualTo("PLACED");
+    assertThat(restaurants(withHttps + "," + fe2, held))
+        .as("a client goes on from a front end with HTTPS to one without")
+        .contains("dh1-3le-burger");
+    assertThat(launch(1, "--retire", "fe2")).contains("only front end", "--add-frontend");
+    assertThat(launch(1, "--detach")).contains("already runs at " + fe2 + ";");
   }
 
   /** Asks with the terminal client, which trusts this certificate. */
@@ -154,12 +153,12 @@ class LaunchTest {
   private String launch(int exitCode, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of("./launch.sh", "--data", data.toString()));
     command.addAll(Arrays.asList(arguments));
-    return run(exitCode, "-Xmx256m -XX:TieredStopAtLevel=1", command);
+    return run(exitCode, "", command);
   }
 
   private String run(int exitCode, String javaOptions, List<String> command) throws Exception {
     ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().put("GRAPEVINE_JAVA_OPTS", javaOptions);
+    builder.environment().put("GRAPEVINE_JAVA_OPTS", SHORT_LIVED + " " + javaOptions);
     // The client keeps its session there.
     builder.environment().put("HOME", root.toString());
     Process process = builder.directory(root.toFile()).redirectErrorStream(true).start();

@@ -23,8 +23,9 @@ class LibrarySampleTest {
 
   @TempDir static Path folder;
 
+  /** With more replica managers, the sample would wait ten seconds: see {@link LibraryTest}. */
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 2);
 
   @Test
   void the_sample_orders_lunch() throws Exception {

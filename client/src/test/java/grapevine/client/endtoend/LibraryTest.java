@@ -1,5 +1,6 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.api.Basket;
@@ -13,6 +14,7 @@ import grapevine.api.OrderStatus;
 import grapevine.api.Quote;
 import grapevine.api.Request;
 import grapevine.api.Restaurant;
+import grapevine.api.Subscription;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The client library in programs that use a real cluster. */
 class LibraryTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration STREAM_CHECK = Duration.ofSeconds(10);
   private static final int ORDERS = 12;
 
   @TempDir static Path folder;
@@ -92,6 +96,26 @@ class LibraryTest {
           customer.waitFor(order.id(), now -> now.status() == OrderStatus.PREPARING, PATIENCE);
       assertThat(seen).map(Order::number).hasValue(order.number());
       assertThat(customer.order(order.id()).status()).isEqualTo(OrderStatus.PREPARING);
+    }
+  }
+
+  /** No change announces it, so the front end finds it at its next check of the stream. */
+  @Test
+  void a_followed_order_becomes_settled_when_the_last_replica_manager_has_it() throws Exception {
+    try (Grapevine customer = Grapevine.connect(cluster.frontEnd(1))) {
+      Quote quote = customer.quote(basket(customer, openRestaurant(customer)));
+      cluster.close("rm3");
+      String id = customer.place(quote).id();
+      List<Boolean> settled = new CopyOnWriteArrayList<>();
+      try (Subscription followed = customer.follow(id, now -> settled.add(now.isSettled()))) {
+        await().atMost(PATIENCE).until(() -> settled.contains(false));
+        cluster.restart("rm3");
+        cluster.awaitConvergence();
+        await().atMost(PATIENCE).until(() -> customer.order(id).isSettled());
+        cluster.skip(STREAM_CHECK);
+        await().atMost(PATIENCE).until(() -> settled.contains(true));
+        assertThat(followed.isOver()).isFalse();
+      }
     }
   }
 

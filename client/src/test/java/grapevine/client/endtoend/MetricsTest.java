@@ -1,12 +1,11 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -38,8 +37,6 @@ class MetricsTest {
   @RegisterExtension
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 2, 1);
 
-  private final HttpClient http = HttpClient.newHttpClient();
-
   @BeforeAll
   static void order() {
     String frontEnd = cluster.frontEnd(1);
@@ -66,28 +63,32 @@ class MetricsTest {
             () ->
                 assertThat(scrape(cluster.replica("rm1")))
                     .contains("\ngrapevine_peer_lag_records{peer=\"rm2\"} 0.0\n")
-                    .containsPattern("\ngrapevine_recent_rows [1-9]"));
-    assertThat(scrape(cluster.replica("rm1")))
-        .contains("\ngrapevine_calls_total{kind=\"update\",outcome=\"done\"} 1.0\n")
-        .doesNotContain("\ngrapevine_calls_total{kind=\"query\",outcome=\"done\"} 0.0\n")
-        .doesNotContain("\ngrapevine_commit_seconds_count 0\n")
-        .containsPattern("\ngrapevine_gossip_records_total\\{direction=\"\\w+\"} [1-9]")
-        .containsPattern("\ngrapevine_link_bytes_total\\{direction=\"received\"} [1-9]")
-        .contains("\ngrapevine_status 0.0\n")
-        .contains("\ngrapevine_diverged_total 0.0\n");
+                    .containsPattern("\ngrapevine_recent_rows [1-9]")
+                    .contains("\ngrapevine_calls_total{kind=\"update\",outcome=\"done\"} 1.0\n")
+                    .doesNotContain(
+                        "\ngrapevine_calls_total{kind=\"query\",outcome=\"done\"} 0.0\n")
+                    .doesNotContain("\ngrapevine_commit_seconds_count 0\n")
+                    .containsPattern("\ngrapevine_gossip_records_total\\{direction=\"\\w+\"} [1-9]")
+                    .containsPattern("\ngrapevine_link_bytes_total\\{direction=\"received\"} [1-9]")
+                    .contains("\ngrapevine_status 0.0\n")
+                    .contains("\ngrapevine_diverged_total 0.0\n"));
   }
 
   @Test
   void an_order_moves_the_counts_of_a_front_end() {
-    assertThat(scrape(cluster.frontEnd(1)))
-        .contains(
-            "\ngrapevine_http_requests_total"
-                + "{code=\"none\",method=\"POST\",route=\"/v1/orders\",status=\"2xx\"} 1.0\n")
-        .contains(
-            "\ngrapevine_http_request_seconds_count{method=\"POST\",route=\"/v1/orders\"} 1\n")
-        .contains("\ngrapevine_calls_total{kind=\"update\",outcome=\"done\"} 1.0\n")
-        .contains("\ngrapevine_replica_status{replica=\"rm2\"} 0.0\n")
-        .contains("\ngrapevine_calls_in_flight 0.0\n");
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(scrape(cluster.frontEnd(1)))
+                    .contains(
+                        "\ngrapevine_http_requests_total"
+                            + "{code=\"none\",method=\"POST\",route=\"/v1/orders\",status=\"2xx\"} 1.0\n")
+                    .contains(
+                        "\ngrapevine_http_request_seconds_count{method=\"POST\",route=\"/v1/orders\"} 1\n")
+                    .contains("\ngrapevine_calls_total{kind=\"update\",outcome=\"done\"} 1.0\n")
+                    .contains("\ngrapevine_replica_status{replica=\"rm2\"} 0.0\n")
+                    .contains("\ngrapevine_calls_in_flight 0.0\n"));
   }
 
   @Test
@@ -108,11 +109,17 @@ class MetricsTest {
     send(HttpRequest.newBuilder(URI.create(frontEnd + "/v1/secret")));
     send(HttpRequest.newBuilder(URI.create(frontEnd + "/v1/restaurants?postcode=nowhere")));
 
-    assertThat(scrape(frontEnd))
-        .contains("{code=\"NOT_FOUND\",method=\"none\",route=\"none\",status=\"4xx\"} 1.0\n")
-        .contains(
-            "{code=\"POSTCODE_INVALID\",method=\"GET\",route=\"/v1/restaurants\",status=\"4xx\"} 1.0\n")
-        .doesNotContain("secret");
+    // The answer can arrive before it is counted.
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(scrape(frontEnd))
+                    .contains(
+                        "{code=\"NOT_FOUND\",method=\"none\",route=\"none\",status=\"4xx\"} 1.0\n")
+                    .contains(
+                        "{code=\"POSTCODE_INVALID\",method=\"GET\",route=\"/v1/restaurants\",status=\"4xx\"} 1.0\n")
+                    .doesNotContain("secret"));
   }
 
   private String scrape(String process) {
@@ -130,7 +137,7 @@ class MetricsTest {
 
   private HttpResponse<String> send(HttpRequest.Builder request) {
     try {
-      return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      return RunningCluster.HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

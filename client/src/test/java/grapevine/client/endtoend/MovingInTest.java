@@ -1,7 +1,7 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -69,6 +69,7 @@ class MovingInTest {
     Customer customer = new Customer(folder.resolve("customer.json"));
     // Another front end: nobody needs to wait for the owner's changes.
     await().until(() -> isListed(customer, id));
+    await().until(() -> customer.through(fe2).menu(id).json().toString().contains("Walnuts"));
     OrderRequest basket =
         new OrderRequest(
             id,

@@ -1,7 +1,7 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.CheckedHttp.Checked;
@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,15 +36,16 @@ class OpenDataTest {
   @Test
   void a_restaurant_from_open_data_takes_orders_when_the_providers_fail() throws Exception {
     try (StubHosts hosts = new StubHosts();
-        RunningCluster cluster = cluster(hosts, ProviderMode.AUTO)) {
+        RunningCluster cluster = cluster(hosts)) {
       String first = cluster.frontEnd(1);
       String second = cluster.frontEnd(2);
       CountDownLatch map = hosts.holdMap();
-      JsonNode samples = awaitStandIns(first);
+      JsonNode samples = awaitPage(first);
       assertThat(samples.path("degraded").asBoolean()).isTrue();
       map.countDown();
-      JsonNode found = awaitReal(first, POSTCODE);
-      assertReal(found);
+      JsonNode found = awaitReal(first);
+      // Ann has no token yet, so any replica manager may answer her.
+      cluster.awaitConvergence();
       Customer ann = new Customer(folder.resolve("ann.json"));
       OrderRequest basket = ann.basket(first, byId(found, NEVER_SHUT), POSTCODE);
       String order = ann.order(first, basket, "k1", 2);
@@ -53,13 +55,17 @@ class OpenDataTest {
       List<Mood> moods = List.of(Mood.HANGS, Mood.FAILS, Mood.IN_HTML);
       for (int i = 0; i < moods.size(); i++) {
         hosts.become(moods.get(i));
-        assertAwaited(second, "ZE1 0A" + "CDE".charAt(i));
+        String unknown = "ZE1 0A" + "CDE".charAt(i);
+        CompletableFuture<Void> waiting =
+            CompletableFuture.runAsync(
+                () -> assertAwaited(second, unknown), RunningCluster.OWN_THREAD);
         assertThat(search(second, POSTCODE).json().path("items")).hasSize(DELIVERING);
         JsonNode stale = search(second, "DH1 3LE").json();
         assertThat(stale.path("degraded").asBoolean()).isTrue();
         assertThat(byId(stale, RATED).path("degraded").asBoolean()).isTrue();
         String another = ann.order(second, basket, "k-" + i, 2);
         assertThat(ann.statusOf(first, another)).isEqualTo("PLACED");
+        waiting.join();
       }
       assertThat(ann.notices()).isEmpty();
     }
@@ -68,17 +74,18 @@ class OpenDataTest {
   @Test
   void many_searches_at_once_cause_one_request_to_the_map() throws Exception {
     try (StubHosts hosts = new StubHosts();
-        RunningCluster cluster = cluster(hosts, ProviderMode.AUTO)) {
+        RunningCluster cluster = cluster(hosts)) {
       List<CompletableFuture<Checked>> asked =
           IntStream.range(0, 6)
               .mapToObj(
                   i ->
                       CompletableFuture.supplyAsync(
-                          () -> search(cluster.frontEnd(1 + i % 2), POSTCODE)))
+                          () -> search(cluster.frontEnd(1 + i % 2), POSTCODE),
+                          RunningCluster.OWN_THREAD))
               .toList();
       asked.forEach(CompletableFuture::join);
-      awaitReal(cluster.frontEnd(1), POSTCODE);
-      awaitReal(cluster.frontEnd(2), POSTCODE);
+      awaitReal(cluster.frontEnd(1));
+      awaitReal(cluster.frontEnd(2));
       assertThat(hosts.askedMap()).hasSize(1);
     }
   }
@@ -86,9 +93,8 @@ class OpenDataTest {
   @Test
   void another_replica_manager_asks_when_the_asking_one_stops() throws Exception {
     try (StubHosts hosts = new StubHosts();
-        RunningCluster cluster = cluster(hosts, ProviderMode.AUTO)) {
+        RunningCluster cluster = cluster(hosts)) {
       CountDownLatch map = hosts.holdMap();
-      search(cluster.frontEnd(1), POSTCODE);
       await()
           .atMost(PATIENCE)
           .until(
@@ -99,7 +105,7 @@ class OpenDataTest {
       String first = hosts.askedMap().get(0);
       cluster.close(first);
       map.countDown();
-      assertReal(awaitReal(cluster.frontEnd(2), POSTCODE));
+      awaitReal(cluster.frontEnd(2));
       assertThat(hosts.askedMap()).hasSize(2);
       assertThat(hosts.askedMap().get(1)).isNotEqualTo(first);
     }
@@ -108,24 +114,22 @@ class OpenDataTest {
   @Test
   void live_mode_shows_no_samples() throws Exception {
     try (StubHosts hosts = new StubHosts();
-        RunningCluster cluster = cluster(hosts, ProviderMode.LIVE)) {
+        RunningCluster cluster =
+            new RunningCluster(folder, 1, 1, name -> hosts.settings(name, ProviderMode.LIVE))) {
       String frontEnd = cluster.frontEnd(1);
       CountDownLatch map = hosts.holdMap();
-      await().atMost(PATIENCE).until(() -> search(frontEnd, POSTCODE).status() == 200);
-      JsonNode empty = search(frontEnd, POSTCODE).json();
+      JsonNode empty = awaitPage(frontEnd);
       assertThat(empty.path("items")).isEmpty();
       assertThat(empty.path("degraded").asBoolean()).isTrue();
       map.countDown();
-      assertReal(awaitReal(frontEnd, POSTCODE));
+      awaitReal(frontEnd);
       hosts.become(Mood.IN_HTML);
       assertAwaited(frontEnd, "DH1 3LE");
     }
   }
 
-  private RunningCluster cluster(StubHosts hosts, ProviderMode mode) throws Exception {
-    RunningCluster cluster = new RunningCluster(folder, 3, 2, name -> hosts.settings(name, mode));
-    new Customer(folder.resolve("operator.json")).awaitConvergence(cluster.frontEnd(1));
-    return cluster;
+  private RunningCluster cluster(StubHosts hosts) throws Exception {
+    return new RunningCluster(folder, 3, 2, name -> hosts.settings(name, ProviderMode.AUTO));
   }
 
   private Checked search(String frontEnd, String postcode) {
@@ -140,22 +144,30 @@ class OpenDataTest {
     assertThat(answer.headers().get("Retry-After")).isNotNull();
   }
 
-  /** Waits for sample restaurants. PlaceApiTest checks how long a search waits for a provider. */
-  private JsonNode awaitStandIns(String frontEnd) {
-    await().atMost(PATIENCE).until(() -> search(frontEnd, POSTCODE).status() == 200);
-    return search(frontEnd, POSTCODE).json();
+  /** Waits until the postcode is known. PlaceApiTest checks how long a search waits for it. */
+  private JsonNode awaitPage(String frontEnd) {
+    return await()
+        .atMost(PATIENCE)
+        .until(() -> search(frontEnd, POSTCODE), answer -> answer.status() == 200)
+        .json();
   }
 
-  private JsonNode awaitReal(String frontEnd, String postcode) {
+  /** The restaurants and their hygiene ratings arrive one after the other. */
+  private JsonNode awaitReal(String frontEnd) {
+    AtomicReference<JsonNode> page = new AtomicReference<>();
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> search(frontEnd, postcode).json().at("/items/0/source").asText().equals("osm"));
-    return search(frontEnd, postcode).json();
+        .untilAsserted(
+            () -> {
+              page.set(search(frontEnd, POSTCODE).json());
+              assertReal(page.get());
+            });
+    return page.get();
   }
 
   private void assertReal(JsonNode page) {
     assertThat(page.path("items")).hasSize(DELIVERING);
+    assertThat(page.at("/items/0/source").asText()).isEqualTo("osm");
     assertThat(page.path("degraded").asBoolean()).isFalse();
     assertThat(page.path("attributions")).hasSize(3);
     JsonNode rated = byId(page, RATED);

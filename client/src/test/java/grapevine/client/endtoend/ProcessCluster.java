@@ -1,6 +1,6 @@
 package grapevine.client.endtoend;
 
-import static org.awaitility.Awaitility.await;
+import static grapevine.client.endtoend.Polling.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -102,7 +101,7 @@ public final class ProcessCluster implements AutoCloseable {
   private boolean isReady() throws Exception {
     HttpRequest question = HttpRequest.newBuilder(URI.create(frontEnd() + "/v1/cluster")).build();
     HttpResponse<String> answer =
-        HttpClient.newHttpClient().send(question, HttpResponse.BodyHandlers.ofString());
+        RunningCluster.HTTP.send(question, HttpResponse.BodyHandlers.ofString());
     return RunningCluster.isReady(Json.read(answer.body(), JsonNode.class));
   }
 

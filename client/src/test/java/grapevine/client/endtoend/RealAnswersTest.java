@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,47 +54,53 @@ class RealAnswersTest {
     Checked placed = post("/v1/orders", body, "k1");
     assertThat(placed.status()).isEqualTo(201);
     String order = placed.headers().get("Location");
-    String[] ann = {
-      "Grapevine-Guest",
-      placed.headers().get("Grapevine-Guest"),
-      "Causal-Token",
-      placed.headers().get("Causal-Token")
-    };
+    String[] guest = {"Grapevine-Guest", placed.headers().get("Grapevine-Guest")};
+    String[] ann = after(placed, guest);
     assertThat(get("/v1/orders", ann).json().path("items")).hasSize(1);
-    assertThat(post(order + "/messages", "{\"text\":\"Hi\"}", "k2", ann).status()).isEqualTo(201);
-    assertThat(get(order + "/messages", ann).json().path("items")).hasSize(1);
+    Checked written = post(order + "/messages", "{\"text\":\"Hi\"}", "k2", ann);
+    assertThat(written.status()).isEqualTo(201);
+    assertThat(get(order + "/messages", after(written, guest)).json().path("items")).hasSize(1);
     assertThat(http.put(frontEnd + order + "/review", "{\"stars\":5}", ann).status())
         .isEqualTo(409);
     assertThat(post(order + "/accept", "{}", "k3", ann).status()).isEqualTo(403);
-    assertThat(post(order + "/cancel", "{\"reason\":\"Late\"}", "k4", ann).status()).isEqualTo(200);
-    assertThat(get(order, ann).json().path("status").asText()).isEqualTo("CANCELLED");
+    Checked cancelled = post(order + "/cancel", "{\"reason\":\"Late\"}", "k4", ann);
+    assertThat(cancelled.status()).isEqualTo(200);
+    assertThat(get(order, after(cancelled, guest)).json().path("status").asText())
+        .isEqualTo("CANCELLED");
     assertThat(post("/v1/orders", body, "k1").status()).isEqualTo(200);
   }
 
   @Test
   void an_account_and_its_restaurant() {
     String vine = "{\"name\":\"Vine\",\"password\":\"correct horse\",\"role\":\"RESTAURANT\"}";
-    assertThat(post("/v1/accounts", vine, "real", OPERATOR).status()).isEqualTo(201);
+    Checked created = post("/v1/accounts", vine, "real", OPERATOR);
+    assertThat(created.status()).isEqualTo(201);
     Checked loggedIn =
-        http.post(frontEnd + "/v1/sessions", vine.replace(",\"role\":\"RESTAURANT\"", ""));
+        http.post(
+            frontEnd + "/v1/sessions",
+            vine.replace(",\"role\":\"RESTAURANT\"", ""),
+            after(created));
     String id = get("/v1/restaurants?postcode=DH13LE").json().at("/items/0/id").asText();
     String owner = frontEnd + "/v1/restaurants/" + id + "/owner";
-    Checked given = http.put(owner, "{\"account\":\"vine\"}", OPERATOR);
+    Checked given = http.put(owner, "{\"account\":\"vine\"}", after(created, OPERATOR));
     assertThat(given.status()).isEqualTo(200);
-    String[] session = {
-      "Authorization",
-      "Bearer " + loggedIn.json().path("session").asText(),
-      "Causal-Token",
-      given.headers().get("Causal-Token")
-    };
+    String[] session =
+        after(given, "Authorization", "Bearer " + loggedIn.json().path("session").asText());
     assertThat(get("/v1/sessions", session).json().path("restaurants")).hasSize(1);
     assertThat(get("/v1/restaurants/" + id + "/orders?status=all", session).status())
         .isEqualTo(200);
     assertThat(get("/v1/messages", session).status()).isEqualTo(200);
-    assertThat(get("/v1/accounts", OPERATOR).json().path("items")).hasSize(1);
+    assertThat(get("/v1/accounts", after(created, OPERATOR)).json().path("items")).hasSize(1);
     assertThat(get("/v1/cluster").status()).isEqualTo(200);
     assertThat(get("/v1/restaurants/" + id + "/reviews").status()).isEqualTo(200);
     assertThat(get("/v1/orders?cursor=nonsense").status()).isEqualTo(400);
+  }
+
+  /** Adds the token of an answer. Without it, a replica manager that is behind may answer. */
+  private static String[] after(Checked answer, String... headers) {
+    return Stream.concat(
+            Stream.of(headers), Stream.of("Causal-Token", answer.headers().get("Causal-Token")))
+        .toArray(String[]::new);
   }
 
   private Checked post(String path, String json, String key, String... headers) {

@@ -1,8 +1,8 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.RequestFailed;
@@ -38,13 +38,14 @@ class RestoreTest {
     String kept;
     String lost;
     try (RunningCluster cluster = new RunningCluster(folder.resolve("old"), 3, 1)) {
-      cluster.awaitConvergence();
+
       String fe1 = cluster.frontEnd(1);
       basket = guest.basket(fe1);
       ann.through(fe1).create("Ann", PASSWORD, null, "key-ann", null);
       ann.through(fe1).logIn("Ann", PASSWORD);
       kept = guest.order(fe1, basket, "kept", 2);
       guest.awaitConvergence(fe1);
+      guest.awaitSettled(fe1, kept);
       new BackupFile(backup, false)
           .fetch(
               URI.create(cluster.replica("rm2")),

@@ -1,6 +1,6 @@
 package grapevine.client.endtoend;
 
-import static org.awaitility.Awaitility.await;
+import static grapevine.client.endtoend.Polling.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.HostPort;
@@ -23,13 +23,17 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -44,8 +48,15 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class RunningCluster implements AutoCloseable, BeforeAllCallback, AfterAllCallback {
   public static final ClusterKey KEY = ClusterKey.of("ffeeddccbbaa99887766554433221100");
+
+  /** The common pool may have one thread only, and then nothing would happen at the same time. */
+  static final Executor OWN_THREAD = task -> new Thread(task).start();
+
   private static final int FAN_OUT = 2;
   private static final Duration CONVERGENCE_MAX = Duration.ofSeconds(30);
+
+  /** One for all tests, because each client keeps its threads until it is collected. */
+  static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private final Supplier<Path> directory;
   private final ClusterKey key;
@@ -56,6 +67,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private final TreeMap<String, HostPort> addresses = new TreeMap<>();
   private final List<FrontEndProcess> frontEnds = new ArrayList<>();
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
+  private volatile Duration frontEndsLead = Duration.ZERO;
   private boolean isPlayground;
   private List<AddressRange> proxies = List.of();
 
@@ -151,7 +163,6 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
    * members have agreed on the newest feature level. Before that, a new cluster refuses some calls.
    */
   public void awaitConvergence() {
-    HttpClient http = HttpClient.newHttpClient();
     for (FrontEndProcess frontEnd : frontEnds.stream().filter(Objects::nonNull).toList()) {
       HttpRequest question =
           HttpRequest.newBuilder(URI.create(frontEnd.url() + "/v1/cluster")).build();
@@ -160,7 +171,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
           .ignoreExceptions()
           .until(
               () -> {
-                String answer = http.send(question, HttpResponse.BodyHandlers.ofString()).body();
+                String answer = HTTP.send(question, HttpResponse.BodyHandlers.ofString()).body();
                 return isReady(Json.read(answer, JsonNode.class));
               });
     }
@@ -193,6 +204,11 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   /** The replica managers that were killed on purpose. As processes, they would have ended. */
   public Set<String> halted() {
     return halted;
+  }
+
+  /** Puts the clocks of the front ends forward. */
+  void skip(Duration time) {
+    frontEndsLead = frontEndsLead.plus(time);
   }
 
   public void close(String replica) {
@@ -288,13 +304,22 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
         FrontEndSettings.standard(names, Math.min(FAN_OUT, names.size())),
         new LinkedReplicas(name, addresses, own),
         own,
-        new ThreadScheduler(name));
+        new FastForward(name, () -> frontEndsLead));
   }
 
   @Override
   public void close() {
-    frontEnds.stream().filter(Objects::nonNull).forEach(RunningCluster::stop);
-    replicas.values().forEach(Replica::close);
+    stopTogether(frontEnds.stream().filter(Objects::nonNull).toList(), RunningCluster::stop);
+    stopTogether(replicas.values(), Replica::close);
+  }
+
+  /** Stopping is mostly waiting, and the last ones would keep dialling the first. */
+  private static <T> void stopTogether(Collection<T> parts, Consumer<T> stop) {
+    CompletableFuture.allOf(
+            parts.stream()
+                .map(part -> CompletableFuture.runAsync(() -> stop.accept(part), OWN_THREAD))
+                .toArray(CompletableFuture<?>[]::new))
+        .join();
   }
 
   private static void stop(FrontEndProcess frontEnd) {

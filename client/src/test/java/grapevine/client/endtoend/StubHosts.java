@@ -4,6 +4,7 @@ import grapevine.ordering.places.ProviderMode;
 import grapevine.replica.provider.Example;
 import grapevine.replica.provider.ProviderSettings;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
@@ -47,6 +48,10 @@ final class StubHosts implements AutoCloseable {
           }
         });
     server.start();
+    // The first answer loads many classes. A replica manager would give it only two seconds.
+    try (InputStream first = server.url("/postcodes/DH13LE").url().openStream()) {
+      first.readAllBytes();
+    }
   }
 
   ProviderSettings settings(String replica, ProviderMode mode) {

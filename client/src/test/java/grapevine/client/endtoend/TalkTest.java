@@ -1,5 +1,6 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -47,11 +48,16 @@ class TalkTest {
           .containsSubsequence(and(read, text));
     }
     people.get(0).awaitConvergence(cluster.frontEnd(1));
-    List<String> first = board(people.get(0), 1);
-    assertThat(first).containsExactlyInAnyOrderElementsOf(said);
-    for (Customer each : people) {
-      assertThat(board(each, 2)).isEqualTo(first);
-    }
+    // The status of the cluster can be older than the last notice.
+    await()
+        .untilAsserted(
+            () -> {
+              List<String> first = board(people.get(0), 1);
+              assertThat(first).containsExactlyInAnyOrderElementsOf(said);
+              for (Customer each : people) {
+                assertThat(board(each, 2)).isEqualTo(first);
+              }
+            });
   }
 
   @Test

@@ -67,7 +67,7 @@ class TerminalTest {
       terminal.awaitText("check out >");
       terminal.enter(dish + " " + basket.lines().get(0).quantity());
       terminal.awaitText("Added " + basket.lines().get(0).quantity() + " x");
-      terminal.enter("c");
+      answer(terminal, "check out >", "c");
       terminal.awaitText("Enter to continue, s for collection, at TIME for later >");
       terminal.press("Enter");
       answer(terminal, "Name >", "Ada King");

@@ -1,7 +1,7 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Tmux implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Duration POLL = Duration.ofMillis(100);
+
   private static final int HEIGHT = 70;
 
   private final Path folder;
@@ -112,17 +112,13 @@ final class Tmux implements AutoCloseable {
 
   /** Waits until the screen shows this text, ignoring line breaks. */
   void awaitText(String text) {
-    await()
-        .atMost(PATIENCE)
-        .pollInterval(POLL)
-        .untilAsserted(() -> assertThat(words(screen())).contains(text));
+    await().atMost(PATIENCE).untilAsserted(() -> assertThat(words(screen())).contains(text));
   }
 
   /** Waits until this prompt is the last text on the screen. */
   void awaitPrompt(String text) {
     await()
         .atMost(PATIENCE)
-        .pollInterval(POLL)
         .untilAsserted(() -> assertThat(words(screen()).stripTrailing()).endsWith(text));
   }
 
@@ -130,7 +126,6 @@ final class Tmux implements AutoCloseable {
   String awaitWritten(String text) {
     return await()
         .atMost(PATIENCE)
-        .pollInterval(POLL)
         .ignoreExceptions()
         .until(() -> Files.readString(folder.resolve("written")), all -> all.contains(text));
   }

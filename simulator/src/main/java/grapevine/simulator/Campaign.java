@@ -1,6 +1,7 @@
 package grapevine.simulator;
 
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.history.HistoryCounts;
 import grapevine.simulator.world.FaultKind;
 import java.time.Duration;
@@ -155,7 +156,7 @@ final class Campaign {
     run.faults().forEach((kind, times) -> capped.merge(kind, FAULT_FLOOR.capped(times), Long::sum));
     run.marks()
         .counts()
-        .forEach((mark, times) -> capped.merge(mark, mark.floor().capped(times), Long::sum));
+        .forEach((mark, times) -> capped.merge(mark, Floor.of(mark).capped(times), Long::sum));
     sqliteSeeds += SeedRun.isOnSqlite(run.seed()) ? 1 : 0;
     done();
   }
@@ -187,7 +188,7 @@ final class Campaign {
 
   static List<String> belowFloor(Map<Enum<?>, Long> capped, long seeds) {
     Map<Enum<?>, Floor> floors = new LinkedHashMap<>();
-    Stream.of(Mark.values()).forEach(mark -> floors.put(mark, mark.floor()));
+    Stream.of(Mark.values()).forEach(mark -> floors.put(mark, Floor.of(mark)));
     Stream.of(FaultKind.values()).forEach(kind -> floors.put(kind, FAULT_FLOOR));
     List<String> below = new ArrayList<>();
     floors.forEach(

@@ -1,5 +1,7 @@
 package grapevine.simulator;
 
+import grapevine.simulator.check.Mark;
+
 /**
  * How often something must occur in a thousand seeds, on average. A range of seeds is only a
  * sample, so it fails only if chance cannot explain its count.
@@ -7,6 +9,10 @@ package grapevine.simulator;
 record Floor(int perThousand) {
   /** How likely a range may fail if the true average is at the floor. Above it, this falls fast. */
   private static final double CHANCE_MAX = 1e-4;
+
+  static Floor of(Mark mark) {
+    return new Floor(mark.perThousand());
+  }
 
   /**
    * How much of one seed's count is added up. Some events come in bursts, and without a cap a few

@@ -17,9 +17,9 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Token;
 import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.Probe;
 import grapevine.simulator.check.ScannedOrder;
-import grapevine.simulator.client.FeatureWorkloads;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,23 +43,11 @@ public final class Marks implements Probe {
   }
 
   public void add(Marks other) {
-    other.counts.forEach((mark, count) -> counts.merge(mark, count, Long::sum));
+    other.counts.forEach(this::add);
   }
 
-  /** Adds the marks that only clients can see. */
-  void add(FeatureWorkloads.Counts seen) {
-    reached(Mark.ANSWER_SHOWN, seen.answersShown());
-    reached(Mark.MESSAGE_READ, seen.markedAsRead());
-    reached(Mark.WRITTEN_FOR_EVERYBODY, seen.written());
-    reached(Mark.ACCOUNT_DELETED, seen.accountsDeleted());
-    reached(Mark.ORDER_EXPIRED, seen.expired());
-    reached(Mark.EXPIRED_THOUGH_ACCEPTED, seen.expiredThoughAccepted());
-    reached(Mark.KITCHEN_EDITED, seen.kitchenEdits());
-    reached(Mark.QUARTER_FULL, seen.quartersFull());
-    reached(Mark.ORDER_SHORTENED, seen.ordersShortened());
-    reached(Mark.GIVEN_BACK, seen.givenBack());
-    reached(Mark.TAKEN_AGAIN, seen.takenAgain());
-    reached(Mark.COOKING_STOPPED, seen.stopped());
+  void add(Mark mark, long times) {
+    counts.merge(mark, times, Long::sum);
   }
 
   /** Adds the marks of an order that a replica manager has changed. */
@@ -250,10 +238,6 @@ public final class Marks implements Probe {
   }
 
   private void reached(Mark mark) {
-    reached(mark, 1);
-  }
-
-  private void reached(Mark mark, long times) {
-    counts.merge(mark, times, Long::sum);
+    add(mark, 1);
   }
 }

@@ -99,16 +99,16 @@ final class RestoreSimulation {
       world.machineNames().forEach(world::start);
       clients.forEach(client -> client.enter(world));
       Dice fate = dice.fork("fate");
-      runFor(world, Timeline.SECOND);
+      world.timeline().runFor(Timeline.SECOND);
       EnumSet<FaultKind> kinds = Faults.draw(fate);
       // These faults may lose writes that only one disk had acknowledged.
       kinds.removeAll(EnumSet.of(FaultKind.DISK_LOSS, FaultKind.WRONG_RETIREMENT));
       new Faults(world, kinds, dice.fork("faults")).begin();
-      runFor(world, fate.between(100, 3000) * Timeline.MILLI);
+      world.timeline().runFor(fate.between(100, 3000) * Timeline.MILLI);
       while (!backUp(world, fate, backup)) {
-        runFor(world, 20 * Timeline.MILLI);
+        world.timeline().runFor(20 * Timeline.MILLI);
       }
-      runFor(world, fate.between(0, 1500) * Timeline.MILLI);
+      world.timeline().runFor(fate.between(0, 1500) * Timeline.MILLI);
       if (clients.stream().anyMatch(client -> client.losses() > 0)) {
         throw new InvariantViolated("false-loss", "reported to a client before anything was lost");
       }
@@ -157,7 +157,7 @@ final class RestoreSimulation {
       List<VectorTimestamp> seen = clients.stream().map(client -> client.token().vector()).toList();
       List<Boolean> isCovered =
           clients.stream().map(client -> client.token().isCoveredBy(begun)).toList();
-      runFor(world, GO_ON_MICROS);
+      world.timeline().runFor(GO_ON_MICROS);
       for (int i = 0; i < CLIENTS; i++) {
         judge(clients.get(i), isCovered.get(i), seen.get(i));
       }
@@ -210,9 +210,5 @@ final class RestoreSimulation {
 
   private static boolean isShown(World world, String replica, Payload order) {
     return ReturningClient.isFound(world.answer(replica, order).answer());
-  }
-
-  private static void runFor(World world, long micros) {
-    world.timeline().runUntil(world.timeline().nowMicros() + micros);
   }
 }

@@ -27,7 +27,9 @@ import grapevine.simulator.world.WorldSettings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * One run of one seed. First there are faults and load, with every check after every step. Then all
@@ -148,40 +150,41 @@ public final class Simulation {
 
   private void run() {
     world.machineNames().forEach(world::start);
-    runFor(FAULTS_BEGIN_MICROS);
+    world.timeline().runFor(FAULTS_BEGIN_MICROS);
     orders.begin();
     names.begin();
     features.begin();
     faults.begin();
-    runFor(loadMicros);
+    world.timeline().runFor(loadMicros);
     faults.heal();
     final long healedMicros = world.timeline().nowMicros();
     orders.end();
     names.end();
     features.end();
-    runFor(LINKS_MICROS);
-    runUntilIdle(CLIENTS_END_MICROS, "a client got no answer");
-    runUntilMembersStay();
-    runUntilRisen();
-    runUntilEqual();
-    orders.readEverything();
-    runUntilIdle(CLIENTS_END_MICROS, "a client's last read got no answer");
-    names.settle();
-    runUntilIdle(CLIENTS_END_MICROS, "a racer got no answer about who won");
+    world.timeline().runFor(LINKS_MICROS);
+    runUntilIdle("a client got no answer");
+    runUntil(
+        world.operator()::isIdle, MEMBERS_MICROS, "members-stuck", () -> world.states().values());
+    runUntil(releases::isDone, RISE_MICROS, "no-rise", () -> releases);
+    runUntil(this::isEqual, CONVERGENCE_MICROS, "convergence", () -> world.states().values());
+    orders.settle(() -> {});
+    runUntilIdle("a client's last read got no answer");
+    names.settle(() -> {});
+    runUntilIdle("a racer got no answer about who won");
     features.settle();
-    runUntilIdle(CLIENTS_END_MICROS, "a last read of messages, accounts or orders got no answer");
+    runUntilIdle("a last read of messages, accounts or orders got no answer");
     world.timeline().runUntil(healedMicros + OLD_MESSAGES_MICROS);
     fairWeatherClient.begin();
-    runFor(FAIR_WEATHER_MICROS);
+    world.timeline().runFor(FAIR_WEATHER_MICROS);
     fairWeatherClient
         .underWay()
         .filter(call -> call.micros() > FAIR_CALL_MICROS)
         .ifPresent(this::requireFair);
     orders.inspect();
     features.inspect();
-    marks.add(features.counts());
+    features.marks(marks::add);
     history.finish();
-    names.finish();
+    names.inspect();
   }
 
   private Result result() {
@@ -194,47 +197,19 @@ public final class Simulation {
         marks);
   }
 
-  private void runFor(long micros) {
-    world.timeline().runUntil(world.timeline().nowMicros() + micros);
+  private void runUntilIdle(String violation) {
+    BooleanSupplier isIdle = () -> orders.isIdle() && names.isIdle() && features.isIdle();
+    runUntil(isIdle, CLIENTS_END_MICROS, "unanswered", () -> violation);
   }
 
-  private void runUntilIdle(long limitMicros, String violation) {
+  private void runUntil(
+      BooleanSupplier isReached, long limitMicros, String invariant, Supplier<Object> detail) {
     long end = world.timeline().nowMicros() + limitMicros;
-    while (!(orders.isIdle() && names.isIdle() && features.isIdle())) {
+    while (!isReached.getAsBoolean()) {
       if (world.timeline().nowMicros() >= end) {
-        throw new InvariantViolated("unanswered", violation);
+        throw new InvariantViolated(invariant, detail.get().toString());
       }
-      runFor(SLICE_MICROS);
-    }
-  }
-
-  private void runUntilMembersStay() {
-    long end = world.timeline().nowMicros() + MEMBERS_MICROS;
-    while (!world.operator().isIdle()) {
-      if (world.timeline().nowMicros() >= end) {
-        throw new InvariantViolated("members-stuck", world.states().values().toString());
-      }
-      runFor(SLICE_MICROS);
-    }
-  }
-
-  private void runUntilRisen() {
-    long end = world.timeline().nowMicros() + RISE_MICROS;
-    while (!releases.isDone()) {
-      if (world.timeline().nowMicros() >= end) {
-        throw new InvariantViolated("no-rise", releases.toString());
-      }
-      runFor(SLICE_MICROS);
-    }
-  }
-
-  private void runUntilEqual() {
-    long end = world.timeline().nowMicros() + CONVERGENCE_MICROS;
-    while (!isEqual()) {
-      if (world.timeline().nowMicros() >= end) {
-        throw new InvariantViolated("convergence", world.states().values().toString());
-      }
-      runFor(SLICE_MICROS);
+      world.timeline().runFor(SLICE_MICROS);
     }
   }
 

@@ -2,6 +2,7 @@ package grapevine.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.world.FaultKind;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package grapevine.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.simulator.check.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -16,11 +16,16 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
@@ -29,13 +34,12 @@ import java.util.function.LongFunction;
  * name, but gets no more restaurants. If the outcome of a step is unknown, the account is left as
  * it is.
  */
-final class AccountWorkload implements Workload {
+final class AccountWorkload extends Workload {
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
   private static final PasswordHash HASH = new PasswordHash("$argon2id$");
 
-  private final SequentialClient self;
+  private final SequentialClient self = client("registrar");
   private final List<Life> lives = new ArrayList<>();
-  private boolean isIdle = true;
 
   /** What is certain about an account. */
   private static final class Life {
@@ -63,8 +67,8 @@ final class AccountWorkload implements Workload {
     }
   }
 
-  AccountWorkload(SequentialClient self) {
-    this.self = self;
+  AccountWorkload(World world, Dice dice, boolean isOneDiskEnough) {
+    super(world, dice, isOneDiskEnough);
   }
 
   @Override
@@ -73,17 +77,11 @@ final class AccountWorkload implements Workload {
   }
 
   private void next() {
-    isIdle = self.isOver();
-    if (!isIdle) {
+    if (!isOver) {
       Life life = new Life(self.name + "-" + lives.size());
       lives.add(life);
       make(life);
     }
-  }
-
-  private void pause() {
-    isIdle = true;
-    begin();
   }
 
   private void make(Life life) {
@@ -127,7 +125,7 @@ final class AccountWorkload implements Workload {
 
   private void delete(Life life) {
     if (self.dice().chance(0.3)) {
-      pause();
+      begin();
       return;
     }
     life.isPerhapsDeleted = true;
@@ -160,17 +158,14 @@ final class AccountWorkload implements Workload {
         at -> new GiveRestaurant(life.restaurant() + "-2", life.id),
         result -> {
           require(result instanceof ForcedResult.AccountGone, life, result);
-          pause();
+          begin();
         });
   }
 
-  private interface Then {
-    void decided(ForcedResult result);
-  }
-
-  private void decide(Life life, String step, LongFunction<Operation> facts, Then then) {
-    if (self.isOver()) {
-      pause();
+  private void decide(
+      Life life, String step, LongFunction<Operation> facts, Consumer<ForcedResult> then) {
+    if (isOver) {
+      begin();
       return;
     }
     // All tries have the same body, as in a front end, because only the first one is decided.
@@ -178,7 +173,7 @@ final class AccountWorkload implements Workload {
     Operation operation = facts.apply(at);
     self.force(
         new Request(CanonicalHash.callId(life.id, step), now -> operation),
-        result -> result.ifPresentOrElse(then::decided, this::pause));
+        result -> result.ifPresentOrElse(then, this::begin));
   }
 
   private void requireDone(Life life, ForcedResult result) {
@@ -193,17 +188,10 @@ final class AccountWorkload implements Workload {
 
   /** Reads the account and its session, which must show everything that is certain. */
   private void check(Life life, Runnable then) {
-    self.ask(
+    self.check(
         new AccountQuery.FindAccount(life.name()),
-        found -> {
-          found.ifPresent(answer -> requireAccount(life, answer));
-          self.ask(
-              session(life),
-              session -> {
-                session.ifPresent(answer -> requireSession(life, answer));
-                then.run();
-              });
-        });
+        account -> requireAccount(life, account),
+        () -> self.check(session(life), session -> requireSession(life, session), then));
   }
 
   private static Query<?> session(Life life) {
@@ -229,44 +217,25 @@ final class AccountWorkload implements Workload {
   }
 
   @Override
-  public void end() {
-    self.end();
+  void readEverything(Runnable whenDone) {
+    inTurn(lives, this::check, whenDone);
   }
 
   @Override
-  public boolean isIdle() {
-    return isIdle;
-  }
-
-  @Override
-  public void settle(Runnable whenDone) {
-    self.healed();
-    isIdle = false;
-    settleFrom(0, whenDone);
-  }
-
-  private void settleFrom(int index, Runnable whenDone) {
-    if (index == lives.size()) {
-      isIdle = true;
-      whenDone.run();
-    } else {
-      check(lives.get(index), () -> settleFrom(index + 1, whenDone));
-    }
-  }
-
-  @Override
-  public void inspect(FinalAnswers finalAnswers) {
+  public void inspect() {
     for (Life life : lives) {
-      requireAccount(life, finalAnswers.all(new AccountQuery.FindAccount(life.name())));
-      requireSession(life, finalAnswers.all(session(life)));
-      Answer owner = finalAnswers.all(new AccountQuery.GetOwner(life.restaurant()));
+      requireAccount(life, finalAnswer(new AccountQuery.FindAccount(life.name())));
+      requireSession(life, finalAnswer(session(life)));
+      Answer owner = finalAnswer(new AccountQuery.GetOwner(life.restaurant()));
       boolean isOwner = life.id.equals(((AccountQuery.FoundOwner) owner).accountId());
       require(!life.isGiven || isOwner, life, owner);
     }
-    finalAnswers.all(new AccountQuery.ListAccounts(null, Query.MAX_LIMIT, null));
+    finalAnswer(new AccountQuery.ListAccounts(null, Query.MAX_LIMIT, null));
   }
 
-  int deleted() {
-    return (int) lives.stream().filter(life -> life.isDeleted).count();
+  @Override
+  Map<Mark, Integer> marks() {
+    return Map.of(
+        Mark.ACCOUNT_DELETED, (int) lives.stream().filter(life -> life.isDeleted).count());
   }
 }

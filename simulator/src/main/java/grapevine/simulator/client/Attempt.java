@@ -20,6 +20,7 @@ import grapevine.simulator.world.Timeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /**
  * One attempt at a write through one front end. It does the same as the real API: it first looks up
@@ -57,22 +58,24 @@ final class Attempt {
     this.write = write;
     this.frontEnd = frontEnd;
     this.token = token;
-    this.attemptLog = workload.attemptLog();
+    this.attemptLog = workload.attemptLog;
     this.workload = workload;
     this.whenDone = whenDone;
   }
 
   void begin() {
     limit();
-    frontEnd.call(
-        call -> new FrontEndInput.Query(call, Optional.of(token), question(write.order())),
-        this::prepared);
+    frontEnd.call(query(token, question(write.order())), this::prepared);
   }
 
   /** Sends the update without looking first. The cluster must cope with that too. */
   void beginBlindly() {
     limit();
     update();
+  }
+
+  static LongFunction<FrontEndInput> query(Token token, Payload question) {
+    return call -> new FrontEndInput.Query(call, Optional.of(token), question);
   }
 
   static Payload question(Write.KnownOrder order) {
@@ -87,14 +90,14 @@ final class Attempt {
 
   private void limit() {
     workload
+        .world
         .timeline()
         .after(CLIENT_LIMIT_MICROS, () -> end(hasUpdated ? End.UNKNOWN : End.REFUSED));
   }
 
   private void prepared(FrontEndMachine.Outcome outcome) {
     if (isOver
-        || !(outcome instanceof FrontEndMachine.Completed completed)
-        || !(completed.completion() instanceof Answered answer)
+        || !(outcome.completion() instanceof Answered answer)
         || !workload.isPromised(answer.durability())) {
       end(End.REFUSED);
       return;
@@ -118,22 +121,18 @@ final class Attempt {
 
   private void update() {
     hasUpdated = true;
-    Payload facts = write.facts(attemptLog.newTime(write, workload.timeline().nowMicros()));
     frontEnd.call(
-        call -> new FrontEndInput.Update(call, write.callId(), token, write.requestHash(), facts),
-        this::updated);
+        attemptLog.newTry(write, token, workload.world.timeline().nowMicros()), this::updated);
   }
 
   private void updated(FrontEndMachine.Outcome outcome) {
-    if (outcome instanceof FrontEndMachine.Completed completed
-        && completed.completion() instanceof Acknowledged acknowledged) {
+    if (outcome.completion() instanceof Acknowledged acknowledged) {
       Dependencies.requireKept(token, acknowledged.token());
       token = acknowledged.token();
       end(workload.isPromised(acknowledged.durability()) ? End.DONE : End.UNKNOWN);
     } else if (outcome instanceof FrontEndMachine.Unreachable) {
       end(End.REFUSED);
-    } else if (outcome instanceof FrontEndMachine.Completed completed
-        && completed.completion() instanceof Refused refused) {
+    } else if (outcome.completion() instanceof Refused refused) {
       if (refused.refusal() == Refusal.CONFLICT) {
         throw new InvariantViolated("same-result", write.id() + " conflicts with itself");
       }

@@ -3,12 +3,16 @@ package grapevine.simulator.client;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.protocol.FrontEndInput;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Token;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.history.SeenOrder;
 import grapevine.simulator.history.StatusRank;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /**
  * Remembers all tries of all writes. Each try has a unique time, in milliseconds, which identifies
@@ -23,11 +27,13 @@ final class AttemptLog {
 
   private record Try(Write write, long millis) {}
 
-  /** Returns a unique time for a new try. */
-  long newTime(Write write, long nowMicros) {
+  /** Returns the call for a new try, with a unique time. */
+  LongFunction<FrontEndInput> newTry(Write write, Token token, long nowMicros) {
     lastMillis = Math.max(lastMillis + 1, FIRST_MILLIS + nowMicros);
     tries.put(Rfc3339.ofMillis(lastMillis), new Try(write, lastMillis));
-    return lastMillis;
+    Payload facts = write.facts(lastMillis);
+    return call ->
+        new FrontEndInput.Update(call, write.callId(), token, write.requestHash(), facts);
   }
 
   /** Prices change every millisecond, so that two tries of one write have different facts (R10). */

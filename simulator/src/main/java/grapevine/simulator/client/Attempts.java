@@ -55,7 +55,7 @@ final class Attempts {
   private void attempt(Token with, boolean isBlind) {
     left--;
     underWay++;
-    FrontEndMachine frontEnd = own.pick(workload.frontEnds());
+    FrontEndMachine frontEnd = own.pick(workload.world.frontEnds());
     Attempt attempt = new Attempt(write, frontEnd, with, workload, this::ended);
     if (isBlind) {
       attempt.beginBlindly();
@@ -75,10 +75,11 @@ final class Attempts {
     if (underWay > 0) {
       return;
     }
-    if (!isDone && left > 0 && !workload.isOver()) {
+    if (!isDone && left > 0 && !workload.isOver) {
       workload
+          .world
           .timeline()
-          .after(own.around(workload.thinkMicros()), () -> attempt(session.token(), false));
+          .after(own.around(workload.thinkMicros), () -> attempt(session.token(), false));
     } else if (isDone && !isRepeated && own.chance(0.1)) {
       // Pretend that the answer was lost, and perhaps the new token with it.
       isRepeated = true;
@@ -97,7 +98,7 @@ final class Attempts {
     if (isDone) {
       return Result.OK;
     }
-    boolean isCertain = !isUnknown && !workload.repeatsCalls();
+    boolean isCertain = !isUnknown && !workload.world.settings().repeatsCalls();
     return isCertain ? Result.FAIL : Result.INFO;
   }
 }

@@ -33,7 +33,7 @@ import java.util.function.LongFunction;
  * come, change and go. A rival sometimes acts at the same moment, even under the same key. The
  * lists are checked by {@link grapevine.simulator.check.SameAsScan}.
  */
-final class DeliveryWorkload implements Workload {
+final class DeliveryWorkload extends Workload {
   private static final long PAUSE_MICROS = 40 * Timeline.MILLI;
   private static final int AT_ONCE = 2;
   private static final List<String> RESTAURANTS = List.of("north", "south");
@@ -47,11 +47,9 @@ final class DeliveryWorkload implements Workload {
 
   private final SequentialClient dispatcher;
   private final SequentialClient rival;
-  private final Dice dice;
   private final List<Delivery> open = new ArrayList<>();
   private boolean isRaised;
   private int keys;
-  private int underWay;
 
   /**
    * What the dispatcher believes. It never hears of the rival, and goes on after a cancellation.
@@ -71,10 +69,9 @@ final class DeliveryWorkload implements Workload {
   }
 
   DeliveryWorkload(String name, World world, Dice dice, boolean isOneDiskEnough) {
-    this.dispatcher = new SequentialClient(name, world, dice.fork("dispatcher"), isOneDiskEnough);
-    this.rival =
-        new SequentialClient("rival of " + name, world, dice.fork("rival"), isOneDiskEnough);
-    this.dice = dice;
+    super(world, dice, isOneDiskEnough);
+    dispatcher = new SequentialClient(name, this, dice.fork("dispatcher"));
+    rival = new SequentialClient("rival of " + name, this, dice.fork("rival"));
   }
 
   @Override
@@ -83,11 +80,10 @@ final class DeliveryWorkload implements Workload {
   }
 
   private void act() {
-    if (dispatcher.isOver()) {
+    if (isOver) {
       return;
     }
     dispatcher.shareToken(rival);
-    underWay++;
     if (open.size() < AT_ONCE) {
       askLevel(this::place);
       return;
@@ -103,7 +99,6 @@ final class DeliveryWorkload implements Workload {
     if (delivery.status.isFinal() || dice.chance(0.1)) {
       open.remove(delivery);
     }
-    ended();
   }
 
   /** As for a front end, an answer says whether orders may say where they are picked up (R26). */
@@ -144,7 +139,6 @@ final class DeliveryWorkload implements Workload {
     } else if (dice.chance(0.1)) {
       claimOrRelease(rival, delivery);
     }
-    ended();
   }
 
   private void move(Delivery delivery) {
@@ -169,17 +163,15 @@ final class DeliveryWorkload implements Workload {
         before == null
             ? new ClaimDelivery(delivery.orderId, delivery.courier)
             : new ReleaseDelivery(delivery.orderId, before);
-    underWay++;
     by.force(new Request(newKey(), atMillis -> operation), result -> ended());
   }
 
   private void update(SequentialClient by, Hash128 key, LongFunction<Operation> facts) {
-    underWay++;
     by.update(new Request(key, facts), isDone -> ended());
   }
 
   private void ended() {
-    if (--underWay == 0) {
+    if (isIdle()) {
       begin();
     }
   }
@@ -247,26 +239,9 @@ final class DeliveryWorkload implements Workload {
   }
 
   @Override
-  public void end() {
-    dispatcher.end();
-    rival.end();
-  }
-
-  @Override
-  public boolean isIdle() {
-    return underWay == 0;
-  }
-
-  /** Nobody here relies on an answer. */
-  @Override
-  public void settle(Runnable whenDone) {
-    whenDone.run();
-  }
-
-  @Override
-  public void inspect(FinalAnswers finalAnswers) {
+  public void inspect() {
     for (String courier : COURIERS) {
-      finalAnswers.all(new DeliveryQuery.ListClaimed(courier, Query.MAX_LIMIT, null));
+      finalAnswer(new DeliveryQuery.ListClaimed(courier, Query.MAX_LIMIT, null));
     }
   }
 }

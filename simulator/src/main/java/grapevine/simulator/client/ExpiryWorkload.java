@@ -9,27 +9,28 @@ import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A customer whose orders are accepted late or never, and a cook who accepts some of them. Several
  * replica managers let each order expire at about the same time, but this must give one update. An
  * order that has expired must be expired for everybody, even if the cook's acceptance succeeded.
  */
-final class ExpiryWorkload implements Workload {
+final class ExpiryWorkload extends Workload {
   private static final long PAUSE_MICROS = 500 * Timeline.MILLI;
   private static final long EXPIRY_MICROS = 250 * Timeline.MILLI;
   private static final int LOOKS = 3;
 
-  private final World world;
-  private final SequentialClient customer;
-  private final SequentialClient cook;
+  private final SequentialClient customer = client("eater");
+  private final SequentialClient cook = client("cook");
   private final List<Meal> meals = new ArrayList<>();
-  private int underWay;
 
   private static final class Meal {
     private final Write placing;
@@ -48,10 +49,8 @@ final class ExpiryWorkload implements Workload {
     }
   }
 
-  ExpiryWorkload(World world, SequentialClient customer, SequentialClient cook) {
-    this.world = world;
-    this.customer = customer;
-    this.cook = cook;
+  ExpiryWorkload(World world, Dice dice, boolean isOneDiskEnough) {
+    super(world, dice, isOneDiskEnough);
   }
 
   @Override
@@ -60,10 +59,10 @@ final class ExpiryWorkload implements Workload {
   }
 
   private void place() {
-    if (customer.isOver()) {
+    if (isOver) {
       return;
     }
-    underWay++;
+    underWay++; // also while the customer waits to read the order again
     Meal meal = new Meal(customer.name, customer.name + "-" + meals.size());
     meals.add(meal);
     customer.update(
@@ -105,16 +104,13 @@ final class ExpiryWorkload implements Workload {
   }
 
   private void readAgain(Meal meal) {
+    Runnable next =
+        () -> {
+          underWay--;
+          begin();
+        };
     customer.after(
-        EXPIRY_MICROS,
-        () ->
-            customer.ask(
-                meal.question(),
-                answer -> {
-                  answer.ifPresent(found -> require(meal, found));
-                  underWay--;
-                  begin();
-                }));
+        EXPIRY_MICROS, () -> customer.check(meal.question(), found -> require(meal, found), next));
   }
 
   /** Checks that an answer has everything known before, and a status that matches its events. */
@@ -141,50 +137,24 @@ final class ExpiryWorkload implements Workload {
   }
 
   @Override
-  public void end() {
-    customer.end();
-    cook.end();
+  void readEverything(Runnable whenDone) {
+    inTurn(
+        meals,
+        (meal, next) -> customer.check(meal.question(), found -> require(meal, found), next),
+        whenDone);
   }
 
   @Override
-  public boolean isIdle() {
-    return underWay == 0;
-  }
-
-  @Override
-  public void settle(Runnable whenDone) {
-    customer.healed();
-    underWay++;
-    settleFrom(0, whenDone);
-  }
-
-  private void settleFrom(int index, Runnable whenDone) {
-    if (index == meals.size()) {
-      underWay--;
-      whenDone.run();
-      return;
-    }
-    Meal meal = meals.get(index);
-    customer.ask(
-        meal.question(),
-        answer -> {
-          require(meal, answer.orElseThrow());
-          settleFrom(index + 1, whenDone);
-        });
-  }
-
-  @Override
-  public void inspect(FinalAnswers finalAnswers) {
+  public void inspect() {
     for (Meal meal : meals) {
-      require(meal, finalAnswers.all(meal.question()));
+      require(meal, finalAnswer(meal.question()));
     }
   }
 
-  int expired() {
-    return (int) meals.stream().filter(meal -> meal.isShownExpired).count();
-  }
-
-  int expiredThoughAccepted() {
-    return (int) meals.stream().filter(meal -> meal.isShownExpired && meal.isAccepted).count();
+  @Override
+  Map<Mark, Integer> marks() {
+    List<Meal> expired = meals.stream().filter(meal -> meal.isShownExpired).toList();
+    int accepted = (int) expired.stream().filter(meal -> meal.isAccepted).count();
+    return Map.of(Mark.ORDER_EXPIRED, expired.size(), Mark.EXPIRED_THOUGH_ACCEPTED, accepted);
   }
 }

@@ -1,10 +1,12 @@
 package grapevine.simulator.client;
 
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.NothingOversold;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Everything that people do besides placing and moving orders: writing messages, managing accounts,
@@ -17,52 +19,19 @@ public final class FeatureWorkloads {
   /** A crew waits for each answer, so under faults it gets only a few orders to the door. */
   private static final int DELIVERY_CREWS = 3;
 
-  private final World world;
-  private final MessageWorkload messages;
-  private final AccountWorkload accounts;
-  private final ExpiryWorkload expiry;
-  private final KitchenEditWorkload kitchenEdits;
-  private final QuarterWorkload quarters;
-  private final ReservationWorkload reservations;
-  private final List<Workload> workloads;
-
-  /** Counts of events that a campaign must reach. */
-  public record Counts(
-      int answersShown,
-      int markedAsRead,
-      int written,
-      int accountsDeleted,
-      int expired,
-      int expiredThoughAccepted,
-      int kitchenEdits,
-      int quartersFull,
-      int ordersShortened,
-      int givenBack,
-      int takenAgain,
-      int stopped) {}
+  private final List<Workload> all = new ArrayList<>();
+  private final List<Workload> workloads = new ArrayList<>();
 
   /**
-   * @param isOneDiskEnough as for {@link OrderWorkload}
+   * @param isOneDiskEnough as for {@link Workload}
    */
   public FeatureWorkloads(
       World world, NothingOversold decisions, Dice dice, boolean isOneDiskEnough) {
-    this.world = world;
-    this.messages = new MessageWorkload(world, dice.fork("talkers"), isOneDiskEnough);
-    this.accounts =
-        new AccountWorkload(
-            new SequentialClient("registrar", world, dice.fork("registrar"), isOneDiskEnough));
-    this.expiry =
-        new ExpiryWorkload(
-            world,
-            new SequentialClient("eater", world, dice.fork("eater"), isOneDiskEnough),
-            new SequentialClient("cook", world, dice.fork("cook"), isOneDiskEnough));
-    this.kitchenEdits = new KitchenEditWorkload(world, dice.fork("owners"), isOneDiskEnough);
-    this.quarters = new QuarterWorkload(world, dice.fork("diners"), isOneDiskEnough);
-    this.reservations =
-        new ReservationWorkload(world, decisions, dice.fork("pantry"), isOneDiskEnough);
-    this.workloads = new ArrayList<>();
-    List<Workload> all =
-        new ArrayList<>(List.of(messages, accounts, expiry, kitchenEdits, quarters));
+    all.add(new MessageWorkload(world, dice.fork("talkers"), isOneDiskEnough));
+    all.add(new AccountWorkload(world, dice, isOneDiskEnough));
+    all.add(new ExpiryWorkload(world, dice, isOneDiskEnough));
+    all.add(new KitchenEditWorkload(world, dice.fork("owners"), isOneDiskEnough));
+    all.add(new QuarterWorkload(world, dice.fork("diners"), isOneDiskEnough));
     for (int i = 1; i <= DELIVERY_CREWS; i++) {
       all.add(new DeliveryWorkload("crew " + i, world, dice.fork("crew " + i), isOneDiskEnough));
     }
@@ -74,6 +43,9 @@ public final class FeatureWorkloads {
       }
     }
     // It needs the newest feature level, so it stays idle in most runs that upgrade.
+    Workload reservations =
+        new ReservationWorkload(world, decisions, dice.fork("pantry"), isOneDiskEnough);
+    all.add(reservations);
     workloads.add(reservations);
   }
 
@@ -91,33 +63,15 @@ public final class FeatureWorkloads {
 
   /** Lets one workload after the other read everything that it may rely on. */
   public void settle() {
-    settle(new ArrayList<>(workloads));
-  }
-
-  private void settle(List<Workload> left) {
-    if (!left.isEmpty()) {
-      left.remove(0).settle(() -> settle(left));
-    }
+    Workload.inTurn(workloads, Workload::settle, () -> {});
   }
 
   public void inspect() {
-    FinalAnswers finalAnswers = new FinalAnswers(world);
-    workloads.forEach(workload -> workload.inspect(finalAnswers));
+    workloads.forEach(Workload::inspect);
   }
 
-  public Counts counts() {
-    return new Counts(
-        messages.answersShown(),
-        messages.markedAsRead(),
-        messages.written(),
-        accounts.deleted(),
-        expiry.expired(),
-        expiry.expiredThoughAccepted(),
-        kitchenEdits.edits(),
-        quarters.refused(),
-        quarters.shortened(),
-        reservations.givenBack(),
-        reservations.takenAgain(),
-        reservations.stopped());
+  /** Passes on how often each mark was reached: never, in a workload that took no part. */
+  public void marks(BiConsumer<Mark, Integer> reached) {
+    all.forEach(workload -> workload.marks().forEach(reached));
   }
 }

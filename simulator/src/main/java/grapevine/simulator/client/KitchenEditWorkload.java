@@ -17,12 +17,14 @@ import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -31,7 +33,7 @@ import java.util.TreeSet;
  * shown value reveals who set it. An owner must never see an own value that the same owner has
  * replaced, or the built-in value after an own edit was acknowledged.
  */
-final class KitchenEditWorkload implements Workload {
+final class KitchenEditWorkload extends Workload {
   private static final String RESTAURANT = "dh1-3le-burger";
   private static final long PAUSE_MICROS = 500 * Timeline.MILLI;
   private static final int DISHES_MAX = 8;
@@ -47,7 +49,7 @@ final class KitchenEditWorkload implements Workload {
   private static final Restaurant BUILT_IN =
       CatalogueQueries.builtIn().catalogue().restaurant(RESTAURANT).orElseThrow();
 
-  private final List<Owner> all = new ArrayList<>();
+  private final List<Owner> all = List.of(new Owner(client("o1")), new Owner(client("o2")));
   private final List<String> dishes = new ArrayList<>();
   private final TreeMap<Long, String> writers = new TreeMap<>();
   private long numbers;
@@ -58,7 +60,6 @@ final class KitchenEditWorkload implements Workload {
     private final TreeSet<String> knownDishes = new TreeSet<>();
     // For each register: the acknowledged values. Each was set after the earlier ones were known.
     private final TreeMap<String, TreeSet<Long>> own = new TreeMap<>();
-    private boolean isIdle = true;
 
     /** Whether an answer has shown that the cluster knows profiles and whole menus (R26). */
     private boolean isRaised;
@@ -77,9 +78,7 @@ final class KitchenEditWorkload implements Workload {
   }
 
   KitchenEditWorkload(World world, Dice dice, boolean isOneDiskEnough) {
-    for (String name : List.of("o1", "o2")) {
-      all.add(new Owner(new SequentialClient(name, world, dice.fork(name), isOneDiskEnough)));
-    }
+    super(world, dice, isOneDiskEnough);
   }
 
   @Override
@@ -88,15 +87,13 @@ final class KitchenEditWorkload implements Workload {
   }
 
   private void think(Owner owner) {
-    owner.isIdle = true;
     owner.self.after(PAUSE_MICROS, () -> act(owner));
   }
 
   private void act(Owner owner) {
-    if (owner.self.isOver()) {
+    if (isOver) {
       return;
     }
-    owner.isIdle = false;
     switch (owner.self.dice().between(0, owner.isRaised ? 7 : 5)) {
       case 0 -> set(owner, TERMS, (n, at) -> new KitchenEdit.SetTerms(RESTAURANT, n, BANDS, at));
       case 1 -> set(owner, REST, (n, at) -> new KitchenEdit.SetPause(RESTAURANT, n, at));
@@ -114,13 +111,11 @@ final class KitchenEditWorkload implements Workload {
     Hash128 hash = CanonicalHash.callId(owner.self.name, "edit " + number);
     owner.self.update(
         new Request(hash, atMillis -> edit.of(number, atMillis)),
-        isDone -> {
-          if (isDone) {
-            edits++;
-            owner.own(register).add(number);
-          }
-          think(owner);
-        });
+        () -> {
+          edits++;
+          owner.own(register).add(number);
+        },
+        () -> think(owner));
   }
 
   private void add(Owner owner) {
@@ -133,12 +128,8 @@ final class KitchenEditWorkload implements Workload {
     dishes.add(id);
     owner.self.update(
         new Request(hash, atMillis -> new KitchenEdit.AddDish(RESTAURANT, id, dish(0), atMillis)),
-        isDone -> {
-          if (isDone) {
-            owner.knownDishes.add(id);
-          }
-          think(owner);
-        });
+        () -> owner.knownDishes.add(id),
+        () -> think(owner));
   }
 
   private static DishDetails dish(long price) {
@@ -189,12 +180,11 @@ final class KitchenEditWorkload implements Workload {
   }
 
   private void read(Owner owner) {
-    owner.self.ask(
-        question(),
-        answer -> {
-          answer.ifPresent(found -> require(owner, found));
-          think(owner);
-        });
+    read(owner, () -> think(owner));
+  }
+
+  private void read(Owner owner, Runnable then) {
+    owner.self.check(question(), found -> require(owner, found), then);
   }
 
   private void require(Owner reader, Answer answer) {
@@ -241,44 +231,18 @@ final class KitchenEditWorkload implements Workload {
   }
 
   @Override
-  public void end() {
-    all.forEach(owner -> owner.self.end());
+  void readEverything(Runnable whenDone) {
+    inTurn(all, this::read, whenDone);
   }
 
   @Override
-  public boolean isIdle() {
-    return all.stream().allMatch(owner -> owner.isIdle);
-  }
-
-  @Override
-  public void settle(Runnable whenDone) {
-    settleFrom(0, whenDone);
-  }
-
-  private void settleFrom(int index, Runnable whenDone) {
-    if (index == all.size()) {
-      whenDone.run();
-      return;
-    }
-    Owner owner = all.get(index);
-    owner.self.healed();
-    owner.isIdle = false;
-    owner.self.ask(
-        question(),
-        answer -> {
-          require(owner, answer.orElseThrow());
-          owner.isIdle = true;
-          settleFrom(index + 1, whenDone);
-        });
-  }
-
-  @Override
-  public void inspect(FinalAnswers finalAnswers) {
-    Answer common = finalAnswers.all(question());
+  public void inspect() {
+    Answer common = finalAnswer(question());
     all.forEach(owner -> require(owner, common));
   }
 
-  int edits() {
-    return edits;
+  @Override
+  Map<Mark, Integer> marks() {
+    return Map.of(Mark.KITCHEN_EDITED, edits);
   }
 }

@@ -5,7 +5,6 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.accounts.Author;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.messages.MarkRead;
@@ -44,7 +43,6 @@ final class MessageClient {
   private final TreeSet<String> perhapsRead = new TreeSet<>();
   private final TreeSet<String> answered = new TreeSet<>();
   private int written;
-  private boolean isIdle = true;
 
   /**
    * @param all everybody who takes part, including this one later
@@ -61,23 +59,13 @@ final class MessageClient {
   }
 
   void think() {
-    isIdle = true;
     self.after(THINK_MICROS, this::act);
   }
 
-  void end() {
-    self.end();
-  }
-
-  boolean isIdle() {
-    return isIdle;
-  }
-
   private void act() {
-    if (self.isOver()) {
+    if (self.workload.isOver) {
       return;
     }
-    isIdle = false;
     int choice = self.dice().between(0, 99);
     if (choice < 45) {
       readInbox();
@@ -96,12 +84,9 @@ final class MessageClient {
     return self.dice().pick(all.stream().filter(other -> other != this).toList()).self.name;
   }
 
-  private Author author() {
-    return new Author(self.name, self.name, self.name);
-  }
-
-  private Viewer viewer() {
-    return new Viewer(self.name, self.name, Role.CUSTOMER);
+  private Query<?> inbox(boolean isUnreadOnly) {
+    Viewer viewer = new Viewer(self.name, self.name, Role.CUSTOMER);
+    return new MessageQuery.ListMessages(viewer, isUnreadOnly, Query.MAX_LIMIT, null);
   }
 
   private void write(String to, Optional<String> question, Runnable then) {
@@ -110,12 +95,8 @@ final class MessageClient {
     sent.add(new SentMessages.Entry(id, self.name, to, question));
     self.update(
         new Request(hash, atMillis -> message(to, "re " + question.orElse("nothing"), atMillis)),
-        isDone -> {
-          if (isDone) {
-            knownOf(to).add(id);
-          }
-          then.run();
-        });
+        () -> knownOf(to).add(id),
+        then);
   }
 
   private Operation message(String to, String text, long atMillis) {
@@ -124,7 +105,7 @@ final class MessageClient {
         Threads.between(self.name, to),
         Threads.inboxOf(to),
         null,
-        author(),
+        self.author(),
         Role.CUSTOMER,
         text,
         atMillis);
@@ -136,7 +117,7 @@ final class MessageClient {
 
   private void readInbox() {
     self.ask(
-        new MessageQuery.ListMessages(viewer(), true, Query.MAX_LIMIT, null),
+        inbox(true),
         answer -> {
           if (answer.isEmpty()) {
             think();
@@ -179,12 +160,8 @@ final class MessageClient {
     Hash128 hash = CanonicalHash.callId(self.name, "read " + ids);
     self.update(
         new Request(hash, at -> new MarkRead(Threads.inboxOf(self.name), ids, at)),
-        isDone -> {
-          if (isDone) {
-            read.addAll(ids);
-          }
-          think();
-        });
+        () -> read.addAll(ids),
+        this::think);
   }
 
   private void answerOneOf(List<Message> unread) {
@@ -197,21 +174,18 @@ final class MessageClient {
   }
 
   private void readConversation(String other, Runnable then) {
-    self.ask(
+    self.check(
         new MessageQuery.ListConversation(self.name, other, Query.MAX_LIMIT, null),
-        answer -> {
-          answer.ifPresent(
-              found -> {
-                MessagePage page = page(found);
-                TreeSet<String> shown = sent.checkShown(self.name, page.items(), true);
-                SentMessages.requireShown(self.name, knownOf(other), shown);
-                knownOf(other).addAll(shown);
-                page.items().stream()
-                    .filter(message -> sent.of(message).to().equals(self.name))
-                    .forEach(this::received);
-              });
-          then.run();
-        });
+        found -> {
+          MessagePage page = page(found);
+          TreeSet<String> shown = sent.checkShown(self.name, page.items(), true);
+          SentMessages.requireShown(self.name, knownOf(other), shown);
+          knownOf(other).addAll(shown);
+          page.items().stream()
+              .filter(message -> sent.of(message).to().equals(self.name))
+              .forEach(this::received);
+        },
+        then);
   }
 
   /** Reads without a token. An answer must still come with its question. */
@@ -230,40 +204,30 @@ final class MessageClient {
     return page;
   }
 
-  void settle(Runnable whenDone) {
-    self.healed();
-    isIdle = false;
-    self.ask(
-        new MessageQuery.ListMessages(viewer(), true, Query.MAX_LIMIT, null),
-        answer -> {
-          requireUnread(page(answer.orElseThrow()));
-          readConversation(
-              someOther(),
-              () -> {
-                isIdle = true;
-                whenDone.run();
-              });
-        });
+  void readEverything(Runnable whenDone) {
+    self.check(
+        inbox(true),
+        found -> requireUnread(page(found)),
+        () -> readConversation(someOther(), whenDone));
   }
 
-  void inspect(FinalAnswers finalAnswers) {
+  void inspect() {
     for (MessageClient other : all) {
       if (other != this) {
         Query<?> query = new MessageQuery.ListConversation(self.name, other.self.name, 100, null);
-        List<Message> shown = page(finalAnswers.all(query)).items();
+        List<Message> shown = page(self.workload.finalAnswer(query)).items();
         TreeSet<String> ids = sent.checkShown("everybody", shown, true);
         SentMessages.requireShown("at the end " + self.name, knownOf(other.self.name), ids);
-        other.requireReceived(finalAnswers, knownOf(other.self.name));
+        other.requireReceived(knownOf(other.self.name));
       }
     }
-    Query<?> unread = new MessageQuery.ListMessages(viewer(), true, Query.MAX_LIMIT, null);
-    requireUnread(page(finalAnswers.all(unread)));
+    requireUnread(page(self.workload.finalAnswer(inbox(true))));
   }
 
   /** Checks that acknowledged messages to this person are in the inbox. */
-  private void requireReceived(FinalAnswers finalAnswers, TreeSet<String> ids) {
-    Query<?> query = new MessageQuery.ListMessages(viewer(), false, Query.MAX_LIMIT, null);
-    List<Message> inbox = page(finalAnswers.all(query)).items();
+  private void requireReceived(TreeSet<String> ids) {
+    Query<?> query = inbox(false);
+    List<Message> inbox = page(self.workload.finalAnswer(query)).items();
     TreeSet<String> shown = sent.checkShown("everybody", inbox, false);
     TreeSet<String> owed = new TreeSet<>();
     ids.stream().filter(id -> sent.isTo(id, self.name)).forEach(owed::add);

@@ -1,22 +1,23 @@
 package grapevine.simulator.client;
 
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** People who write messages to each other, and notices and reviews for everybody. */
-final class MessageWorkload implements Workload {
+final class MessageWorkload extends Workload {
   private final SentMessages sent = new SentMessages();
   private final PublicMessages publicMessages = new PublicMessages();
   private final List<MessageClient> all = new ArrayList<>();
 
   MessageWorkload(World world, Dice dice, boolean isOneDiskEnough) {
+    super(world, dice, isOneDiskEnough);
     int count = dice.between(2, 3);
     for (int i = 1; i <= count; i++) {
-      String name = "t" + i;
-      SequentialClient self = new SequentialClient(name, world, dice.fork(name), isOneDiskEnough);
-      all.add(new MessageClient(self, sent, publicMessages, all));
+      all.add(new MessageClient(client("t" + i), sent, publicMessages, all));
     }
   }
 
@@ -26,44 +27,25 @@ final class MessageWorkload implements Workload {
   }
 
   @Override
-  public void end() {
-    all.forEach(MessageClient::end);
+  void readEverything(Runnable whenDone) {
+    inTurn(all, MessageClient::readEverything, whenDone);
   }
 
   @Override
-  public boolean isIdle() {
-    return all.stream().allMatch(MessageClient::isIdle);
+  public void inspect() {
+    all.forEach(MessageClient::inspect);
+    publicMessages.inspect(this);
   }
 
   @Override
-  public void settle(Runnable whenDone) {
-    settleFrom(0, whenDone);
-  }
-
-  // One after the other, because all at once could overload a front end.
-  private void settleFrom(int talker, Runnable whenDone) {
-    if (talker == all.size()) {
-      whenDone.run();
-    } else {
-      all.get(talker).settle(() -> settleFrom(talker + 1, whenDone));
-    }
-  }
-
-  @Override
-  public void inspect(FinalAnswers finalAnswers) {
-    all.forEach(talker -> talker.inspect(finalAnswers));
-    publicMessages.inspect(finalAnswers);
-  }
-
-  int answersShown() {
-    return sent.answersShown();
-  }
-
-  int markedAsRead() {
-    return all.stream().mapToInt(MessageClient::markedAsRead).sum();
-  }
-
-  int written() {
-    return publicMessages.written();
+  Map<Mark, Integer> marks() {
+    int read = all.stream().mapToInt(MessageClient::markedAsRead).sum();
+    return Map.of(
+        Mark.ANSWER_SHOWN,
+        sent.answersShown(),
+        Mark.MESSAGE_READ,
+        read,
+        Mark.WRITTEN_FOR_EVERYBODY,
+        publicMessages.written());
   }
 }

@@ -27,12 +27,10 @@ import java.util.TreeMap;
  * Clients who compete for names. Each name must have one winner, and all others must be refused. A
  * retry with the same key must get the same answer. A refused call must have had no effect.
  */
-public final class NameWorkload {
+public final class NameWorkload extends Workload {
   private static final int TRIES_MAX = 3;
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
 
-  private final World world;
-  private final Dice dice;
   private final int names;
   // The winner of each name.
   private final TreeMap<String, String> winners = new TreeMap<>();
@@ -41,9 +39,7 @@ public final class NameWorkload {
   private final List<Race> open = new ArrayList<>();
   private final TreeMap<String, Token> tokens = new TreeMap<>();
   private int lastRace;
-  private int underWay;
-  private boolean isOver;
-  private boolean isHealed;
+  private Runnable whenSettled;
 
   private record Race(String name, String racer) {
     String key() {
@@ -57,16 +53,12 @@ public final class NameWorkload {
   }
 
   public NameWorkload(World world, Dice dice) {
-    this.world = world;
-    this.dice = dice;
+    super(world, dice, false);
     this.names = dice.between(2, 4);
   }
 
+  @Override
   public void begin() {
-    next();
-  }
-
-  private void next() {
     if (isOver) {
       return;
     }
@@ -75,32 +67,25 @@ public final class NameWorkload {
       Race race = new Race(name, "r" + i);
       world.timeline().after(dice.around(PAUSE_MICROS / 20), () -> run(race, 1));
     }
-    world.timeline().after(dice.around(PAUSE_MICROS), this::next);
-  }
-
-  /** No new race begins. */
-  public void end() {
-    isOver = true;
-  }
-
-  public boolean isIdle() {
-    return underWay == 0;
+    world.timeline().after(dice.around(PAUSE_MICROS), this::begin);
   }
 
   /**
    * Called after the faults: every racer without an answer asks again. They do so one after the
    * other, because all at once could overload a front end.
    */
-  public void settle() {
-    isHealed = true;
-    if (!open.isEmpty()) {
-      run(open.remove(0), TRIES_MAX);
-    }
+  @Override
+  void readEverything(Runnable whenDone) {
+    whenSettled = whenDone;
+    askAgain();
   }
 
-  /** The number of races with a winner. */
-  public int decided() {
-    return winners.size();
+  private void askAgain() {
+    if (open.isEmpty()) {
+      whenSettled.run();
+    } else {
+      run(open.remove(0), TRIES_MAX);
+    }
   }
 
   private void run(Race race, int attempt) {
@@ -119,19 +104,15 @@ public final class NameWorkload {
 
   private void ended(Race race, int attempt, FrontEndMachine.Outcome outcome) {
     underWay--;
-    if (outcome instanceof FrontEndMachine.Completed completed
-        && completed.completion() instanceof Decided decided) {
+    if (outcome.completion() instanceof Decided decided) {
       decided(race, decided);
       if (isHealed) {
-        settle();
+        askAgain();
       }
       return;
     }
-    if (outcome instanceof FrontEndMachine.Completed completed
-        && completed.completion() instanceof Refused refused) {
-      if (refused.refusal() == Refusal.CONFLICT) {
-        throw new InvariantViolated("race", race + " conflicts with itself");
-      }
+    if (outcome.completion() instanceof Refused refused && refused.refusal() == Refusal.CONFLICT) {
+      throw new InvariantViolated("race", race + " conflicts with itself");
     }
     if (isHealed) {
       throw new InvariantViolated("race", race + " ends with " + outcome + " after the faults");
@@ -164,7 +145,8 @@ public final class NameWorkload {
   }
 
   /** Checks that every race with an answer has a winner. All racers have their answers by now. */
-  public void finish() {
+  @Override
+  public void inspect() {
     for (String key : results.keySet()) {
       String name = key.substring(key.indexOf(" for ") + " for ".length());
       if (!winners.containsKey(name)) {

@@ -13,25 +13,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** All clients of a run that place, move and read orders. */
-public final class OrderWorkload {
-  private final World world;
+public final class OrderWorkload extends Workload {
   private final Consumer<HistoryEvent> history;
-  private final AttemptLog attemptLog = new AttemptLog();
-  private final List<Session> sessions = new ArrayList<>();
-  private final long thinkMicros;
-  private final boolean isOneDiskEnough;
-  private boolean isOver;
-  private boolean isHealed;
+  final AttemptLog attemptLog = new AttemptLog();
+  final List<Session> sessions = new ArrayList<>();
+  final long thinkMicros;
 
   /**
-   * @param isOneDiskEnough whether no disk is lost in this run. Otherwise a write on one disk may
-   *     be lost
    * @param history gets every event that the clients see
    */
   public OrderWorkload(
       World world, Dice dice, boolean isOneDiskEnough, Consumer<HistoryEvent> history) {
-    this.world = world;
-    this.isOneDiskEnough = isOneDiskEnough;
+    super(world, dice, isOneDiskEnough);
     this.history = history;
     this.thinkMicros = dice.between(20, 250) * Timeline.MILLI;
     int count = dice.between(2, 6);
@@ -40,35 +33,24 @@ public final class OrderWorkload {
     }
   }
 
+  @Override
   public void begin() {
     sessions.forEach(Session::think);
   }
 
-  /** Lets nobody begin a new operation. Those under way still end. */
-  public void end() {
-    isOver = true;
-  }
-
+  @Override
   public boolean isIdle() {
     return sessions.stream().allMatch(Session::isIdle);
   }
 
-  /**
-   * Called after the faults: every session reads all orders that it knows, and no read may fail.
-   * They do so one after the other, because all at once could overload a front end.
-   */
-  public void readEverything() {
-    isHealed = true;
-    readEverythingFrom(0);
-  }
-
-  private void readEverythingFrom(int session) {
-    if (session < sessions.size()) {
-      sessions.get(session).readEverything(() -> readEverythingFrom(session + 1));
-    }
+  /** Every session reads all orders that it knows. */
+  @Override
+  void readEverything(Runnable whenDone) {
+    inTurn(sessions, Session::readEverything, whenDone);
   }
 
   /** Records the final state of each replica manager as a client would see it. */
+  @Override
   public void inspect() {
     for (String replica : world.replicaNames()) {
       List<SeenOrder> seen = new ArrayList<>();
@@ -80,39 +62,6 @@ public final class OrderWorkload {
       }
       record(new HistoryEvent.AtTheEnd(replica, seen));
     }
-  }
-
-  Timeline timeline() {
-    return world.timeline();
-  }
-
-  List<FrontEndMachine> frontEnds() {
-    return world.frontEnds();
-  }
-
-  List<Session> sessions() {
-    return sessions;
-  }
-
-  AttemptLog attemptLog() {
-    return attemptLog;
-  }
-
-  /** Whether a write on this many disks can no longer be lost. */
-  boolean isPromised(int durability) {
-    return durability >= 2 || isOneDiskEnough;
-  }
-
-  boolean isOver() {
-    return isOver;
-  }
-
-  long thinkMicros() {
-    return thinkMicros;
-  }
-
-  boolean repeatsCalls() {
-    return world.settings().repeatsCalls();
   }
 
   /** Called when a read failed. After the faults that means that the session's token is stuck. */

@@ -4,7 +4,6 @@ import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
-import grapevine.ordering.accounts.Author;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.messages.Notice;
 import grapevine.ordering.messages.NoticePage;
@@ -50,23 +49,17 @@ final class PublicMessages {
     }
   }
 
-  private static Author author(SequentialClient by) {
-    return new Author(by.name, by.name, by.name);
-  }
-
   private void post(SequentialClient by, Runnable then) {
     String text = "notice " + ++notices;
     Hash128 hash = CanonicalHash.callId(by.name, text);
     String id = Notice.idOf(hash);
     by.update(
-        new Request(hash, atMillis -> new PostNotice(author(by), text, atMillis)),
-        isDone -> {
-          if (isDone) {
-            acknowledged.add(id);
-            knownTo(by).add(id);
-          }
-          then.run();
-        });
+        new Request(hash, atMillis -> new PostNotice(by.author(), text, atMillis)),
+        () -> {
+          acknowledged.add(id);
+          knownTo(by).add(id);
+        },
+        then);
   }
 
   private TreeSet<String> knownTo(SequentialClient reader) {
@@ -74,17 +67,14 @@ final class PublicMessages {
   }
 
   private void list(SequentialClient by, Runnable then) {
-    by.ask(
+    by.check(
         notices(),
-        answer -> {
-          answer.ifPresent(
-              found -> {
-                TreeSet<String> shown = requireOnce(found);
-                requireShown(by.name, knownTo(by), shown);
-                knownTo(by).addAll(shown);
-              });
-          then.run();
-        });
+        found -> {
+          TreeSet<String> shown = requireOnce(found);
+          requireShown(by.name, knownTo(by), shown);
+          knownTo(by).addAll(shown);
+        },
+        then);
   }
 
   private static Query<?> notices() {
@@ -117,13 +107,9 @@ final class PublicMessages {
             hash,
             atMillis ->
                 new WriteReview(
-                    ORDER, RESTAURANT, author(by), 1 + number % 5, "" + number, atMillis)),
-        isDone -> {
-          if (isDone) {
-            reviewsOf(by.name).add(number);
-          }
-          then.run();
-        });
+                    ORDER, RESTAURANT, by.author(), 1 + number % 5, "" + number, atMillis)),
+        () -> reviewsOf(by.name).add(number),
+        then);
   }
 
   private TreeSet<Integer> reviewsOf(String name) {
@@ -131,12 +117,7 @@ final class PublicMessages {
   }
 
   private void readReviews(SequentialClient by, Runnable then) {
-    by.ask(
-        reviews(),
-        answer -> {
-          answer.ifPresent(found -> requireNewest(by.name, found));
-          then.run();
-        });
+    by.check(reviews(), found -> requireNewest(by.name, found), then);
   }
 
   private static Query<?> reviews() {
@@ -165,9 +146,10 @@ final class PublicMessages {
     return notices + reviewsAsked;
   }
 
-  void inspect(FinalAnswers finalAnswers) {
-    requireShown("everybody at the end", acknowledged, requireOnce(finalAnswers.all(notices())));
-    Answer newest = finalAnswers.all(reviews());
+  void inspect(Workload workload) {
+    requireShown(
+        "everybody at the end", acknowledged, requireOnce(workload.finalAnswer(notices())));
+    Answer newest = workload.finalAnswer(reviews());
     reviews.keySet().forEach(writer -> requireNewest(writer, newest));
   }
 }

@@ -23,6 +23,7 @@ import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.SetQuarterLimit;
 import grapevine.ordering.orders.ShortenOrder;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
@@ -39,7 +40,7 @@ import java.util.TreeMap;
  * orders than the limit, a dish that was taken off may not come back, and an order's total must
  * always be what its lines say.
  */
-final class QuarterWorkload implements Workload {
+final class QuarterWorkload extends Workload {
   private static final String RESTAURANT = "diner";
   private static final Viewer OPERATOR = new Viewer("op", "op", Role.OPERATOR);
   private static final long PAUSE_MICROS = 400 * Timeline.MILLI;
@@ -51,14 +52,14 @@ final class QuarterWorkload implements Workload {
   private static final long DISCOUNT = 100;
 
   private final SequentialClient owner;
-  private final List<SequentialClient> customers = new ArrayList<>();
-  private final List<SequentialClient> cooks = new ArrayList<>();
+  private final List<SequentialClient> customers =
+      List.of(client("d1"), client("d2"), client("d3"));
+  private final List<SequentialClient> cooks = List.of(client("chef"), client("helper"));
   private final List<Meal> meals = new ArrayList<>();
   // By quarter: the orders whose customers know that they are placed.
   private final TreeMap<Long, Integer> placed = new TreeMap<>();
   private boolean isLimited;
   private int attempts;
-  private int underWay;
   private int refused;
   private int shortened;
 
@@ -82,13 +83,8 @@ final class QuarterWorkload implements Workload {
   }
 
   QuarterWorkload(World world, Dice dice, boolean isOneDiskEnough) {
-    owner = new SequentialClient("diner's owner", world, dice.fork("owner"), isOneDiskEnough);
-    for (String name : List.of("d1", "d2", "d3")) {
-      customers.add(new SequentialClient(name, world, dice.fork(name), isOneDiskEnough));
-    }
-    for (String name : List.of("chef", "helper")) {
-      cooks.add(new SequentialClient(name, world, dice.fork(name), isOneDiskEnough));
-    }
+    super(world, dice, isOneDiskEnough);
+    owner = new SequentialClient("diner's owner", this, dice.fork("owner"));
   }
 
   @Override
@@ -102,10 +98,9 @@ final class QuarterWorkload implements Workload {
    * Waits until an answer shows that the cluster knows orders for later (R26), and sets the limit.
    */
   private void open() {
-    if (owner.isOver() || isLimited) {
+    if (isOver || isLimited) {
       return;
     }
-    underWay++;
     QuoteRequest nothing =
         new QuoteRequest("dh1-3le-burger", Service.COLLECTION, null, List.of(), null, 0);
     owner.ask(
@@ -116,7 +111,6 @@ final class QuarterWorkload implements Workload {
           if (isRaised) {
             limit();
           } else {
-            underWay--;
             owner.after(PAUSE_MICROS, () -> open());
           }
         });
@@ -129,7 +123,6 @@ final class QuarterWorkload implements Workload {
             at -> new SetQuarterLimit(RESTAURANT, LIMIT)),
         result -> {
           isLimited = result.isPresent();
-          underWay--;
           owner.after(PAUSE_MICROS, () -> open());
         });
   }
@@ -139,7 +132,7 @@ final class QuarterWorkload implements Workload {
   }
 
   private void order(SequentialClient customer) {
-    if (customer.isOver()) {
+    if (isOver) {
       return;
     }
     if (!isLimited) {
@@ -152,7 +145,6 @@ final class QuarterWorkload implements Workload {
       cancel(unwanted.get());
       return;
     }
-    underWay++;
     Hash128 hash = CanonicalHash.callId(customer.name, "meal " + ++attempts);
     long wanted = EVENING + customer.dice().between(0, QUARTERS - 1) * Quarter.MILLIS;
     // All tries have the same body, as in a front end, because only the first one is decided.
@@ -167,14 +159,12 @@ final class QuarterWorkload implements Workload {
             requireFull(result.get());
             refused++;
           }
-          underWay--;
           think(customer);
         });
   }
 
   /** The customer, or an operator in this place, cancels while the kitchen may go on cooking. */
   private void cancel(Meal meal) {
-    underWay++;
     meal.isAsked = true;
     SequentialClient customer = meal.customer;
     OrderMove move =
@@ -183,7 +173,6 @@ final class QuarterWorkload implements Workload {
         command("cancel", meal, move),
         isDone -> {
           meal.isCancelled = isDone;
-          underWay--;
           think(customer);
         });
   }
@@ -241,14 +230,13 @@ final class QuarterWorkload implements Workload {
 
   /** Both cooks take dishes off the same orders, without waiting for each other. */
   private void cook(SequentialClient cook, int next) {
-    if (cook.isOver()) {
+    if (isOver) {
       return;
     }
     if (next == meals.size()) {
       cook.after(PAUSE_MICROS, () -> cook(cook, next));
       return;
     }
-    underWay++;
     Meal meal = meals.get(next);
     meal.customer.shareToken(cook);
     int line = cook.dice().between(0, 1);
@@ -271,17 +259,11 @@ final class QuarterWorkload implements Workload {
 
   /** The cook must see the own change, and perhaps that of the other one. */
   private void look(SequentialClient cook, Meal meal, Map<Integer, Integer> own, int next) {
-    cook.ask(
+    Request start = command(cook.name + " cooks", meal, OrderMove.KITCHEN_STARTS);
+    cook.check(
         meal.question(),
-        answer -> {
-          answer.ifPresent(found -> require(meal, own, found));
-          cook.update(
-              command(cook.name + " cooks", meal, OrderMove.KITCHEN_STARTS),
-              isDone -> {
-                underWay--;
-                cook(cook, next + 1);
-              });
-        });
+        found -> require(meal, own, found),
+        () -> cook.update(start, isDone -> cook(cook, next + 1)));
   }
 
   /**
@@ -319,57 +301,29 @@ final class QuarterWorkload implements Workload {
   }
 
   @Override
-  public void end() {
-    customers.forEach(SequentialClient::end);
-    cooks.forEach(SequentialClient::end);
-    owner.end();
-  }
-
-  @Override
-  public boolean isIdle() {
-    return underWay == 0;
-  }
-
-  @Override
-  public void settle(Runnable whenDone) {
-    customers.forEach(SequentialClient::healed);
-    settleFrom(0, whenDone);
-  }
-
-  private void settleFrom(int index, Runnable whenDone) {
-    if (index == meals.size()) {
-      whenDone.run();
-      return;
-    }
-    underWay++;
-    Meal meal = meals.get(index);
-    meal.customer.ask(
-        meal.question(),
-        answer -> {
-          requireAll(meal, answer.orElseThrow());
-          underWay--;
-          settleFrom(index + 1, whenDone);
-        });
+  void readEverything(Runnable whenDone) {
+    inTurn(
+        meals,
+        (meal, next) ->
+            meal.customer.check(meal.question(), found -> requireAll(meal, found), next),
+        whenDone);
   }
 
   /** Counts also the orders whose customers never got an answer. */
   @Override
-  public void inspect(FinalAnswers finalAnswers) {
-    meals.forEach(meal -> requireAll(meal, finalAnswers.all(meal.question())));
+  public void inspect() {
+    meals.forEach(meal -> requireAll(meal, finalAnswer(meal.question())));
     TreeMap<String, Integer> orders = new TreeMap<>();
     OrderQuery.ListInbox all =
         new OrderQuery.ListInbox(RESTAURANT, OPERATOR, false, Query.MAX_LIMIT, null);
-    for (Order order : ((OrderQuery.FoundOrders) finalAnswers.all(all)).page().items()) {
+    for (Order order : ((OrderQuery.FoundOrders) finalAnswer(all)).page().items()) {
       requireRoom(
           Rfc3339.toMillis(order.wantedAt()), orders.merge(order.wantedAt(), 1, Integer::sum));
     }
   }
 
-  int refused() {
-    return refused;
-  }
-
-  int shortened() {
-    return shortened;
+  @Override
+  Map<Mark, Integer> marks() {
+    return Map.of(Mark.QUARTER_FULL, refused, Mark.ORDER_SHORTENED, shortened);
   }
 }

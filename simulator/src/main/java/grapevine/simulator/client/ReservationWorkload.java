@@ -31,6 +31,7 @@ import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.vouchers.VoucherFacts;
 import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.NothingOversold;
 import grapevine.simulator.check.NothingOversold.Amount;
 import grapevine.simulator.client.SequentialClient.Request;
@@ -39,6 +40,7 @@ import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,7 +52,7 @@ import java.util.TreeSet;
  * {@link NothingOversold} checks each decision. This class checks that the counts follow the
  * decisions, and that in the end they are what the orders really have.
  */
-public final class ReservationWorkload implements Workload {
+public final class ReservationWorkload extends Workload {
   private static final String RESTAURANT = "pantry";
   private static final String PIE = "pie";
   private static final String VOUCHER = "PANTRY";
@@ -68,10 +70,9 @@ public final class ReservationWorkload implements Workload {
           new IssueVoucher(VOUCHER, DISCOUNT, SUPPLY.uses()),
           new SetQuarterLimit(RESTAURANT, SUPPLY.places()));
 
-  private final World world;
   private final NothingOversold decisions;
   private final SequentialClient owner;
-  private final List<SequentialClient> customers = new ArrayList<>();
+  private final List<SequentialClient> customers = List.of(client("p1"), client("p2"));
   // By order id: all that were sent, whatever became of them.
   private final TreeMap<String, PlaceOrder> orders = new TreeMap<>();
   // By order id: commands that arrive only after the order has given everything back.
@@ -81,20 +82,14 @@ public final class ReservationWorkload implements Workload {
   private final Set<String> collected = new TreeSet<>();
   // The invariant's exception: orders that took everything again after they had left the kitchen.
   private final Set<String> excepted = new TreeSet<>();
-  private final boolean isOneDiskEnough;
   private boolean isOpen;
   private boolean isInspected;
-  private int underWay;
   private int stopped;
 
   ReservationWorkload(World world, NothingOversold decisions, Dice dice, boolean isOneDiskEnough) {
-    this.world = world;
+    super(world, dice, isOneDiskEnough);
     this.decisions = decisions;
-    this.isOneDiskEnough = isOneDiskEnough;
-    owner = new SequentialClient("pantry's owner", world, dice.fork("owner"), isOneDiskEnough);
-    for (String name : List.of("p1", "p2")) {
-      customers.add(new SequentialClient(name, world, dice.fork(name), isOneDiskEnough));
-    }
+    owner = new SequentialClient("pantry's owner", this, dice.fork("owner"));
   }
 
   /** The probe that the world of this workload needs. */
@@ -109,7 +104,7 @@ public final class ReservationWorkload implements Workload {
 
   /** Sets the limits one by one, when the cluster knows reservations (R26). */
   private void prepare(int step) {
-    if (owner.isOver()) {
+    if (isOver) {
       return;
     }
     if (step == LIMITS.size()) {
@@ -119,11 +114,9 @@ public final class ReservationWorkload implements Workload {
     } else if (!isLevelAgreed()) {
       begin();
     } else {
-      underWay++;
       owner.force(
           new Request(CanonicalHash.callId(owner.name, "limit " + step), at -> LIMITS.get(step)),
           result -> {
-            underWay--;
             if (result.isPresent()) {
               prepare(step + 1);
             } else {
@@ -181,17 +174,15 @@ public final class ReservationWorkload implements Workload {
   }
 
   private void order(SequentialClient customer) {
-    if (customer.isOver() || orders.size() == ORDERS_MAX) {
+    if (isOver || orders.size() == ORDERS_MAX) {
       return;
     }
-    underWay++;
     Hash128 hash = CanonicalHash.callId(customer.name, "pie " + orders.size());
     PlaceOrder order = newOrder(hash, customer);
     orders.put(order.orderId(), order);
     customer.force(
         new Request(hash, now -> order),
         result -> {
-          underWay--;
           if (result.isPresent() && result.get() instanceof ForcedResult.Done) {
             if (customer.dice().chance(0.7)) {
               cook(customer, order);
@@ -232,19 +223,20 @@ public final class ReservationWorkload implements Workload {
 
   /** The cook saw the order before its cancellation, and the command may take long to arrive. */
   private void cook(SequentialClient customer, PlaceOrder order) {
-    Dice dice = customer.dice().fork(order.orderId());
-    SequentialClient cook = new SequentialClient("cook", world, dice, isOneDiskEnough);
+    Dice own = customer.dice().fork(order.orderId());
+    SequentialClient cook = new SequentialClient("cook", this, own);
+    cook.retryAfterTheEnd();
     customer.shareToken(cook);
     Runnable finish =
         () -> {
-          if (dice.chance(0.9)) {
+          if (own.chance(0.9)) {
             OrderMove last =
-                dice.chance(0.1) ? OrderMove.CUSTOMER_COLLECTS : OrderMove.RESTAURANT_CANCELS;
+                own.chance(0.1) ? OrderMove.CUSTOMER_COLLECTS : OrderMove.RESTAURANT_CANCELS;
             cook.after(PAUSE_MICROS, () -> move(cook, order, last, () -> {}));
           }
         };
     Runnable begin = () -> move(cook, order, OrderMove.KITCHEN_STARTS, finish);
-    if (dice.chance(0.7)) {
+    if (own.chance(0.7)) {
       lateCooks.put(order.orderId(), begin);
     } else {
       cook.after(PAUSE_MICROS, begin);
@@ -252,43 +244,23 @@ public final class ReservationWorkload implements Workload {
   }
 
   private void move(SequentialClient who, PlaceOrder order, OrderMove move, Runnable then) {
-    if (owner.isOver()) {
+    if (isOver) {
       return;
     }
     if (move == OrderMove.CUSTOMER_COLLECTS) {
       collected.add(order.orderId());
     }
-    underWay++;
     who.update(
         new Request(
             CanonicalHash.callId(move.name(), order.orderId()),
             at ->
                 new OrderCommand(
                     order.orderId(), order.customerId(), move.actor(), move.command(), null, at)),
-        isDone -> {
-          underWay--;
-          then.run();
-        });
+        isDone -> then.run());
   }
 
   @Override
-  public void end() {
-    customers.forEach(SequentialClient::end);
-    owner.end();
-  }
-
-  @Override
-  public boolean isIdle() {
-    return underWay == 0;
-  }
-
-  @Override
-  public void settle(Runnable whenDone) {
-    whenDone.run();
-  }
-
-  @Override
-  public void inspect(FinalAnswers finalAnswers) {
+  public void inspect() {
     isInspected = true;
     if (!isOpen) {
       return;
@@ -297,7 +269,7 @@ public final class ReservationWorkload implements Workload {
     Amount sold = Amount.NONE;
     for (PlaceOrder sent : orders.values()) {
       OrderQuery.GetOrder get = new OrderQuery.GetOrder(sent.orderId(), sent.customerId());
-      if (finalAnswers.all(get) instanceof OrderQuery.FoundOrder found) {
+      if (finalAnswer(get) instanceof OrderQuery.FoundOrder found) {
         Reserved kept = keptBy(found);
         taken = taken.plus(Amount.of(sent, kept));
         if (kept == Reserved.ALL && !excepted.contains(sent.orderId())) {
@@ -357,15 +329,14 @@ public final class ReservationWorkload implements Workload {
     }
   }
 
-  int givenBack() {
-    return givenBack.size();
-  }
-
-  int takenAgain() {
-    return takenAgain.size();
-  }
-
-  int stopped() {
-    return stopped;
+  @Override
+  Map<Mark, Integer> marks() {
+    return Map.of(
+        Mark.GIVEN_BACK,
+        givenBack.size(),
+        Mark.TAKEN_AGAIN,
+        takenAgain.size(),
+        Mark.COOKING_STOPPED,
+        stopped);
   }
 }

@@ -5,6 +5,7 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
+import grapevine.protocol.FrontEndEffect.Completion;
 import grapevine.protocol.FrontEndEffect.Refusal;
 import grapevine.protocol.FrontEndEffect.Refused;
 import grapevine.protocol.FrontEndInput;
@@ -12,12 +13,10 @@ import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.FrontEndMachine;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -77,11 +76,9 @@ public final class ReturningClient {
   }
 
   private void place(World in, Write write) {
-    Payload facts = write.facts(attemptLog.newTime(write, in.timeline().nowMicros()));
-    Token carried = token;
     call(
         in,
-        call -> new FrontEndInput.Update(call, write.callId(), carried, write.requestHash(), facts),
+        attemptLog.newTry(write, token, in.timeline().nowMicros()),
         completion -> {
           if (completion instanceof Acknowledged acknowledged) {
             token = acknowledged.token();
@@ -94,11 +91,9 @@ public final class ReturningClient {
   }
 
   private void read(World in, Write write) {
-    Optional<Token> carried = Optional.of(token);
-    Payload question = Attempt.question(write.order());
     call(
         in,
-        call -> new FrontEndInput.Query(call, carried, question),
+        Attempt.query(token, Attempt.question(write.order())),
         completion -> {
           if (!(completion instanceof Answered answered)) {
             read(in, write);
@@ -120,7 +115,7 @@ public final class ReturningClient {
   /**
    * @param next gets the completion, or null if there was no answer
    */
-  private void call(World in, LongFunction<FrontEndInput> input, Consumer<Object> next) {
+  private void call(World in, LongFunction<FrontEndInput> input, Consumer<Completion> next) {
     dice.pick(in.frontEnds())
         .call(
             input,
@@ -128,10 +123,7 @@ public final class ReturningClient {
               if (in != world) {
                 return;
               }
-              Object completion =
-                  outcome instanceof FrontEndMachine.Completed completed
-                      ? completed.completion()
-                      : null;
+              Completion completion = outcome.completion();
               if (completion instanceof Refused refused && refused.refusal() == Refusal.PAST_LOST) {
                 losses++;
                 token = Token.EMPTY;

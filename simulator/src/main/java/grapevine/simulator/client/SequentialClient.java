@@ -6,6 +6,7 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Author;
 import grapevine.protocol.CallId;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
@@ -18,9 +19,7 @@ import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.FrontEndMachine;
 import grapevine.simulator.world.Timeline;
-import grapevine.simulator.world.World;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -35,12 +34,10 @@ final class SequentialClient {
   private static final long FIRST_MILLIS = 1_700_000_000_000L;
 
   final String name;
-  private final World world;
+  final Workload workload;
   private final Dice dice;
-  private final boolean isOneDiskEnough;
   private Token token = Token.EMPTY;
-  private boolean isOver;
-  private boolean isHealed;
+  private boolean retriesAfterTheEnd;
 
   /** An update with its call id. Each try creates new facts, but the request stays the same. */
   record Request(Hash128 hash, LongFunction<Operation> facts) {
@@ -49,33 +46,27 @@ final class SequentialClient {
     }
   }
 
-  SequentialClient(String name, World world, Dice dice, boolean isOneDiskEnough) {
+  SequentialClient(String name, Workload workload, Dice dice) {
     this.name = name;
-    this.world = world;
+    this.workload = workload;
     this.dice = dice;
-    this.isOneDiskEnough = isOneDiskEnough;
   }
 
   Dice dice() {
     return dice;
   }
 
-  /** Stops retrying. */
-  void end() {
-    isOver = true;
+  Author author() {
+    return new Author(name, name, name);
   }
 
-  boolean isOver() {
-    return isOver;
-  }
-
-  /** Called after the faults: from now on every query must be answered. */
-  void healed() {
-    isHealed = true;
+  /** Other clients stop retrying when their workload ends. */
+  void retryAfterTheEnd() {
+    retriesAfterTheEnd = true;
   }
 
   void after(long meanMicros, Runnable action) {
-    world.timeline().after(dice.around(meanMicros), action);
+    workload.world.timeline().after(dice.around(meanMicros), action);
   }
 
   /** Sends an update. Passes on true if it was acknowledged and can no longer be lost. */
@@ -84,7 +75,21 @@ final class SequentialClient {
       // A double click: two records with one call id, and perhaps with different facts (R10).
       call(call -> asUpdate(call, request), completion -> {});
     }
-    update(request, 1, whenDone);
+    update(request, 1, counted(whenDone));
+  }
+
+  /**
+   * Sends an update. Runs {@code ifDone} only if it can no longer be lost, and {@code then} always.
+   */
+  void update(Request request, Runnable ifDone, Runnable then) {
+    update(
+        request,
+        isDone -> {
+          if (isDone) {
+            ifDone.run();
+          }
+          then.run();
+        });
   }
 
   private void update(Request request, int attempt, Consumer<Boolean> whenDone) {
@@ -94,7 +99,7 @@ final class SequentialClient {
           if (completion.orElse(null) instanceof Acknowledged acknowledged) {
             Dependencies.requireKept(token, acknowledged.token());
             token = acknowledged.token();
-            whenDone.accept(isPromised(acknowledged.durability()));
+            whenDone.accept(workload.isPromised(acknowledged.durability()));
           } else if (isToTryAgain(attempt)) {
             after(RETRY_MICROS, () -> update(request, attempt + 1, whenDone));
           } else {
@@ -110,7 +115,7 @@ final class SequentialClient {
 
   /** Sends a forced update. Passes on its result, or empty if the outcome is unknown. */
   void force(Request request, Consumer<Optional<ForcedResult>> whenDone) {
-    force(request, 1, whenDone);
+    force(request, 1, counted(whenDone));
   }
 
   private void force(Request request, int attempt, Consumer<Optional<ForcedResult>> whenDone) {
@@ -131,7 +136,7 @@ final class SequentialClient {
   }
 
   private boolean isToTryAgain(int attempt) {
-    return attempt < TRIES_MAX && !isOver;
+    return attempt < TRIES_MAX && (retriesAfterTheEnd || !workload.isOver);
   }
 
   private Payload payload(Request request) {
@@ -139,25 +144,35 @@ final class SequentialClient {
   }
 
   long nowMillis() {
-    return FIRST_MILLIS + world.timeline().nowMicros() / 1000;
+    return FIRST_MILLIS + workload.world.timeline().nowMicros() / 1000;
   }
 
   /** Sends a query. Passes on the answer, or empty if there was no reliable one. */
   void ask(Query<?> query, Consumer<Optional<Answer>> whenDone) {
-    Token carried = token;
-    Payload question = Payload.of(Json.bytes(query));
     call(
-        call -> new FrontEndInput.Query(call, Optional.of(carried), question),
-        completion -> {
-          if (completion.orElse(null) instanceof Answered answered
-              && isPromised(answered.durability())) {
-            token = answered.token();
-            whenDone.accept(Optional.of(Json.read(answered.answer().bytes(), Answer.class)));
-          } else if (isHealed) {
-            throw new InvariantViolated("stuck-token", name + " sent " + query + ": " + completion);
-          } else {
-            whenDone.accept(Optional.empty());
-          }
+        Attempt.query(token, Payload.of(Json.bytes(query))),
+        counted(
+            completion -> {
+              if (completion.orElse(null) instanceof Answered answered
+                  && workload.isPromised(answered.durability())) {
+                token = answered.token();
+                whenDone.accept(Optional.of(Json.read(answered.answer().bytes(), Answer.class)));
+              } else if (workload.isHealed) {
+                throw new InvariantViolated(
+                    "stuck-token", name + " sent " + query + ": " + completion);
+              } else {
+                whenDone.accept(Optional.empty());
+              }
+            }));
+  }
+
+  /** Sends a query, checks the answer if there is a reliable one, and goes on. */
+  void check(Query<?> query, Consumer<Answer> check, Runnable then) {
+    ask(
+        query,
+        answer -> {
+          answer.ifPresent(check);
+          then.run();
         });
   }
 
@@ -166,21 +181,18 @@ final class SequentialClient {
     Payload question = Payload.of(Json.bytes(query));
     call(
         call -> new FrontEndInput.Query(call, Optional.empty(), question),
-        completion -> {
-          if (completion.orElse(null) instanceof Answered answered) {
-            whenAnswered.accept(Json.read(answered.answer().bytes(), Answer.class));
-          }
-          then.run();
-        });
+        counted(
+            completion -> {
+              if (completion.orElse(null) instanceof Answered answered) {
+                whenAnswered.accept(Json.read(answered.answer().bytes(), Answer.class));
+              }
+              then.run();
+            }));
   }
 
   /** Merges this token into another client's, as when one tells the other about an order. */
   void shareToken(SequentialClient other) {
     other.token = other.token.merge(token);
-  }
-
-  private boolean isPromised(int durability) {
-    return durability >= 2 || isOneDiskEnough;
   }
 
   private void call(LongFunction<FrontEndInput> input, Consumer<Optional<Completion>> whenDone) {
@@ -192,18 +204,29 @@ final class SequentialClient {
             whenDone.accept(completion);
           }
         };
-    dice.pick(world.frontEnds()).call(input, outcome -> once.accept(completion(outcome)));
-    world.timeline().after(Attempt.CLIENT_LIMIT_MICROS, () -> once.accept(Optional.empty()));
+    dice.pick(workload.world.frontEnds())
+        .call(
+            input,
+            outcome -> {
+              if (outcome.completion() instanceof Refused refused
+                  && refused.refusal() == Refusal.CONFLICT) {
+                throw new InvariantViolated(
+                    "same-result", "a call of " + name + " conflicts with itself");
+              }
+              once.accept(Optional.ofNullable(outcome.completion()));
+            });
+    workload
+        .world
+        .timeline()
+        .after(Attempt.CLIENT_LIMIT_MICROS, () -> once.accept(Optional.empty()));
   }
 
-  private Optional<Completion> completion(FrontEndMachine.Outcome outcome) {
-    if (!(outcome instanceof FrontEndMachine.Completed completed)) {
-      return Optional.empty();
-    }
-    if (completed.completion() instanceof Refused refused
-        && refused.refusal() == Refusal.CONFLICT) {
-      throw new InvariantViolated("same-result", "a call of " + name + " conflicts with itself");
-    }
-    return Optional.of(completed.completion());
+  /** Counts an operation as under way until it has its result. */
+  private <T> Consumer<T> counted(Consumer<T> whenDone) {
+    workload.underWay++;
+    return result -> {
+      workload.underWay--;
+      whenDone.accept(result);
+    };
   }
 }

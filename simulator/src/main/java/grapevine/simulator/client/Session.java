@@ -21,13 +21,13 @@ import grapevine.simulator.history.HistoryEvent.Result;
 import grapevine.simulator.history.HistoryEvent.WriteInvoked;
 import grapevine.simulator.history.SeenOrder;
 import grapevine.simulator.world.Dice;
-import grapevine.simulator.world.FrontEndMachine;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A client who does one operation after the other and keeps one token. Its next operation depends
@@ -73,11 +73,11 @@ final class Session {
 
   void think() {
     isIdle = true;
-    workload.timeline().after(dice.around(workload.thinkMicros()), this::act);
+    workload.world.timeline().after(dice.around(workload.thinkMicros), this::act);
   }
 
   private void act() {
-    if (workload.isOver()) {
+    if (workload.isOver) {
       return;
     }
     isIdle = false;
@@ -108,7 +108,7 @@ final class Session {
 
   /** Places more orders in a row than a token can name, without reading any. */
   private void placeInHaste(Dice own, int left) {
-    if (left == 0 || workload.isOver()) {
+    if (left == 0 || workload.isOver) {
       think();
     } else {
       place(own.fork("order " + left), true, () -> placeInHaste(own, left - 1));
@@ -193,7 +193,7 @@ final class Session {
         own,
         List.of(order.orderId()),
         Attempt.question(order),
-        answer -> Attempt.answered(answer, workload.attemptLog()).map(List::of).orElse(List.of()),
+        answer -> Attempt.answered(answer, workload.attemptLog).map(List::of).orElse(List.of()),
         seen -> then.accept(seen.stream().findFirst()));
   }
 
@@ -204,32 +204,26 @@ final class Session {
         Payload.of(Json.bytes(new OrderQuery.ListOrders(name, LIST_LIMIT, null))),
         answer ->
             ((OrderQuery.FoundOrders) Json.read(answer.bytes(), Answer.class))
-                .page().items().stream().map(workload.attemptLog()::seen).toList(),
+                .page().items().stream().map(workload.attemptLog::seen).toList(),
         seen -> think());
-  }
-
-  private interface Reading {
-    List<SeenOrder> of(Payload answer);
   }
 
   private void ask(
       Dice own,
       List<String> orders,
       Payload question,
-      Reading reading,
+      Function<Payload, List<SeenOrder>> reading,
       Consumer<List<SeenOrder>> then) {
     int at = position++;
     workload.record(new ReadInvoked(name, at, orders));
-    Token carried = token;
-    own.pick(workload.frontEnds())
+    own.pick(workload.world.frontEnds())
         .call(
-            call -> new FrontEndInput.Query(call, Optional.of(carried), question),
+            Attempt.query(token, question),
             outcome -> {
-              if (outcome instanceof FrontEndMachine.Completed completed
-                  && completed.completion() instanceof Answered answered
+              if (outcome.completion() instanceof Answered answered
                   && workload.isPromised(answered.durability())) {
                 token = answered.token();
-                List<SeenOrder> seen = reading.of(answered.answer());
+                List<SeenOrder> seen = reading.apply(answered.answer());
                 workload.record(new Completed(name, at, Result.OK, seen));
                 then.accept(seen);
               } else {
@@ -242,7 +236,7 @@ final class Session {
 
   /** Hands the token and an order to another session, unless that one is busy. */
   private void handOver(Dice own) {
-    Session to = own.pick(workload.sessions());
+    Session to = own.pick(workload.sessions);
     if (to != this && to.isIdle) {
       workload.record(new HistoryEvent.HandedOver(name, to.name));
       to.token = to.token.merge(token);
@@ -260,15 +254,13 @@ final class Session {
    */
   private void lookWithoutToken(Dice own) {
     Payload question = Attempt.question(own.pick(known));
-    own.pick(workload.frontEnds())
+    own.pick(workload.world.frontEnds())
         .call(
             call -> new FrontEndInput.Query(call, Optional.empty(), question),
             outcome -> {
-              if (outcome instanceof FrontEndMachine.Completed completed
-                  && completed.completion() instanceof Answered answered) {
-                Attempt.answered(answered.answer(), workload.attemptLog());
-              } else if (outcome instanceof FrontEndMachine.Completed completed
-                  && completed.completion() instanceof Refused refused
+              if (outcome.completion() instanceof Answered answered) {
+                Attempt.answered(answered.answer(), workload.attemptLog);
+              } else if (outcome.completion() instanceof Refused refused
                   && refused.refusal() == Refusal.NOT_COVERED) {
                 throw new InvariantViolated("no-token", name + " was refused: " + refused);
               }
@@ -283,16 +275,11 @@ final class Session {
       return;
     }
     Write other = own.pick(placed).withOtherBody();
-    Payload facts =
-        other.facts(workload.attemptLog().newTime(other, workload.timeline().nowMicros()));
-    Token carried = token;
-    own.pick(workload.frontEnds())
+    own.pick(workload.world.frontEnds())
         .call(
-            call ->
-                new FrontEndInput.Update(call, other.callId(), carried, other.requestHash(), facts),
+            workload.attemptLog.newTry(other, token, workload.world.timeline().nowMicros()),
             outcome -> {
-              if (outcome instanceof FrontEndMachine.Completed completed
-                  && completed.completion() instanceof Acknowledged) {
+              if (outcome.completion() instanceof Acknowledged) {
                 throw new InvariantViolated("key-reuse", other.id() + " was acknowledged");
               }
               think();

@@ -3,7 +3,6 @@ package grapevine.simulator.client;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndInput;
-import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.FrontEndMachine;
@@ -60,18 +59,11 @@ public final class SteadyClient {
 
   private void write() {
     Write write = Write.placing(name, name + "-" + writes++, "one burger");
-    Payload facts = write.facts(attemptLog.newTime(write, world.timeline().nowMicros()));
-    Token carried = token;
-    call(
-        true,
-        call -> new FrontEndInput.Update(call, write.callId(), carried, write.requestHash(), facts),
-        () -> read(write));
+    call(true, attemptLog.newTry(write, token, world.timeline().nowMicros()), () -> read(write));
   }
 
   private void read(Write write) {
-    Optional<Token> carried = Optional.of(token);
-    Payload question = Attempt.question(write.order());
-    call(false, call -> new FrontEndInput.Query(call, carried, question), this::write);
+    call(false, Attempt.query(token, Attempt.question(write.order())), this::write);
   }
 
   private void call(boolean isUpdate, LongFunction<FrontEndInput> input, Runnable next) {
@@ -90,15 +82,13 @@ public final class SteadyClient {
 
   /** Keeps the new token and returns the durability. */
   private int take(FrontEndMachine.Outcome outcome) {
-    if (outcome instanceof FrontEndMachine.Completed completed) {
-      if (completed.completion() instanceof Acknowledged acknowledged) {
-        token = acknowledged.token();
-        return acknowledged.durability();
-      }
-      if (completed.completion() instanceof Answered answered) {
-        token = answered.token();
-        return answered.durability();
-      }
+    if (outcome.completion() instanceof Acknowledged acknowledged) {
+      token = acknowledged.token();
+      return acknowledged.durability();
+    }
+    if (outcome.completion() instanceof Answered answered) {
+      token = answered.token();
+      return answered.durability();
     }
     return 0;
   }

@@ -1,21 +1,120 @@
 package grapevine.simulator.client;
 
+import grapevine.common.Json;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Query;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.protocol.Payload;
+import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.World;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
 /**
  * A group of people who deal with each other during the faults, and check the results afterwards.
  */
-interface Workload {
-  void begin();
+public abstract class Workload {
+  final World world;
+  final Dice dice;
+  private final boolean isOneDiskEnough;
+
+  /** Once this is set, nobody begins anything new. */
+  boolean isOver;
+
+  /** Once this is set, every query must be answered. */
+  boolean isHealed;
+
+  /** The operations that have begun and not ended. A {@link SequentialClient} counts its own. */
+  int underWay;
+
+  /**
+   * @param isOneDiskEnough whether no disk is lost in this run. Otherwise a write on one disk may
+   *     be lost
+   */
+  Workload(World world, Dice dice, boolean isOneDiskEnough) {
+    this.world = world;
+    this.dice = dice;
+    this.isOneDiskEnough = isOneDiskEnough;
+  }
+
+  public abstract void begin();
 
   /** Begins nothing new. Operations under way still end. */
-  void end();
+  public final void end() {
+    isOver = true;
+  }
 
-  boolean isIdle();
+  public boolean isIdle() {
+    return underWay == 0;
+  }
 
   /**
    * Called after the faults: reads everything that this workload may rely on, which must be there.
    */
-  void settle(Runnable whenDone);
+  public final void settle(Runnable whenDone) {
+    isHealed = true;
+    readEverything(whenDone);
+  }
 
   /** Checks the final state of each replica manager. */
-  void inspect(FinalAnswers finalAnswers);
+  public abstract void inspect();
+
+  /** Reads nothing, unless somebody in the workload relies on an answer. */
+  void readEverything(Runnable whenDone) {
+    whenDone.run();
+  }
+
+  /** How often the clients have seen the events that a campaign must reach. */
+  Map<Mark, Integer> marks() {
+    return Map.of();
+  }
+
+  /** Creates a client with dice of its own. */
+  final SequentialClient client(String name) {
+    return new SequentialClient(name, this, dice.fork(name));
+  }
+
+  /** Whether a write on this many disks can no longer be lost. */
+  final boolean isPromised(int durability) {
+    return durability >= 2 || isOneDiskEnough;
+  }
+
+  /**
+   * Begins each step when the one before has ended, because all at once could overload a front end.
+   */
+  static <T> void inTurn(List<T> items, BiConsumer<T, Runnable> step, Runnable whenDone) {
+    if (items.isEmpty()) {
+      whenDone.run();
+    } else {
+      step.accept(items.get(0), () -> inTurn(items.subList(1, items.size()), step, whenDone));
+    }
+  }
+
+  /** Asks all replica managers after the run, and returns the answer that all must give. */
+  final Answer finalAnswer(Query<?> query) {
+    Payload question = Payload.of(Json.bytes(query));
+    Answer first = null;
+    for (String replica : world.replicaNames()) {
+      Answer answer = Json.read(world.answer(replica, question).answer().bytes(), Answer.class);
+      first = first == null ? answer : first;
+      if (!comparable(answer).equals(comparable(first))) {
+        throw new InvariantViolated(
+            "equal-answers", query + ": " + replica + " answers " + answer + ", not " + first);
+      }
+    }
+    return first;
+  }
+
+  /** Leaves out the durability, because each replica manager knows about different disks. */
+  private static Object comparable(Answer answer) {
+    if (answer instanceof OrderQuery.FoundOrders found) {
+      return found.page().items().stream().map(order -> order.seenAs(true, 0)).toList();
+    }
+    return answer instanceof OrderQuery.FoundOrder found
+        ? List.of(found.exactStatus(), found.order().totalPence(), found.order().events())
+        : answer;
+  }
 }

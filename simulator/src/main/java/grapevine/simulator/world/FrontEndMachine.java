@@ -21,7 +21,12 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
   private static final long CLIENT_MICROS_MAX = 2 * Timeline.MILLI;
 
   /** How a client's call ended. */
-  public sealed interface Outcome {}
+  public sealed interface Outcome {
+    /** What the front end answered; null if it did not. */
+    default FrontEndEffect.Completion completion() {
+      return null;
+    }
+  }
 
   public record Completed(FrontEndEffect.Completion completion) implements Outcome {}
 
@@ -89,11 +94,6 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
 
   void receive(FrontEndInput input) {
     receive(new Arrival(number -> input, null));
-  }
-
-  /** Number of clients that wait for an answer. */
-  int callCount() {
-    return calls.size();
   }
 
   /** Starts the core. Every second process knows only one replica manager and learns the others. */

@@ -44,4 +44,8 @@ public final class Timeline {
     }
     nowMicros = Math.max(nowMicros, micros);
   }
+
+  public void runFor(long micros) {
+    runUntil(nowMicros + micros);
+  }
 }

@@ -1,9 +1,9 @@
-package grapevine.simulator;
+package grapevine.simulator.check;
 
 /**
  * A rare but important event that a campaign must reach often enough; otherwise the absence of
- * violations proves nothing. The number is its {@link Floor}: about half of the usual count, or
- * less.
+ * violations proves nothing. The number is its floor in a thousand seeds: about half of the usual
+ * count, or less.
  */
 public enum Mark {
   QUERY_PARKED(2000),
@@ -67,7 +67,7 @@ public enum Mark {
     this.perThousand = perThousand;
   }
 
-  Floor floor() {
-    return new Floor(perThousand);
+  public int perThousand() {
+    return perThousand;
   }
 }

@@ -1,6 +1,5 @@
 package grapevine.simulator;
 
-import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.history.HistoryCounts;
 import grapevine.simulator.world.FaultKind;
@@ -125,13 +124,8 @@ final class Campaign {
     for (long seed = next.getAndIncrement();
         seed <= last && !isAbandoned && !isHopeless();
         seed = next.getAndIncrement()) {
-      try {
-        count(SeedRun.run(seed));
-      } catch (InvariantViolated violated) {
-        note(seed, violated.getMessage());
-      } catch (RuntimeException | Error broken) {
-        note(seed, "broke: " + broken);
-      }
+      long own = seed;
+      Replay.violationOf(() -> count(SeedRun.run(own))).ifPresent(what -> note(own, what));
     }
   }
 

@@ -4,7 +4,6 @@ import grapevine.common.Json;
 import grapevine.simulator.Campaign.Progress;
 import grapevine.simulator.Campaign.Result;
 import grapevine.simulator.Campaign.Violation;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +77,7 @@ final class CampaignText {
     fields.put("faults", result.faults());
     fields.put("marks", result.marks());
     fields.put("belowFloor", result.belowFloor());
-    return new String(Json.bytes(fields), StandardCharsets.UTF_8);
+    return Json.text(fields);
   }
 
   private static void table(List<String> lines, Map<? extends Enum<?>, Long> counts) {

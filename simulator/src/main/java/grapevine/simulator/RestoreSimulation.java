@@ -209,6 +209,6 @@ final class RestoreSimulation {
   }
 
   private static boolean isShown(World world, String replica, Payload order) {
-    return ReturningClient.isFound(world.answer(replica, order).answer());
+    return ReturningClient.isFound(world.replica(replica).answer(order).answer());
   }
 }

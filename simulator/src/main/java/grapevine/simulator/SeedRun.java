@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Runs a seed as campaigns do. Every seed runs in memory. Every twentieth runs once more with the
@@ -33,13 +35,15 @@ final class SeedRun {
     if (!isOnSqlite(seed)) {
       return Simulation.run(seed, MemoryDisk::new, Trace.OFF);
     }
-    TraceHash inMemory = new TraceHash();
-    Simulation.Result result = Simulation.run(seed, MemoryDisk::new, inMemory.trace());
-    TraceHash onSqlite = new TraceHash();
-    runOnSqlite(seed, onSqlite.trace());
-    if (!inMemory.isSameAs(onSqlite)) {
-      throw new InvariantViolated(
-          "same-on-sqlite", "the steps differ from line " + inMemory.firstDifference(onSqlite));
+    // A hash of each line is enough to compare two traces.
+    IntStream.Builder inMemory = IntStream.builder();
+    Simulation.Result result =
+        Simulation.run(seed, MemoryDisk::new, new TextTrace(line -> inMemory.add(line.hashCode())));
+    IntStream.Builder onSqlite = IntStream.builder();
+    runOnSqlite(seed, new TextTrace(line -> onSqlite.add(line.hashCode())));
+    int first = Arrays.mismatch(inMemory.build().toArray(), onSqlite.build().toArray());
+    if (first >= 0) {
+      throw new InvariantViolated("same-on-sqlite", "the steps differ from line " + (first + 1));
     }
     return result;
   }

@@ -160,17 +160,18 @@ public final class SimulatorMain implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (page != null && what.seed == null && what.mutant == null && what.scenario == null) {
-      throw new ParameterException(
-          spec.commandLine(), "--html needs --seed, --mutant or --scenario");
+      throw usage("--html needs --seed, --mutant or --scenario");
     }
     if (isSavingSeeds && !what.mutants) {
-      throw new ParameterException(spec.commandLine(), "--save-seeds needs --mutants");
+      throw usage("--save-seeds needs --mutants");
     }
     if (threads < 1) {
-      throw new ParameterException(spec.commandLine(), "--threads must be at least 1");
+      throw usage("--threads must be at least 1");
     }
     if (what.seeds != null) {
-      return runSeeds(SeedRange.parse(what.seeds).orElseThrow(this::badRange));
+      return runSeeds(
+          SeedRange.parse(what.seeds)
+              .orElseThrow(() -> usage("--seeds needs a range such as 1..300, not " + what.seeds)));
     }
     if (what.seed != null) {
       return runSeed(what.seed);
@@ -187,9 +188,8 @@ public final class SimulatorMain implements Callable<Integer> {
     return what.mutants ? runMutants() : playScenarios();
   }
 
-  private ParameterException badRange() {
-    return new ParameterException(
-        spec.commandLine(), "--seeds needs a range such as 1..300, not " + what.seeds);
+  private ParameterException usage(String message) {
+    return new ParameterException(spec.commandLine(), message);
   }
 
   private int runSeeds(SeedRange range) throws InterruptedException {
@@ -289,8 +289,7 @@ public final class SimulatorMain implements Callable<Integer> {
       Files.writeString(page, html);
       out().println("Open " + page.toAbsolutePath() + " in a browser.");
     } catch (IOException e) {
-      throw new ParameterException(
-          spec.commandLine(), "--html: cannot write " + page + ": choose another file");
+      throw usage("--html: cannot write " + page + ": choose another file");
     }
   }
 

@@ -9,9 +9,7 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -19,16 +17,15 @@ import java.util.TreeSet;
  * or has made a record of that itself. Otherwise its later records would have to wait for records
  * of others. Checked at the end of a step, when everything that the step executed is known.
  */
-public final class Acceptance implements Probe {
-  private static final String NAME = "acceptance";
+public final class Acceptance extends Checker<Acceptance.Replica> {
 
   private final KnownMembers knownMembers;
-  private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   /**
    * @param founders number of founders, including those not met yet
    */
   public Acceptance(int founders) {
+    super("acceptance", Replica::new);
     this.knownMembers = new KnownMembers(founders);
   }
 
@@ -67,8 +64,8 @@ public final class Acceptance implements Probe {
           after.valueTimestamp().covers(prev.vector())
               && prev.pending().stream().allMatch(write -> isMet(known, write));
       if (!isCovered) {
-        throw new InvariantViolated(
-            NAME, replica + " has executed " + after.valueTimestamp() + " and makes " + record);
+        throw violated(
+            replica + " has executed " + after.valueTimestamp() + " and makes " + record);
       }
     }
     known.stampedInStep.clear();
@@ -93,11 +90,7 @@ public final class Acceptance implements Probe {
     return known.stampedHere.contains(write.callId()) || known.account.hasApplied(write.callId());
   }
 
-  private Replica of(MemberId replica) {
-    return replicas.computeIfAbsent(replica, member -> new Replica());
-  }
-
-  private static final class Replica {
+  static final class Replica {
     private ReplicaModel account = new ReplicaModel();
     private final Set<CallId> stampedHere = new TreeSet<>();
     private final List<LogRecord> stampedInStep = new ArrayList<>();

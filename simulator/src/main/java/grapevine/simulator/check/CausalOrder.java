@@ -17,17 +17,16 @@ import java.util.TreeMap;
  * earlier records of its origin. Checked at the end of a step, when everything that the step logged
  * is known.
  */
-public final class CausalOrder implements Probe {
-  private static final String NAME = "causal-order";
+public final class CausalOrder extends Checker<ReplicaModel> {
 
   private final KnownMembers knownMembers;
-  private final Map<MemberId, ReplicaModel> accounts = new TreeMap<>();
   private final Map<MemberId, List<LogRecord>> executedInStep = new TreeMap<>();
 
   /**
    * @param founders number of founders, including those not met yet
    */
   public CausalOrder(int founders) {
+    super("causal-order", ReplicaModel::new);
     this.knownMembers = new KnownMembers(founders);
   }
 
@@ -38,12 +37,12 @@ public final class CausalOrder implements Probe {
 
   @Override
   public void joined(MemberId donor, MemberId replica) {
-    accounts.put(replica, account(donor).copy());
+    replicas.put(replica, of(donor).copy());
   }
 
   @Override
   public void appended(MemberId replica, LogRecord record) {
-    account(replica).append(record);
+    of(replica).append(record);
   }
 
   @Override
@@ -61,19 +60,19 @@ public final class CausalOrder implements Probe {
     knownMembers.stepped(replica, after);
     List<LogRecord> records = executedInStep.getOrDefault(replica, List.of());
     for (LogRecord record : records) {
-      execute(replica, account(replica), record);
+      execute(replica, of(replica), record);
     }
     executedInStep.remove(replica);
   }
 
   @Override
   public void committed(MemberId replica, ReplicaReport state) {
-    account(replica).commit();
+    of(replica).commit();
   }
 
   @Override
   public void crashed(MemberId replica) {
-    account(replica).rollback();
+    of(replica).rollback();
     executedInStep.remove(replica);
   }
 
@@ -96,12 +95,7 @@ public final class CausalOrder implements Probe {
     account.apply(record.callId());
   }
 
-  private ReplicaModel account(MemberId replica) {
-    return accounts.computeIfAbsent(replica, member -> new ReplicaModel());
-  }
-
-  private static InvariantViolated tooEarly(MemberId replica, LogRecord record, Object missing) {
-    return new InvariantViolated(
-        NAME, replica + " executes " + record.dot() + " before " + missing + ": " + record);
+  private InvariantViolated tooEarly(MemberId replica, LogRecord record, Object missing) {
+    return violated(replica + " executes " + record.dot() + " before " + missing + ": " + record);
   }
 }

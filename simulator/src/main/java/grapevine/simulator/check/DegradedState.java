@@ -18,18 +18,17 @@ import java.util.TreeMap;
  * {@link VisibleAtTwo} makes an exception for degraded replica managers, so this checks which may
  * be degraded. It checks only clusters that tolerate the loss of one disk.
  */
-public final class DegradedState implements Probe {
-  private static final String NAME = "degraded-state";
+public final class DegradedState extends Checker<DegradedState.Replica> {
   private static final int AFTER_TICKS = ReplicaSettings.standard(List.of()).degradedAfterTicks();
 
   private final KnownMembers knownMembers;
   private final boolean isOneTolerated;
-  private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   /**
    * @param members number of founders, including those not met yet
    */
   public DegradedState(int members, int tolerated) {
+    super("degraded-state", Replica::new);
     this.knownMembers = new KnownMembers(members);
     this.isOneTolerated = tolerated == 1;
   }
@@ -84,10 +83,10 @@ public final class DegradedState implements Probe {
     boolean mayStay = process.isDegraded && !process.isRaised && !process.waitingSince.isEmpty();
     // In a cluster that tolerates two losses, records of others may also wait for a disk.
     if (must && !after.isDegraded() && isOneTolerated) {
-      throw new InvariantViolated(NAME, replica + " is not degraded: " + process);
+      throw violated(replica + " is not degraded: " + process);
     }
     if (after.isDegraded() && !must && !mayStay && !isChanged && isOneTolerated) {
-      throw new InvariantViolated(NAME, replica + " is degraded: " + process);
+      throw violated(replica + " is degraded: " + process);
     }
     process.isDegraded = after.isDegraded();
     process.isRaised = false;
@@ -98,7 +97,7 @@ public final class DegradedState implements Probe {
     replicas.remove(replica);
   }
 
-  private static final class Replica {
+  static final class Replica {
     private final Map<String, Boolean> links = new TreeMap<>();
     // For each own record that no report has confirmed: the tick in which it was logged.
     private final TreeMap<Long, Long> waitingSince = new TreeMap<>();

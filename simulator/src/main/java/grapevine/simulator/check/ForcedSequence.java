@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * R20 to R23 and invariants 19, 20 and 27: all replica managers execute the same forced commands in
@@ -23,8 +22,7 @@ import java.util.TreeMap;
  * before enough others hold that past. A joining member makes no records. No record of a retired
  * member above its cut is executed.
  */
-public final class ForcedSequence implements Probe {
-  private static final String NAME = "forced-sequence";
+public final class ForcedSequence extends Checker<ForcedSequence.Replica> {
 
   private final int tolerated;
   private final KnownMembers knownMembers;
@@ -32,7 +30,6 @@ public final class ForcedSequence implements Probe {
   private final Map<Long, Decided> atPlace = new LinkedHashMap<>();
   private final Map<CallId, Value.Decision> ofCall = new LinkedHashMap<>();
   private final Map<Long, List<String>> membersAt = new LinkedHashMap<>();
-  private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   private record Decided(CallId callId, Value.Decision decision) {}
 
@@ -40,6 +37,7 @@ public final class ForcedSequence implements Probe {
    * @param tolerated how many other replica managers must hold everything a proposal depends on
    */
   public ForcedSequence(int founders, int tolerated) {
+    super("forced-sequence", Replica::new);
     this.knownMembers = new KnownMembers(founders);
     this.tolerated = tolerated;
   }
@@ -59,7 +57,7 @@ public final class ForcedSequence implements Probe {
   @Override
   public void appended(MemberId replica, LogRecord record) {
     if (record.origin().equals(replica) && of(replica).isJoining) {
-      throw new InvariantViolated(NAME, replica + " makes " + record.dot() + " while it joins");
+      throw violated(replica + " makes " + record.dot() + " while it joins");
     }
   }
 
@@ -67,8 +65,7 @@ public final class ForcedSequence implements Probe {
   private void requireDense(MemberId replica, long before, ReplicaReport after) {
     long counted = after.valueTimestamp().forced() - before;
     if (counted < 0 || counted > of(replica).commandsWaiting) {
-      throw new InvariantViolated(
-          NAME, replica + " counts " + counted + " more commands after " + before);
+      throw violated(replica + " counts " + counted + " more commands after " + before);
     }
     of(replica).commandsWaiting -= counted;
   }
@@ -86,13 +83,11 @@ public final class ForcedSequence implements Probe {
     Decided now = new Decided(record.callId(), decision);
     Decided before = atPlace.putIfAbsent(record.dot().n(), now);
     if (before != null && !before.equals(now)) {
-      throw new InvariantViolated(
-          NAME, replica + " decides " + now + " at " + record.dot() + ", others " + before);
+      throw violated(replica + " decides " + now + " at " + record.dot() + ", others " + before);
     }
     Value.Decision first = ofCall.putIfAbsent(record.callId(), decision);
     if (first != null && !first.equals(decision)) {
-      throw new InvariantViolated(
-          NAME, replica + " decides " + record.callId() + " again, as " + decision);
+      throw violated(replica + " decides " + record.callId() + " again, as " + decision);
     }
   }
 
@@ -104,8 +99,8 @@ public final class ForcedSequence implements Probe {
       VectorTimestamp prev = knownMembers.clamp(replica, record.update().prev()).vector();
       boolean isInOrder = record.dot().n() <= after.valueTimestamp().forced();
       if (!isInOrder || !after.valueTimestamp().covers(prev)) {
-        throw new InvariantViolated(
-            NAME, replica + " has executed " + after.valueTimestamp() + " and decides " + record);
+        throw violated(
+            replica + " has executed " + after.valueTimestamp() + " and decides " + record);
       }
     }
     known.decidedInStep.clear();
@@ -116,7 +111,7 @@ public final class ForcedSequence implements Probe {
           member.id().equals(replica) ? member.state() == Member.State.JOINING : known.isJoining;
       boolean isCut = member.state() == Member.State.RETIRED;
       if (isCut && after.valueTimestamp().get(member.id()) > member.cut()) {
-        throw new InvariantViolated(NAME, replica + " has executed more than " + member);
+        throw violated(replica + " has executed more than " + member);
       }
     }
   }
@@ -133,7 +128,7 @@ public final class ForcedSequence implements Probe {
             .toList();
     List<String> before = membersAt.putIfAbsent(state.valueTimestamp().forced(), members);
     if (before != null && !before.equals(members)) {
-      throw new InvariantViolated(NAME, replica + " has members " + members + ", others " + before);
+      throw violated(replica + " has members " + members + ", others " + before);
     }
   }
 
@@ -144,12 +139,11 @@ public final class ForcedSequence implements Probe {
       VectorTimestamp prev = knownMembers.clamp(replica, decide.prev()).vector();
       int needed = Math.min(tolerated, knownMembers.othersOf(replica));
       if (!of(replica).executed.covers(prev)) {
-        throw new InvariantViolated(NAME, replica + " proposes " + decide + " before its past");
+        throw violated(replica + " proposes " + decide + " before its past");
       }
       for (int i = 0; i < prev.size(); i++) {
         if (holdersOf(replica, prev.member(i), prev.count(i)) < needed) {
-          throw new InvariantViolated(
-              NAME, replica + " proposes " + decide + " before enough others hold " + prev);
+          throw violated(replica + " proposes " + decide + " before enough others hold " + prev);
         }
       }
     }
@@ -166,11 +160,7 @@ public final class ForcedSequence implements Probe {
         .count();
   }
 
-  private Replica of(MemberId replica) {
-    return replicas.computeIfAbsent(replica, member -> new Replica());
-  }
-
-  private static final class Replica {
+  static final class Replica {
     private final List<LogRecord> decidedInStep = new ArrayList<>();
     private VectorTimestamp logged = VectorTimestamp.ZERO;
     private VectorTimestamp executed = VectorTimestamp.ZERO;

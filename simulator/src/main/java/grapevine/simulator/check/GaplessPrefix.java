@@ -8,18 +8,17 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * R2 and invariants 13, 14, 16: the timestamps match exactly the records that are executed and
  * logged. They have no gaps and never fall, not even in a crash. A further record of an executed
  * call id counts as executed.
  */
-public final class GaplessPrefix implements Probe {
-  private static final String NAME = "gapless-prefix";
+public final class GaplessPrefix extends Checker<GaplessPrefix.Replica> {
 
-  private final Map<MemberId, Replica> replicas = new TreeMap<>();
+  public GaplessPrefix() {
+    super("gapless-prefix", Replica::new);
+  }
 
   @Override
   public void opened(MemberId replica, DurableState recovered) {
@@ -100,7 +99,7 @@ public final class GaplessPrefix implements Probe {
     of(replica).appliedInStep.clear();
   }
 
-  private static VectorTimestamp logged(MemberId replica, DurableState recovered) {
+  private VectorTimestamp logged(MemberId replica, DurableState recovered) {
     VectorTimestamp logged = recovered.replica().floor();
     for (LogRecord record : recovered.log()) {
       if (record.dot().n() != logged.get(record.origin()) + 1) {
@@ -111,8 +110,7 @@ public final class GaplessPrefix implements Probe {
     return logged;
   }
 
-  private static void requireLogged(
-      MemberId replica, ReplicaModel account, VectorTimestamp timestamp) {
+  private void requireLogged(MemberId replica, ReplicaModel account, VectorTimestamp timestamp) {
     for (int i = 0; i < timestamp.size(); i++) {
       if (account.logged(timestamp.member(i)) < timestamp.count(i)) {
         throw violated(replica, "not all of " + timestamp.member(i) + " is logged in " + timestamp);
@@ -120,8 +118,7 @@ public final class GaplessPrefix implements Probe {
     }
   }
 
-  private static void requireExecuted(
-      MemberId replica, ReplicaModel account, VectorTimestamp timestamp) {
+  private void requireExecuted(MemberId replica, ReplicaModel account, VectorTimestamp timestamp) {
     for (int i = 0; i < timestamp.size(); i++) {
       if (!account.hasExecuted(timestamp.member(i), timestamp.count(i))) {
         throw violated(
@@ -130,15 +127,11 @@ public final class GaplessPrefix implements Probe {
     }
   }
 
-  private Replica of(MemberId replica) {
-    return replicas.computeIfAbsent(replica, member -> new Replica());
+  private InvariantViolated violated(MemberId replica, String detail) {
+    return violated(replica + ": " + detail);
   }
 
-  private static InvariantViolated violated(MemberId replica, String detail) {
-    return new InvariantViolated(NAME, replica + ": " + detail);
-  }
-
-  private static final class Replica {
+  static final class Replica {
     private ReplicaModel account = new ReplicaModel();
     private final List<Dot> appliedInStep = new ArrayList<>();
     private VectorTimestamp value = VectorTimestamp.ZERO;

@@ -8,49 +8,47 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * R9: the lamport of an update is above that of every record that its {@code prev} names. Clients
  * learn only of records that are on a disk, so this checker knows all of those.
  */
-public final class LamportOrder implements Probe {
-  private static final String NAME = "lamport-order";
+public final class LamportOrder extends Checker<LamportOrder.Stamped> {
 
-  private final Map<MemberId, Stamped> origins = new TreeMap<>();
+  public LamportOrder() {
+    super("lamport-order", Stamped::new);
+  }
 
   @Override
   public void appended(MemberId replica, LogRecord record) {
     VectorTimestamp vector = record.update().prev().vector();
     for (int i = 0; i < vector.size(); i++) {
       MemberId origin = vector.member(i);
-      requireAbove(record, stamped(origin).highest(vector.count(i)), origin, vector.count(i));
+      requireAbove(record, of(origin).highest(vector.count(i)), origin, vector.count(i));
     }
     for (PendingWrite write : record.update().prev().pending()) {
       for (Dot dot : write.dots()) {
-        requireAbove(record, stamped(dot.origin()).of(dot.n()), dot.origin(), dot.n());
+        requireAbove(record, of(dot.origin()).of(dot.n()), dot.origin(), dot.n());
       }
     }
     if (record.origin().equals(replica)) {
-      stamped(replica).sinceCommit.add(record);
+      of(replica).sinceCommit.add(record);
     }
   }
 
   @Override
   public void committed(MemberId replica, ReplicaReport state) {
-    stamped(replica).commit();
+    of(replica).commit();
   }
 
   @Override
   public void crashed(MemberId replica) {
-    stamped(replica).sinceCommit.clear();
+    of(replica).sinceCommit.clear();
   }
 
-  private static void requireAbove(LogRecord record, long lamport, MemberId origin, long n) {
+  private void requireAbove(LogRecord record, long lamport, MemberId origin, long n) {
     if (record.update().lamport() <= lamport) {
-      throw new InvariantViolated(
-          NAME,
+      throw violated(
           record.dot()
               + " is not above lamport "
               + lamport
@@ -63,12 +61,8 @@ public final class LamportOrder implements Probe {
     }
   }
 
-  private Stamped stamped(MemberId origin) {
-    return origins.computeIfAbsent(origin, member -> new Stamped());
-  }
-
   /** The lamports of one origin's records. Unknown records have the lowest possible one. */
-  private static final class Stamped {
+  static final class Stamped {
     private final List<Long> lamports = new ArrayList<>();
     private final List<Long> highest = new ArrayList<>();
     private final List<LogRecord> sinceCommit = new ArrayList<>();

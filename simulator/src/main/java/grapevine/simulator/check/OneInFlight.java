@@ -17,15 +17,16 @@ import java.util.TreeSet;
  * rule replica managers could flood each other, and no other check would notice. Answers do not
  * count, because each belongs to a message.
  */
-public final class OneInFlight implements Probe {
-  private static final String NAME = "one-in-flight";
+public final class OneInFlight extends Checker<OneInFlight.Replica> {
 
   // A message leaves at the end of its batch, and some ticks may pass within a batch.
   private static final int BATCH_TICKS_MAX = 5;
   private static final int GIVEN_UP_TICKS =
       ReplicaSettings.standard(List.of()).gossipTimeoutTicks() - BATCH_TICKS_MAX;
 
-  private final Map<MemberId, Replica> replicas = new TreeMap<>();
+  public OneInFlight() {
+    super("one-in-flight", Replica::new);
+  }
 
   @Override
   public void receives(MemberId replica, Input input) {
@@ -57,7 +58,7 @@ public final class OneInFlight implements Probe {
     replicas.remove(replica);
   }
 
-  private static void checkSend(Replica sender, Effect.Send send) {
+  private void checkSend(Replica sender, Effect.Send send) {
     Peer peer = sender.peer(send.peer());
     MemberId receiver = send.gossip().receiver();
     if (peer.member != null && !peer.member.equals(receiver)) {
@@ -72,20 +73,16 @@ public final class OneInFlight implements Probe {
             || peer.answered.contains(peer.sequence)
             || sender.ticks - peer.sentTick >= GIVEN_UP_TICKS;
     if (!isOver && peer.linkChanges == 0) {
-      throw new InvariantViolated(
-          NAME, "message " + peer.sequence + " is still in flight, but the next leaves: " + send);
+      throw violated(
+          "message " + peer.sequence + " is still in flight, but the next leaves: " + send);
     }
     peer.linkChanges -= isOver ? 0 : 1;
     peer.sequence = send.gossip().sequence();
     peer.sentTick = sender.ticks;
   }
 
-  private Replica of(MemberId replica) {
-    return replicas.computeIfAbsent(replica, member -> new Replica());
-  }
-
   /** A replica manager since the start of its process. */
-  private static final class Replica {
+  static final class Replica {
     private final Map<String, Peer> peers = new TreeMap<>();
     private long ticks;
 

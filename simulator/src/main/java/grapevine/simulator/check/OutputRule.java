@@ -8,41 +8,40 @@ import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * R8 and invariants 10, 15, 17: a process sends only what its disk already holds. So no replica
  * manager ever has more of an origin's records than the origin itself.
  */
-public final class OutputRule implements Probe {
-  private static final String NAME = "output-rule";
+public final class OutputRule extends Checker<OutputRule.Disk> {
 
-  private final Map<MemberId, Disk> disks = new TreeMap<>();
+  public OutputRule() {
+    super("output-rule", Disk::new);
+  }
 
   @Override
   public void joined(MemberId donor, MemberId replica) {
-    Disk copy = disk(replica);
-    copy.value = disk(donor).value;
-    copy.logged = disk(donor).logged;
-    copy.floor = disk(donor).floor;
+    Disk copy = of(replica);
+    copy.value = of(donor).value;
+    copy.logged = of(donor).logged;
+    copy.floor = of(donor).floor;
     copy.nextFloor = copy.floor;
   }
 
   @Override
   public void discarded(MemberId replica, VectorTimestamp floor) {
-    disk(replica).nextFloor = floor;
+    of(replica).nextFloor = floor;
   }
 
   @Override
   public void committed(MemberId replica, ReplicaReport state) {
-    Disk disk = disk(replica);
+    Disk disk = of(replica);
     disk.value = state.valueTimestamp();
     disk.logged = state.replicaTimestamp();
     disk.floor = disk.nextFloor;
     for (int i = 0; i < disk.logged.size(); i++) {
       MemberId origin = disk.logged.member(i);
-      require(replica, disk(origin).logged.get(origin) >= disk.logged.count(i), disk.logged);
+      require(replica, of(origin).logged.get(origin) >= disk.logged.count(i), disk.logged);
     }
   }
 
@@ -53,22 +52,22 @@ public final class OutputRule implements Probe {
     } else if (effect instanceof Effect.Reply reply
         && reply.reply() instanceof ReplicaReply.UpdateReply acknowledgement
         && acknowledgement.outcome() == Outcome.DONE) {
-      require(replica, disk(replica).logged.covers(acknowledgement.dot()), acknowledgement);
+      require(replica, of(replica).logged.covers(acknowledgement.dot()), acknowledgement);
     }
   }
 
   @Override
   public void answered(MemberId replica, ReplicaReply.QueryReply reply) {
-    require(replica, disk(replica).value.covers(reply.valueTimestamp()), reply);
+    require(replica, of(replica).value.covers(reply.valueTimestamp()), reply);
   }
 
   @Override
   public void crashed(MemberId replica) {
-    disk(replica).nextFloor = disk(replica).floor;
+    of(replica).nextFloor = of(replica).floor;
   }
 
   private void requireOnDisk(MemberId replica, Gossip gossip) {
-    Disk disk = disk(replica);
+    Disk disk = of(replica);
     require(replica, disk.logged.covers(gossip.replicaTimestamp()), gossip);
     require(replica, disk.value.covers(gossip.valueTimestamp()), gossip);
     require(replica, disk.floor.covers(gossip.floor()), gossip);
@@ -79,18 +78,13 @@ public final class OutputRule implements Probe {
 
   private void require(MemberId replica, boolean isOnDisk, Object exposed) {
     if (!isOnDisk) {
-      Disk disk = disk(replica);
-      throw new InvariantViolated(
-          NAME,
+      Disk disk = of(replica);
+      throw violated(
           replica + " has only " + disk.value + " of " + disk.logged + " on disk for " + exposed);
     }
   }
 
-  private Disk disk(MemberId replica) {
-    return disks.computeIfAbsent(replica, member -> new Disk());
-  }
-
-  private static final class Disk {
+  static final class Disk {
     private VectorTimestamp value = VectorTimestamp.ZERO;
     private VectorTimestamp logged = VectorTimestamp.ZERO;
     private VectorTimestamp floor = VectorTimestamp.ZERO;

@@ -7,9 +7,7 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -17,16 +15,15 @@ import java.util.TreeSet;
  * below it. A record that this replica manager has not executed yet was made by a member that had
  * executed all settled records. Members are identified by name, as in {@link Truncation}.
  */
-public final class Settled implements Probe {
-  private static final String NAME = "settled";
+public final class Settled extends Checker<Settled.Replica> {
 
   private final KnownMembers knownMembers;
-  private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   /**
    * @param members number of founders, including those not met yet
    */
   public Settled(int members) {
+    super("settled", Replica::new);
     this.knownMembers = new KnownMembers(members);
   }
 
@@ -111,16 +108,11 @@ public final class Settled implements Probe {
     }
   }
 
-  private Replica of(MemberId replica) {
-    return replicas.computeIfAbsent(replica, member -> new Replica());
+  private InvariantViolated violated(MemberId replica, VectorTimestamp settled, String detail) {
+    return violated(replica + " settles " + settled + ", and " + detail);
   }
 
-  private static InvariantViolated violated(
-      MemberId replica, VectorTimestamp settled, String detail) {
-    return new InvariantViolated(NAME, replica + " settles " + settled + ", and " + detail);
-  }
-
-  private static final class Replica {
+  static final class Replica {
     private VectorTimestamp executed = VectorTimestamp.ZERO;
     private VectorTimestamp settled = VectorTimestamp.ZERO;
     private VectorTimestamp nextSettled = VectorTimestamp.ZERO;

@@ -9,28 +9,25 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.ReplicaSettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
  * R16: after its start, a process makes no records before every other member has answered it or the
  * start-up time is over. This counts the inputs of the process, and does not trust its own state.
  */
-public final class StartUp implements Probe {
-  private static final String NAME = "start-up";
+public final class StartUp extends Checker<StartUp.Replica> {
 
   /** After this many ticks a process no longer waits for silent members. */
   static final int TICKS = ReplicaSettings.standard(List.of()).startUpTicks();
 
   private final KnownMembers knownMembers;
-  private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   /**
    * @param members number of founders, including those not met yet
    */
   public StartUp(int members) {
+    super("start-up", Replica::new);
     this.knownMembers = new KnownMembers(members);
   }
 
@@ -69,8 +66,7 @@ public final class StartUp implements Probe {
   // Checked at the end of the step, because the step may have changed the members.
   private void requireHeard(MemberId replica, Replica process, LogRecord record) {
     if (process.ticks < TICKS && process.heard.size() < knownMembers.othersOf(replica)) {
-      throw new InvariantViolated(
-          NAME,
+      throw violated(
           replica
               + " makes "
               + record.dot()
@@ -86,12 +82,8 @@ public final class StartUp implements Probe {
     replicas.remove(replica);
   }
 
-  private Replica of(MemberId replica) {
-    return replicas.computeIfAbsent(replica, member -> new Replica());
-  }
-
   /** A replica manager since the start of its process. */
-  private static final class Replica {
+  static final class Replica {
     private final Set<String> heard = new TreeSet<>();
     private final List<LogRecord> stampedInStep = new ArrayList<>();
     private long ticks;

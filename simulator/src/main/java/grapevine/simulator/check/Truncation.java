@@ -6,9 +6,7 @@ import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -16,16 +14,15 @@ import java.util.TreeSet;
  * when it is on the disk of every member. It accepts no records from a peer whose floor it does not
  * cover.
  */
-public final class Truncation implements Probe {
-  private static final String NAME = "truncation";
+public final class Truncation extends Checker<Truncation.Replica> {
 
   private final KnownMembers knownMembers;
-  private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   /**
    * @param members number of founders, including those not met yet
    */
   public Truncation(int members) {
+    super("truncation", Replica::new);
     this.knownMembers = new KnownMembers(members);
   }
 
@@ -52,8 +49,7 @@ public final class Truncation implements Probe {
   public void appended(MemberId replica, LogRecord record) {
     Replica known = of(replica);
     if (known.isMergeBarred && !record.origin().equals(replica)) {
-      throw new InvariantViolated(
-          NAME, replica + " accepts " + record.dot() + " over a floor above " + known.logged);
+      throw violated(replica + " accepts " + record.dot() + " over a floor above " + known.logged);
     }
     known.logged = known.logged.with(record.origin(), record.dot().n());
   }
@@ -79,12 +75,12 @@ public final class Truncation implements Probe {
     Replica known = of(replica);
     VectorTimestamp floor = known.discardedInStep;
     if (!after.valueTimestamp().covers(floor)) {
-      throw new InvariantViolated(
-          NAME, replica + " has executed " + after.valueTimestamp() + " and discards " + floor);
+      throw violated(
+          replica + " has executed " + after.valueTimestamp() + " and discards " + floor);
     }
     if (!known.isDiscardHeldByAll) {
-      throw new InvariantViolated(
-          NAME, replica + " discards " + floor + ", which not every member holds: " + replicas);
+      throw violated(
+          replica + " discards " + floor + ", which not every member holds: " + replicas);
     }
     known.floor = known.floor.merge(floor);
     known.discardedInStep = VectorTimestamp.ZERO;
@@ -117,11 +113,7 @@ public final class Truncation implements Probe {
     return knownMembers.areAll(replica, holders, true);
   }
 
-  private Replica of(MemberId replica) {
-    return replicas.computeIfAbsent(replica, member -> new Replica());
-  }
-
-  private static final class Replica {
+  static final class Replica {
     private VectorTimestamp logged = VectorTimestamp.ZERO;
     private VectorTimestamp onDisk = VectorTimestamp.ZERO;
     // Everything that was ever discarded, even if a crash undid it.

@@ -5,24 +5,21 @@ import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.VectorTimestamp;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * R6a and invariant 12: a replica manager that is not degraded shows only records that were on two
  * disks, and executes its own records only then. A disk that is lost afterwards still counts.
  */
-public final class VisibleAtTwo implements Probe {
-  private static final String NAME = "visible-at-two";
+public final class VisibleAtTwo extends Checker<VisibleAtTwo.Replica> {
 
   private final int disks;
-  private final Map<MemberId, Replica> replicas = new TreeMap<>();
 
   /**
    * @param disks how many disks must hold a record before it is shown: two, or three in a cluster
    *     that tolerates the loss of two
    */
   public VisibleAtTwo(int disks) {
+    super("visible-at-two", Replica::new);
     this.disks = disks;
   }
 
@@ -45,8 +42,7 @@ public final class VisibleAtTwo implements Probe {
     known.executedAlone = known.nextExecutedAlone;
     long executed = state.valueTimestamp().get(replica);
     if (executed > known.executedAlone && executed > onDisks(disks, replica)) {
-      throw new InvariantViolated(
-          NAME,
+      throw violated(
           replica
               + " has executed "
               + executed
@@ -64,8 +60,8 @@ public final class VisibleAtTwo implements Probe {
     for (int i = 0; i < shown.size(); i++) {
       MemberId origin = shown.member(i);
       if (shown.count(i) > onTwoDisks(origin)) {
-        throw new InvariantViolated(
-            NAME, replica + " answers from " + shown + " as on two disks: " + describe(origin));
+        throw violated(
+            replica + " answers from " + shown + " as on two disks: " + describe(origin));
       }
     }
   }
@@ -93,11 +89,7 @@ public final class VisibleAtTwo implements Probe {
     return onTwoDisks(origin) + " records of " + origin + " are on two disks";
   }
 
-  private Replica of(MemberId replica) {
-    return replicas.computeIfAbsent(replica, member -> new Replica());
-  }
-
-  private static final class Replica {
+  static final class Replica {
     private VectorTimestamp logged = VectorTimestamp.ZERO;
     // Number of own records executed up to the end of the last degraded state.
     private long executedAlone;

@@ -83,7 +83,7 @@ final class ExpiryWorkload extends Workload {
 
   /** Asks one replica manager. Another may have let the order expire already, or do so now. */
   private void letExpire(Meal meal) {
-    world.expire(customer.dice().pick(world.replicaNames()), meal.placing.callId());
+    world.replica(customer.dice().pick(world.replicaNames())).expire(meal.placing.callId());
   }
 
   private void accept(Meal meal) {

@@ -56,7 +56,7 @@ public final class OrderWorkload extends Workload {
       List<SeenOrder> seen = new ArrayList<>();
       for (Session session : sessions) {
         for (Write.KnownOrder order : session.placedOrders()) {
-          QueryResult result = world.answer(replica, Attempt.question(order));
+          QueryResult result = world.replica(replica).answer(Attempt.question(order));
           Attempt.answered(result.answer(), attemptLog).ifPresent(seen::add);
         }
       }

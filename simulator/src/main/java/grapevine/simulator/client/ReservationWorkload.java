@@ -128,7 +128,7 @@ public final class ReservationWorkload extends Workload {
 
   private boolean isLevelAgreed() {
     return world.replicaNames().stream()
-        .flatMap(replica -> world.read(replica, CommittedState::level).stream())
+        .flatMap(replica -> world.replica(replica).read(CommittedState::level).stream())
         .anyMatch(level -> level >= Reservation.LEVEL);
   }
 
@@ -138,8 +138,9 @@ public final class ReservationWorkload extends Workload {
       return;
     }
     String replica = owner.dice().pick(world.replicaNames());
-    world.read(replica, this::counted);
-    for (OrderQuery.FoundAdjustment found : world.read(replica, this::due).orElse(List.of())) {
+    world.replica(replica).read(this::counted);
+    for (OrderQuery.FoundAdjustment found :
+        world.replica(replica).read(this::due).orElse(List.of())) {
       if (found.isReady()) {
         AdjustReservation adjustment = found.adjustment();
         if (adjustment.to() == Reserved.ALL && !adjustment.mayCancel()) {
@@ -149,7 +150,7 @@ public final class ReservationWorkload extends Workload {
         (adjustment.to() == Reserved.ALL ? takenAgain : givenBack).add(adjustment.orderId());
         Optional.ofNullable(lateCooks.remove(adjustment.orderId()))
             .ifPresent(cook -> owner.after(2 * PAUSE_MICROS, cook));
-        world.force(replica, adjustment.toUpdate());
+        world.replica(replica).force(adjustment.toUpdate());
       }
     }
     owner.after(LOOK_MICROS, this::keepLooking);
@@ -280,7 +281,7 @@ public final class ReservationWorkload extends Workload {
     }
     require(SUPPLY.covers(sold), sold + " are sold");
     for (String replica : world.replicaNames()) {
-      Amount counted = world.read(replica, this::counted).orElseThrow();
+      Amount counted = world.replica(replica).read(this::counted).orElseThrow();
       require(counted.equals(taken), replica + " counts " + counted + ", not " + taken);
     }
   }

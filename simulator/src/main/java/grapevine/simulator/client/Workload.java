@@ -98,7 +98,8 @@ public abstract class Workload {
     Payload question = Payload.of(Json.bytes(query));
     Answer first = null;
     for (String replica : world.replicaNames()) {
-      Answer answer = Json.read(world.answer(replica, question).answer().bytes(), Answer.class);
+      Answer answer =
+          Json.read(world.replica(replica).answer(question).answer().bytes(), Answer.class);
       first = first == null ? answer : first;
       if (!comparable(answer).equals(comparable(first))) {
         throw new InvariantViolated(

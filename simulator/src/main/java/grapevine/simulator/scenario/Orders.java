@@ -116,7 +116,7 @@ final class Orders {
   }
 
   Payload query(String key) {
-    keys.put(callId(key), key);
+    callId(key); // so that keyOf knows it
     return Payload.of(Json.bytes(new OrderQuery.GetOrder(orderId(key), CUSTOMER)));
   }
 

@@ -307,7 +307,7 @@ final class ScenarioRun implements AutoCloseable {
 
   private void deliver(String verb, ScriptedNetwork.Message message) {
     switch (verb) {
-      case "repeat" -> cluster.network().repeat(message);
+      case "repeat" -> cluster.network().send(message);
       case "drop" -> {
         cluster.network().remove(message);
         recorder.lost(message.number());

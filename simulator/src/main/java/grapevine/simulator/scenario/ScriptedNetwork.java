@@ -37,9 +37,7 @@ final class ScriptedNetwork {
   }
 
   void send(Message message) {
-    if (!isCut(message.from(), message.to())) {
-      onTheWay.add(message);
-    }
+    onTheWay.add(message);
   }
 
   boolean isEmpty() {
@@ -48,11 +46,6 @@ final class ScriptedNetwork {
 
   Message takeFirst() {
     return onTheWay.remove(0);
-  }
-
-  /** Adds a copy after all other messages. */
-  void repeat(Message message) {
-    onTheWay.add(message);
   }
 
   /**

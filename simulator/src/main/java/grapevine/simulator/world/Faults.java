@@ -84,7 +84,7 @@ public final class Faults {
     world.onDeath(name -> {});
     List.copyOf(open.keySet()).forEach(this::mend);
     world.network().quality(Network.Quality.GOOD);
-    world.healForcedLog();
+    world.forcedLog.heal();
     for (String name : world.replicaNames()) {
       world.replica(name).crashPoint().disarm();
       world.replica(name).failNextSync(false);
@@ -149,7 +149,7 @@ public final class Faults {
 
   private Runnable beginOnMembers(FaultKind kind) {
     switch (kind) {
-      case LEADER_CHANGE -> world.depose();
+      case LEADER_CHANGE -> world.forcedLog.depose();
       case MEMBER_JOINS -> world.operator().join();
       case DISK_LOSS -> world.operator().loseDisk();
       default -> world.operator().retireWrongly();

@@ -3,7 +3,6 @@ package grapevine.simulator.world;
 import grapevine.protocol.ForcedCommand;
 import grapevine.protocol.Input;
 import grapevine.protocol.Member;
-import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,6 @@ final class ForcedLogModel {
 
   private final World world;
   private final Timeline timeline;
-  private final Trace trace;
   private final Dice dice;
   private final List<Input.Committed> committed = new ArrayList<>();
   private final TreeMap<String, Follower> followers = new TreeMap<>();
@@ -47,10 +45,9 @@ final class ForcedLogModel {
     private long lostAtMicros;
   }
 
-  ForcedLogModel(World world, Timeline timeline, Trace trace, Dice dice) {
+  ForcedLogModel(World world, Dice dice) {
     this.world = world;
-    this.timeline = timeline;
-    this.trace = trace;
+    this.timeline = world.timeline();
     this.dice = dice;
     timeline.after(LOOK_MICROS, this::look);
   }
@@ -109,14 +106,14 @@ final class ForcedLogModel {
       for (int times = dice.chance(0.05) ? 2 : 1; times > 0; times--) {
         lastIndex += 1 + (dice.chance(0.2) ? dice.between(1, 3) : 0);
         committed.add(new Input.Committed(lastIndex, command));
-        trace.note(timeline.nowMicros(), "order", "has at " + lastIndex, command);
+        world.trace.note(timeline.nowMicros(), "order", "has at " + lastIndex, command);
       }
     }
   }
 
   private void look() {
     timeline.after(LOOK_MICROS, this::look);
-    if (leader != null && !(isUp(leader) && isVoter(leader) && reachesMajority(leader))) {
+    if (leader != null && !(isUp(leader) && voters().contains(leader) && reachesMajority(leader))) {
       depose();
     }
     if (leader == null && timeline.nowMicros() >= electionAtMicros) {
@@ -124,7 +121,7 @@ final class ForcedLogModel {
           voters().stream().filter(this::isUp).filter(this::reachesMajority).toList();
       if (!able.isEmpty()) {
         leader = dice.pick(able);
-        trace.note(timeline.nowMicros(), leader, "leads", "");
+        world.trace.note(timeline.nowMicros(), leader, "leads", "");
       }
     }
     for (String name : voters()) {
@@ -159,21 +156,13 @@ final class ForcedLogModel {
     return names;
   }
 
-  private boolean isVoter(String name) {
-    return voters().contains(name);
-  }
-
   /** Whether the machine runs the incarnation that is a member, and not another one. */
   private boolean isUp(String name) {
     ReplicaMachine machine = world.replica(name);
     return machine != null
         && machine.isRunning()
         && !machine.isPaused()
-        && members.stream().filter(Member::isIn).map(Member::id).anyMatch(isThe(machine));
-  }
-
-  private static java.util.function.Predicate<MemberId> isThe(ReplicaMachine machine) {
-    return id -> id.equals(machine.member());
+        && members.stream().filter(Member::isIn).map(Member::id).anyMatch(machine.member()::equals);
   }
 
   private boolean reachesMajority(String name) {

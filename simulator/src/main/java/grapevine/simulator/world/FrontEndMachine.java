@@ -6,7 +6,6 @@ import grapevine.protocol.FrontEndEffect;
 import grapevine.protocol.FrontEndInput;
 import grapevine.protocol.FrontEndSettings;
 import grapevine.protocol.ReplicaDirectory;
-import grapevine.simulator.check.Probe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -39,26 +38,15 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
   record Arrival(LongFunction<FrontEndInput> input, Consumer<Outcome> caller) {}
 
   private final FrontEndSettings settings;
-  private final Probe probe;
-  private final Transport transport;
   private final TreeMap<Long, Consumer<Outcome>> calls = new TreeMap<>();
   private final TreeMap<Long, CallId> updates = new TreeMap<>();
   private ReplicaDirectory directory;
   private FrontEnd core;
   private long lastCall;
 
-  FrontEndMachine(
-      String name,
-      FrontEndSettings settings,
-      Probe probe,
-      Transport transport,
-      Timeline timeline,
-      Trace trace,
-      Dice dice) {
-    super(name, timeline, trace, dice, TICKS_AT_ONCE_MAX);
-    this.settings = settings;
-    this.probe = probe;
-    this.transport = transport;
+  FrontEndMachine(String name, World world, Dice dice) {
+    super(name, world, dice, TICKS_AT_ONCE_MAX);
+    this.settings = world.settings().frontEnd();
   }
 
   /** Makes a client's call. Runs {@code whenDone} once, unless the front end hangs for ever. */
@@ -134,7 +122,7 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
       if (input instanceof FrontEndInput.Update update) {
         updates.put(update.call(), update.callId());
       }
-      trace.note(timeline.nowMicros(), name, "receives", input);
+      note("receives", input);
       step(input);
     }
     for (int ticks = takeTicks(); ticks > 0; ticks--) {
@@ -145,9 +133,9 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
 
   private void step(FrontEndInput input) {
     for (FrontEndEffect effect : core.step(input)) {
-      trace.note(timeline.nowMicros(), name, "says", effect);
+      note("says", effect);
       if (effect instanceof FrontEndEffect.Send send) {
-        transport.call(this, send.replica(), send.call());
+        world.transport.call(this, send.replica(), send.call());
       } else if (effect instanceof FrontEndEffect.Complete complete) {
         complete(complete);
       }
@@ -157,7 +145,7 @@ public final class FrontEndMachine extends Machine<FrontEndMachine.Arrival> {
   private void complete(FrontEndEffect.Complete complete) {
     CallId update = updates.remove(complete.call());
     if (complete.completion() instanceof FrontEndEffect.Acknowledged acknowledged) {
-      probe.acknowledged(name, update, acknowledged.durability());
+      world.probe.acknowledged(name, update, acknowledged.durability());
     }
     answer(calls.remove(complete.call()), new Completed(complete.completion()));
   }

@@ -1,7 +1,6 @@
 package grapevine.simulator.world;
 
 import java.util.ArrayDeque;
-import java.util.function.Consumer;
 
 /**
  * A machine with one process, which processes its inputs in batches like the real event loops. It
@@ -12,8 +11,8 @@ public abstract class Machine<I> {
   static final long TICK_MICROS = 10 * Timeline.MILLI;
 
   final String name;
+  final World world;
   final Timeline timeline;
-  final Trace trace;
   final Dice dice;
   private final ArrayDeque<I> inbox = new ArrayDeque<>();
   private final int ticksAtOnceMax;
@@ -24,12 +23,11 @@ public abstract class Machine<I> {
   private boolean isRunning;
   private boolean isBusy;
   private long slowMicros;
-  private Consumer<Machine<I>> deathListener = machine -> {};
 
-  Machine(String name, Timeline timeline, Trace trace, Dice dice, int ticksAtOnceMax) {
+  Machine(String name, World world, Dice dice, int ticksAtOnceMax) {
     this.name = name;
-    this.timeline = timeline;
-    this.trace = trace;
+    this.world = world;
+    this.timeline = world.timeline();
     this.dice = dice;
     this.ticksAtOnceMax = ticksAtOnceMax;
   }
@@ -42,11 +40,6 @@ public abstract class Machine<I> {
   abstract void work();
 
   abstract void link(String target, boolean isUp);
-
-  /** Sets who is called after every death, whatever its cause. */
-  final void deathListener(Consumer<Machine<I>> listener) {
-    deathListener = listener;
-  }
 
   final boolean isRunning() {
     return isRunning;
@@ -66,7 +59,7 @@ public abstract class Machine<I> {
     dueTicks = 0;
     // Clocks of different machines do not run at exactly the same speed.
     tickMicros = TICK_MICROS + dice.between(-TICK_MICROS / 100, TICK_MICROS / 100);
-    trace.note(timeline.nowMicros(), name, "starts", "");
+    note("starts", "");
     onStart();
     if (isRunning) {
       during(dice.between(0, tickMicros), this::tick);
@@ -75,13 +68,13 @@ public abstract class Machine<I> {
 
   final void die(String why) {
     if (isRunning) {
-      trace.note(timeline.nowMicros(), name, "dies:", why);
+      note("dies:", why);
       end();
-      deathListener.accept(this);
+      world.died(this);
     }
   }
 
-  /** Ends the process without calling the death listener. */
+  /** Ends the process without telling the world. */
   final void end() {
     if (isRunning) {
       isRunning = false;
@@ -123,12 +116,12 @@ public abstract class Machine<I> {
         });
   }
 
-  final I next() {
-    return inbox.poll();
+  final void note(String verb, Object what) {
+    world.trace.note(timeline.nowMicros(), name, verb, what);
   }
 
-  final int waiting() {
-    return inbox.size();
+  final I next() {
+    return inbox.poll();
   }
 
   final int takeTicks() {

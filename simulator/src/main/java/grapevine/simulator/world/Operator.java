@@ -1,10 +1,12 @@
 package grapevine.simulator.world;
 
 import grapevine.protocol.ForcedCommand;
+import grapevine.protocol.Input;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Update;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +40,7 @@ public final class Operator {
   void join() {
     boolean hasRoom = world.replicaNames().size() < MEMBERS_MAX;
     if (isIdle() && hasRoom && isWhole()) {
-      begin();
+      underWay++;
       joinAs(new MemberId("rm" + (lastIncarnation - 990), ++lastIncarnation), List.of());
     }
   }
@@ -53,7 +55,7 @@ public final class Operator {
       return;
     }
     isDiskLost = true;
-    begin();
+    underWay++;
     MemberId member = world.replica(victim.get()).member();
     world.kill(victim.get());
     world.bury(victim.get());
@@ -65,7 +67,7 @@ public final class Operator {
     candidate()
         .ifPresent(
             name -> {
-              begin();
+              underWay++;
               fence(world.replica(name).member());
             });
   }
@@ -74,10 +76,6 @@ public final class Operator {
   void fenced(MemberId member, List<Update> unsent) {
     world.bury(member.name());
     retire(member, unsent);
-  }
-
-  private void begin() {
-    underWay++;
   }
 
   /** Whether all members run and are active, so that the cluster can do without one. */
@@ -113,7 +111,7 @@ public final class Operator {
     return world.states().values().stream()
         .flatMap(state -> state.members().stream())
         .filter(each -> each.id().equals(member))
-        .max(java.util.Comparator.comparing(Member::state));
+        .max(Comparator.comparing(Member::state));
   }
 
   private void fence(MemberId member) {
@@ -165,7 +163,7 @@ public final class Operator {
   private void ask(ForcedCommand command) {
     List<String> running = List.copyOf(world.states().keySet());
     if (!running.isEmpty()) {
-      world.replica(dice.pick(running)).receive(new grapevine.protocol.Input.Change(command));
+      world.replica(dice.pick(running)).receive(new Input.Change(command));
     }
   }
 

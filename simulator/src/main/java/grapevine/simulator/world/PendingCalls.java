@@ -1,10 +1,7 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.orders.UnansweredOrders.Unanswered;
 import grapevine.protocol.Input;
-import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;
-import grapevine.protocol.Update;
 import grapevine.simulator.check.InvariantViolated;
 import java.util.TreeMap;
 
@@ -23,24 +20,11 @@ final class PendingCalls {
     }
   }
 
-  private static final int OWN_TICKS = 500;
-
   private final TreeMap<Long, Origin> waiting = new TreeMap<>();
   private long last;
 
   long newNumber() {
     return ++last;
-  }
-
-  /** Returns the call that lets an order expire. Only the time is simulated, the update is real. */
-  static ReplicaMachine.Arrival expiry(Unanswered order) {
-    return new ReplicaMachine.Arrival(
-        new Input.Call(new ReplicaCall.UpdateCall(0, order.expiry(), OWN_TICKS)), Origin.OWN);
-  }
-
-  static ReplicaMachine.Arrival forced(Update update) {
-    return new ReplicaMachine.Arrival(
-        new Input.Call(new ReplicaCall.ForcedCall(0, update, OWN_TICKS)), Origin.OWN);
   }
 
   Input numbered(ReplicaMachine.Arrival arrival) {

@@ -7,7 +7,6 @@ import grapevine.common.release.LevelRise;
 import grapevine.ordering.Operation;
 import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.protocol.DurableState;
-import grapevine.protocol.Input;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
@@ -221,10 +220,7 @@ public final class Releases implements Probe {
 
   private static void raise(ReplicaMachine replica, int level) {
     Update update = new RaiseLevel(level).toUpdate();
-    replica.receive(
-        new ReplicaMachine.Arrival(
-            new Input.Call(new ReplicaCall.ForcedCall(0, update, DEADLINE_TICKS)),
-            PendingCalls.Origin.OWN));
+    replica.callItself(new ReplicaCall.ForcedCall(0, update, DEADLINE_TICKS));
   }
 
   private long nowMillis() {
@@ -256,16 +252,14 @@ public final class Releases implements Probe {
   public void committed(MemberId replica, ReplicaReport state) {
     Integer level = decided.remove(replica);
     if (level != null && executed.merge(replica, level, Math::max).equals(level)) {
-      state.members().stream()
-          .filter(member -> member.isIn() && installedOn(member.id().name()) < level)
-          .findFirst()
-          .ifPresent(member -> leftBehind(member, level));
+      for (Member member : state.members()) {
+        if (member.isIn() && installedOn(member.id().name()) < level) {
+          throw new InvariantViolated(
+              "left-behind",
+              "the level rises to " + level + ", which " + member + " does not know");
+        }
+      }
     }
-  }
-
-  private static void leftBehind(Member member, int level) {
-    throw new InvariantViolated(
-        "left-behind", "the level rises to " + level + ", which " + member + " does not know");
   }
 
   @Override

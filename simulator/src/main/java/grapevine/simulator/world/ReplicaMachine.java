@@ -2,6 +2,7 @@ package grapevine.simulator.world;
 
 import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.answer.QueryResult;
+import grapevine.ordering.orders.UnansweredOrders.Unanswered;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.Effect;
@@ -31,10 +32,11 @@ import java.util.Optional;
  * real event loop. The transaction is open from the first step of a batch to the end of its sync,
  * and a crash loses it.
  */
-final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
+public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private static final int TICKS_AT_ONCE_MAX = 3;
   private static final int BATCH_MAX = 1024;
   private static final int ROOM_LOOK_TICKS = 25;
+  private static final int OWN_TICKS = 500;
   private static final long REPORT_MICROS = 200 * Timeline.MILLI;
 
   /** The origin is where a call came from; null for other inputs. */
@@ -43,7 +45,6 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private final Disk disk;
   private final ReplicaSettings settings;
   private final Probe probe;
-  private final Transport transport;
   private final CrashPoint crashPoint = new CrashPoint();
   private final PendingCalls pendingCalls = new PendingCalls();
   private long syncMicros;
@@ -59,20 +60,11 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private final Backlog backlog = new Backlog();
   private final ResubmittedUpdates resubmitted = new ResubmittedUpdates();
 
-  ReplicaMachine(
-      String name,
-      Disk disk,
-      ReplicaSettings settings,
-      Probe probe,
-      Transport transport,
-      Timeline timeline,
-      Trace trace,
-      Dice dice) {
-    super(name, timeline, trace, dice, TICKS_AT_ONCE_MAX);
+  ReplicaMachine(String name, Disk disk, World world, Dice dice) {
+    super(name, world, dice, TICKS_AT_ONCE_MAX);
     this.disk = disk;
-    this.settings = settings;
-    this.probe = probe;
-    this.transport = transport;
+    this.settings = world.settings().replica(name);
+    this.probe = world.probe;
   }
 
   /** Adds updates of the earlier incarnation, to resubmit before this one answers calls. */
@@ -117,22 +109,31 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   }
 
   /** Answers a query for a client without a token. */
-  QueryResult answer(Payload query) {
+  public QueryResult answer(Payload query) {
     return openDisk.answer(query);
   }
 
   /** Lets an order expire, as a thread of the real process does. */
-  void expire(CallId order) {
+  public void expire(CallId order) {
     if (state != null && !state.isStarting()) {
-      openDisk.unanswered(order).map(PendingCalls::expiry).ifPresent(this::receive);
+      openDisk
+          .unanswered(order)
+          .map(Unanswered::expiry)
+          .ifPresent(expiry -> callItself(new ReplicaCall.UpdateCall(0, expiry, OWN_TICKS)));
     }
   }
 
-  void force(Update update) {
-    receive(PendingCalls.forced(update));
+  /** Proposes a forced update of its own. */
+  public void force(Update update) {
+    callItself(new ReplicaCall.ForcedCall(0, update, OWN_TICKS));
   }
 
-  <T> Optional<T> read(CommittedStates.Reading<T> reading) {
+  void callItself(ReplicaCall call) {
+    receive(new Arrival(new Input.Call(call), PendingCalls.Origin.OWN));
+  }
+
+  /** Reads the committed state. Empty unless the process runs. */
+  public <T> Optional<T> read(CommittedStates.Reading<T> reading) {
     return state == null ? Optional.empty() : Optional.of(openDisk.lists().read(reading));
   }
 
@@ -159,7 +160,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
           endBatch();
         });
     during(dice.between(0, REPORT_MICROS), this::reportAgain);
-    transport.started(name, openDisk.recovered().replica().forcedIndex());
+    world.forcedLog.started(name, openDisk.recovered().replica().forcedIndex());
   }
 
   void receive(Input input) {
@@ -256,7 +257,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
 
   private void step(Input input) {
     if (!(input instanceof Input.Tick)) {
-      trace.note(timeline.nowMicros(), name, "receives", input);
+      note("receives", input);
     }
     probe.receives(me, input);
     collect(QuietTicks.step(core, input));
@@ -265,7 +266,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private void collect(List<Effect> effects) {
     for (Effect effect : effects) {
       if (effect instanceof Effect.Append || effect instanceof Effect.Discard) {
-        trace.note(timeline.nowMicros(), name, "writes", effect);
+        note("writes", effect);
       }
     }
     Optional<Effect.Stop> stop = groupCommit.collect(effects);
@@ -294,7 +295,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     try {
       effects = groupCommit.commit();
     } catch (DiskFullException full) {
-      trace.note(timeline.nowMicros(), name, "finds no room", "");
+      note("finds no room", "");
       waitForRoom(0);
       return;
     }
@@ -302,7 +303,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     if (!openDisk.journal().hasWork()) {
       state = core.report();
       probe.committed(me, state);
-      transport.committed(state);
+      world.forcedLog.committed(state);
     }
     if (isFailing) {
       throw new CrashPoint.Struck("by a failed sync, with everything on the disk");
@@ -335,15 +336,15 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private void carryOut(Effect effect) {
     crashPoint.before("a message");
     probe.sent(me, effect);
-    trace.note(timeline.nowMicros(), name, "says", effect);
+    note("says", effect);
     if (effect instanceof Effect.Answer answer) {
       answerSoon(answer);
       return;
     }
     if (effect instanceof Effect.Send send) {
-      transport.gossip(name, send);
+      world.transport.gossip(name, send);
     } else if (effect instanceof Effect.Propose propose) {
-      transport.propose(name, propose.command());
+      world.forcedLog.propose(name, propose.command());
     } else if (effect instanceof Effect.Fenced fenced) {
       leave(fenced);
     } else if (effect instanceof Effect.Reply reply) {
@@ -358,7 +359,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private void leave(Effect.Fenced fenced) {
     List<Update> own = resubmitted.withOwn(me, core.log());
     die(fenced.reason());
-    transport.fenced(me, own);
+    world.operator().fenced(me, own);
   }
 
   // Another thread answers, from a snapshot that may be newer by then.
@@ -370,7 +371,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     crashPoint.before("an answer");
     ReplicaReply.QueryReply reply = openDisk.reply(answer);
     probe.answered(me, reply);
-    trace.note(timeline.nowMicros(), name, "answers", reply);
+    note("answers", reply);
     reply(reply);
     crashPoint.done(CrashPoint.After.ANSWER);
   }
@@ -383,7 +384,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     }
     PendingCalls.Origin origin = pendingCalls.remove(reply);
     if (!origin.isOwn()) {
-      transport.reply(name, origin, reply.withCall(origin.call()));
+      world.transport.reply(name, origin, reply.withCall(origin.call()));
     }
   }
 
@@ -395,7 +396,7 @@ final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private void report() {
     if (isRunning() && state != null) {
       boolean isWorse = isWaitingForRoom && status == ReplicaStatus.ACTIVE;
-      transport.report(name, isWorse ? ReplicaStatus.OVERLOADED : status, state);
+      world.transport.report(name, isWorse ? ReplicaStatus.OVERLOADED : status, state);
     }
   }
 

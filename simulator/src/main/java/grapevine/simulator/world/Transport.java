@@ -1,33 +1,98 @@
 package grapevine.simulator.world;
 
 import grapevine.protocol.Effect;
-import grapevine.protocol.ForcedCommand;
-import grapevine.protocol.MemberId;
+import grapevine.protocol.FrontEndInput;
+import grapevine.protocol.Gossip;
+import grapevine.protocol.Input;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.ReplicaStatus;
-import grapevine.protocol.Update;
-import java.util.List;
 
-/** What a machine sends: messages to other machines, and events to the forced log and operator. */
-interface Transport {
-  void gossip(String from, Effect.Send send);
+/** Sends the messages of all machines over the world.network(). */
+final class Transport {
+  private final World world;
 
-  void call(FrontEndMachine from, String replica, ReplicaCall call);
+  Transport(World world) {
+    this.world = world;
+  }
 
-  void reply(String from, PendingCalls.Origin to, ReplicaReply reply);
+  void gossip(String from, Effect.Send send) {
+    Gossip gossip = send.gossip();
+    ReplicaMachine to = world.replica(send.peer());
+    Link link = world.link(from, send.peer());
+    if (link == null) {
+      return; // the receiver was removed
+    }
+    Runnable arrival = () -> to.receive(new Input.Received(gossip));
+    send(link, link.connection(), new Network.Message(from, to.name, gossip, true, arrival));
+  }
 
-  void propose(String from, ForcedCommand command);
+  void call(FrontEndMachine from, String replica, ReplicaCall call) {
+    ReplicaMachine to = world.replica(replica);
+    Link link = world.link(from.name, replica);
+    if (link == null) {
+      return;
+    }
+    int connection = link.connection();
+    var origin = new PendingCalls.Origin(from, from.epoch(), connection, call.call());
+    Runnable arrival = () -> to.receive(new ReplicaMachine.Arrival(new Input.Call(call), origin));
+    send(
+        link,
+        connection,
+        new Network.Message(from.name, to.name, call, world.settings().repeatsCalls(), arrival));
+  }
 
-  /** A replica manager's process has started. Its disk has the forced log up to this index. */
-  void started(String name, long executedIndex);
-
-  void committed(ReplicaReport state);
-
-  /** A replica manager's process has stopped because it is no longer a member. */
-  void fenced(MemberId member, List<Update> own);
+  void reply(String from, PendingCalls.Origin to, ReplicaReply reply) {
+    FrontEndMachine frontEnd = to.frontEnd();
+    Runnable arrival =
+        () -> {
+          if (frontEnd.epoch() == to.epoch()) {
+            frontEnd.receive(new FrontEndInput.Reply(from, reply));
+          }
+        };
+    Link link = world.link(frontEnd.name, from);
+    if (link == null) {
+      return;
+    }
+    send(link, to.connection(), new Network.Message(from, frontEnd.name, reply, true, arrival));
+  }
 
   /** Sends a report to every front end. */
-  void report(String from, ReplicaStatus status, ReplicaReport report);
+  void report(String from, ReplicaStatus status, ReplicaReport report) {
+    for (FrontEndMachine frontEnd : world.frontEnds()) {
+      Runnable arrival = () -> frontEnd.reported(new FrontEndInput.Report(from, status, report));
+      Link link = world.link(frontEnd.name, from);
+      if (link == null) {
+        continue;
+      }
+      send(
+          link, link.connection(), new Network.Message(from, frontEnd.name, report, true, arrival));
+    }
+  }
+
+  /** Sends a message on a connection. The message is lost if the connection ends first. */
+  private void send(Link link, int connection, Network.Message message) {
+    if (!world.settings().bindsMessages()) {
+      world.network().send(message);
+      return;
+    }
+    Runnable arrival =
+        () -> {
+          if (connection != 0 && connection == link.connection()) {
+            message.arrival().run();
+          } else {
+            world.trace.note(
+                world.timeline().nowMicros(),
+                message.to(),
+                "does not get this, because its connection to " + message.from() + " ended:",
+                message.body());
+          }
+        };
+    world
+        .network()
+        .send(
+            new Network.Message(
+                message.from(), message.to(), message.body(), message.mayRepeat(), arrival));
+  }
 }

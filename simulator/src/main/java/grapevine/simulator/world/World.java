@@ -1,26 +1,13 @@
 package grapevine.simulator.world;
 
-import grapevine.ordering.answer.CommittedStates;
-import grapevine.ordering.answer.QueryResult;
-import grapevine.protocol.CallId;
-import grapevine.protocol.Effect;
-import grapevine.protocol.ForcedCommand;
-import grapevine.protocol.FrontEndInput;
-import grapevine.protocol.Gossip;
-import grapevine.protocol.Input;
 import grapevine.protocol.MemberId;
-import grapevine.protocol.Payload;
-import grapevine.protocol.ReplicaCall;
-import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
-import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.Update;
 import grapevine.simulator.check.Probe;
 import grapevine.simulator.disk.Disk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,7 +18,7 @@ import java.util.function.Function;
  */
 public final class World implements AutoCloseable {
   private final Timeline timeline = new Timeline();
-  private final Trace trace;
+  final Trace trace;
   private final Network network;
   private final WorldSettings settings;
   private final TreeMap<String, Disk> disks = new TreeMap<>();
@@ -40,10 +27,10 @@ public final class World implements AutoCloseable {
   private final TreeMap<String, TreeMap<String, Link>> linksFrom = new TreeMap<>();
   private final List<Link> links = new ArrayList<>();
   private final Dice deaths;
-  private final Probe probe;
+  final Probe probe;
   private final Dice dice;
-  private final Transport transport;
-  private final ForcedLogModel forcedLog;
+  final Transport transport;
+  final ForcedLogModel forcedLog;
   private final Operator operator;
   private Consumer<String> deathListener = name -> {};
 
@@ -62,20 +49,16 @@ public final class World implements AutoCloseable {
     this.deaths = dice.fork("deaths");
     this.probe = probe;
     this.dice = dice;
-    this.transport = new NetworkTransport();
-    this.forcedLog = new ForcedLogModel(this, timeline, trace, dice.fork("order"));
+    this.transport = new Transport(this);
+    this.forcedLog = new ForcedLogModel(this, dice.fork("order"));
     this.operator = new Operator(this, dice.fork("operator"));
     long incarnation = 1;
     for (String name : settings.replicaNames()) {
       addReplica(name, newDisk.apply(new MemberId(name, incarnation++)));
     }
     for (String name : settings.frontEndNames()) {
-      frontEnds.put(
-          name,
-          new FrontEndMachine(
-              name, settings.frontEnd(), probe, transport, timeline, trace, dice.fork(name)));
+      frontEnds.put(name, new FrontEndMachine(name, this, dice.fork(name)));
     }
-    frontEnds.values().forEach(frontEnd -> frontEnd.deathListener(this::died));
     for (Machine<?> from : machines()) {
       for (ReplicaMachine to : replicas.values()) {
         addLink(from, to);
@@ -85,11 +68,7 @@ public final class World implements AutoCloseable {
 
   private void addReplica(String name, Disk disk) {
     disks.put(name, disk);
-    ReplicaMachine machine =
-        new ReplicaMachine(
-            name, disk, settings.replica(name), probe, transport, timeline, trace, dice.fork(name));
-    machine.deathListener(this::died);
-    replicas.put(name, machine);
+    replicas.put(name, new ReplicaMachine(name, disk, this, dice.fork(name)));
   }
 
   private void addLink(Machine<?> from, Machine<?> to) {
@@ -133,15 +112,6 @@ public final class World implements AutoCloseable {
 
   public Operator operator() {
     return operator;
-  }
-
-  void healForcedLog() {
-    forcedLog.heal();
-  }
-
-  /** Removes the leader of the forced log, which then has none for a while. */
-  void depose() {
-    forcedLog.depose();
   }
 
   public Timeline timeline() {
@@ -203,7 +173,7 @@ public final class World implements AutoCloseable {
     deathListener = listener;
   }
 
-  private void died(Machine<?> machine) {
+  void died(Machine<?> machine) {
     for (Link link : links) {
       if (link.joins(machine) && !link.isFrom(machine)) {
         // Mostly the operating system closes the connections. After a power failure nobody does.
@@ -256,38 +226,23 @@ public final class World implements AutoCloseable {
     return states;
   }
 
-  /** Makes this replica manager let an order expire, if no kitchen has answered the order there. */
-  public void expire(String replica, CallId order) {
-    replicas.get(replica).expire(order);
-  }
-
-  /** Makes this replica manager propose a forced update of its own. */
-  public void force(String replica, Update update) {
-    replicas.get(replica).force(update);
-  }
-
-  /** Reads a replica manager's committed state. Empty unless it runs. */
-  public <T> Optional<T> read(String replica, CommittedStates.Reading<T> reading) {
-    return replicas.get(replica).read(reading);
-  }
-
-  /** Answers a query directly from a replica manager's disk. */
-  public QueryResult answer(String replica, Payload query) {
-    return replicas.get(replica).answer(query);
-  }
-
   @Override
   public void close() {
     replicas.values().forEach(Machine::end);
     disks.values().forEach(Disk::close);
   }
 
-  ReplicaMachine replica(String name) {
+  public ReplicaMachine replica(String name) {
     return replicas.get(name);
   }
 
   Machine<?> machine(String name) {
     return replicas.containsKey(name) ? replicas.get(name) : frontEnds.get(name);
+  }
+
+  /** Null if one of the two machines was removed. */
+  Link link(String from, String to) {
+    return linksFrom.getOrDefault(from, new TreeMap<>()).get(to);
   }
 
   List<Link> links() {
@@ -298,114 +253,5 @@ public final class World implements AutoCloseable {
     List<Machine<?>> machines = new ArrayList<>(replicas.values());
     machines.addAll(frontEnds.values());
     return machines;
-  }
-
-  /** Sends the messages of all machines over the network. */
-  private final class NetworkTransport implements Transport {
-    /** Sends a message on a connection. The message is lost if the connection ends first. */
-    private void send(Link link, int connection, Network.Message message) {
-      if (!settings.bindsMessages()) {
-        network.send(message);
-        return;
-      }
-      Runnable arrival =
-          () -> {
-            if (connection != 0 && connection == link.connection()) {
-              message.arrival().run();
-            } else {
-              trace.note(
-                  timeline.nowMicros(),
-                  message.to(),
-                  "does not get this, because its connection to " + message.from() + " ended:",
-                  message.body());
-            }
-          };
-      network.send(
-          new Network.Message(
-              message.from(), message.to(), message.body(), message.mayRepeat(), arrival));
-    }
-
-    private Link link(String from, String to) {
-      return linksFrom.getOrDefault(from, new TreeMap<>()).get(to);
-    }
-
-    @Override
-    public void gossip(String from, Effect.Send send) {
-      Gossip gossip = send.gossip();
-      ReplicaMachine to = replicas.get(send.peer());
-      Link link = to == null ? null : link(from, to.name);
-      if (link == null) {
-        return; // the receiver was removed
-      }
-      Runnable arrival = () -> to.receive(new Input.Received(gossip));
-      send(link, link.connection(), new Network.Message(from, to.name, gossip, true, arrival));
-    }
-
-    @Override
-    public void call(FrontEndMachine from, String replica, ReplicaCall call) {
-      ReplicaMachine to = replicas.get(replica);
-      Link link = to == null ? null : link(from.name, replica);
-      if (link == null) {
-        return;
-      }
-      int connection = link.connection();
-      var origin = new PendingCalls.Origin(from, from.epoch(), connection, call.call());
-      Runnable arrival = () -> to.receive(new ReplicaMachine.Arrival(new Input.Call(call), origin));
-      send(
-          link,
-          connection,
-          new Network.Message(from.name, to.name, call, settings.repeatsCalls(), arrival));
-    }
-
-    @Override
-    public void reply(String from, PendingCalls.Origin to, ReplicaReply reply) {
-      FrontEndMachine frontEnd = to.frontEnd();
-      Runnable arrival =
-          () -> {
-            if (frontEnd.epoch() == to.epoch()) {
-              frontEnd.receive(new FrontEndInput.Reply(from, reply));
-            }
-          };
-      Link link = link(frontEnd.name, from);
-      if (link == null) {
-        return;
-      }
-      send(link, to.connection(), new Network.Message(from, frontEnd.name, reply, true, arrival));
-    }
-
-    @Override
-    public void propose(String from, ForcedCommand command) {
-      forcedLog.propose(from, command);
-    }
-
-    @Override
-    public void started(String name, long executedIndex) {
-      forcedLog.started(name, executedIndex);
-    }
-
-    @Override
-    public void committed(ReplicaReport state) {
-      forcedLog.committed(state);
-    }
-
-    @Override
-    public void fenced(MemberId member, List<Update> own) {
-      operator.fenced(member, own);
-    }
-
-    @Override
-    public void report(String from, ReplicaStatus status, ReplicaReport report) {
-      for (FrontEndMachine frontEnd : frontEnds.values()) {
-        Runnable arrival = () -> frontEnd.reported(new FrontEndInput.Report(from, status, report));
-        Link link = link(frontEnd.name, from);
-        if (link == null) {
-          continue;
-        }
-        send(
-            link,
-            link.connection(),
-            new Network.Message(from, frontEnd.name, report, true, arrival));
-      }
-    }
   }
 }

@@ -4,7 +4,6 @@ import grapevine.protocol.FrontEndSettings;
 import grapevine.protocol.ReplicaSettings;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -92,7 +91,6 @@ public record WorldSettings(
   }
 
   private static List<String> names(String prefix, int count) {
-    Function<Integer, String> name = i -> prefix + i;
-    return IntStream.rangeClosed(1, count).boxed().map(name).toList();
+    return IntStream.rangeClosed(1, count).mapToObj(i -> prefix + i).toList();
   }
 }

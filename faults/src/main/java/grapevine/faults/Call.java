@@ -1,40 +1,48 @@
 package grapevine.faults;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** One call of the public API, for any front end. A write has an idempotency key. */
-record Call(
-    String method,
-    String path,
-    Optional<byte[]> body,
-    Optional<String> key,
-    Optional<String> credential) {
-  private Call(String method, String path, Optional<byte[]> body, Optional<String> key) {
-    this(method, path, body, key, Optional.empty());
-  }
+record Call(String method, String path, Optional<byte[]> body, Map<String, String> headers) {
+  static final String GUEST = "Grapevine-Guest";
+  static final String TOKEN = "Causal-Token";
+  private static final String KEY = "Idempotency-Key";
 
   static Call get(String path) {
-    return new Call("GET", path, Optional.empty(), Optional.empty());
+    return new Call("GET", path, Optional.empty(), Map.of());
   }
 
   static Call ask(String path, byte[] body) {
-    return new Call("POST", path, Optional.of(body), Optional.empty());
+    return new Call("POST", path, Optional.of(body), Map.of());
   }
 
   static Call write(String path, byte[] body, String key) {
-    return new Call("POST", path, Optional.of(body), Optional.of(key));
+    return new Call("POST", path, Optional.of(body), Map.of(KEY, key));
   }
 
   static Call put(String path, byte[] body, String key) {
-    return new Call("PUT", path, Optional.of(body), Optional.of(key));
+    return new Call("PUT", path, Optional.of(body), Map.of(KEY, key));
   }
 
   /** The same call, sent with the cluster's credential. */
   Call as(String operatorsCredential) {
-    return new Call(method, path, body, key, Optional.of(operatorsCredential));
+    return with("Grapevine-Credential", Optional.of(operatorsCredential));
+  }
+
+  /** The same call, sent by a customer who has seen what the token names. */
+  Call from(Optional<String> guest, Optional<String> token) {
+    return with(GUEST, guest).with(TOKEN, token);
+  }
+
+  Call with(String header, Optional<String> value) {
+    Map<String, String> more = new TreeMap<>(headers);
+    value.ifPresent(text -> more.put(header, text));
+    return new Call(method, path, body, more);
   }
 
   boolean isWrite() {
-    return key.isPresent();
+    return headers.containsKey(KEY);
   }
 }

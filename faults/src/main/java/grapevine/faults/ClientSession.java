@@ -109,7 +109,7 @@ final class ClientSession {
     }
     boolean isUnknown = outcome.kind() == Kind.UNKNOWN;
     if (isUnknown) {
-      findings.unknownOutcome();
+      findings.unknown.increment();
     } else if (outcome.kind() == Kind.REFUSED) {
       refusedWrongly(write, outcome);
     }
@@ -149,7 +149,7 @@ final class ClientSession {
   private void readEnds(int position, Outcome outcome, List<ShownOrder> shown) {
     JsonNode items = outcome.body().path("items");
     if (isPromised(items.isEmpty() ? outcome.body() : items.path(0))) {
-      findings.read();
+      findings.reads.increment();
       household.ends(name, position, Result.OK, shown, outcome.token());
     } else {
       // A replica manager that is cut off from all others shows writes that only it has.
@@ -182,7 +182,7 @@ final class ClientSession {
   }
 
   private Outcome ask(Call call) throws InterruptedException {
-    return client.call(call, Optional.of(household.guest()), household.token(name));
+    return client.call(call.from(Optional.of(household.guest()), household.token(name)));
   }
 
   private String anyKnown() {

@@ -33,15 +33,11 @@ final class Convergence {
 
   private boolean isConvergedEverywhere(List<String> frontEnds) throws InterruptedException {
     for (String frontEnd : frontEnds) {
-      if (!isConverged(look(frontEnd))) {
+      if (!isConverged(calls.send(frontEnd, Call.get("/v1/cluster")))) {
         return false;
       }
     }
     return true;
-  }
-
-  private Outcome look(String frontEnd) throws InterruptedException {
-    return calls.send(frontEnd, Call.get("/v1/cluster"), Optional.empty(), Optional.empty());
   }
 
   private static boolean isConverged(Outcome cluster) {

@@ -2,7 +2,6 @@ package grapevine.faults;
 
 import grapevine.common.release.VersionText;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,15 +9,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The command {@code grapevine check}. */
 @Command(
@@ -42,11 +37,7 @@ import picocli.CommandLine.Spec;
       "Exit codes: 0 nothing is wrong; 1 writes were lost, duplicated or shown out of sequence,",
       "the replica managers did not become equal, or there were too few writes; 2 wrong arguments."
     })
-public final class FaultsMain implements Callable<Integer> {
-  private static final int WELL = 0;
-  private static final int WRONG = 1;
-
-  @Spec private CommandSpec spec;
+public final class FaultsMain extends CheckCommand {
 
   @Option(
       names = "--front-ends",
@@ -152,69 +143,41 @@ public final class FaultsMain implements Callable<Integer> {
     String[] rest = Arrays.copyOfRange(args, Math.min(1, args.length), args.length);
     System.exit(
         switch (args.length == 0 ? "" : args[0]) {
-          case "race" -> RaceMain.commandLine().execute(rest);
-          case "requests" -> RequestsMain.commandLine().execute(rest);
+          case "race" -> new RaceMain().commandLine("--help").execute(rest);
+          case "requests" -> new RequestsMain().commandLine("--help").execute(rest);
           default -> commandLine().execute(args);
         });
   }
 
   static CommandLine commandLine() {
-    CommandLine line = new CommandLine(new FaultsMain());
-    line.setParameterExceptionHandler(
-        (failure, given) -> {
-          line.getErr()
-              .println(
-                  "grapevine check: " + failure.getMessage() + " (see grapevine check --help)");
-          return CommandLine.ExitCode.USAGE;
-        });
-    return line;
+    return new FaultsMain().commandLine("grapevine check --help");
   }
 
   @Override
   public Integer call() throws InterruptedException {
-    requireArguments();
-    long began = System.nanoTime();
-    Thread onSignal = new Thread(this::endBySignal, "on-signal");
-    Runtime.getRuntime().addShutdownHook(onSignal);
-    ProgressFile acknowledged = new ProgressFile(Optional.ofNullable(progress));
     try {
-      Run run = new Run(settings(), atLeast, () -> stage(began), acknowledged::write);
-      Report report = run.go();
-      print(report);
-      exitCode = report.isGood() ? WELL : WRONG;
-    } catch (CannotRun e) {
-      spec.commandLine().getErr().println("grapevine check: " + e.getMessage());
+      exitCode = super.call();
+      return exitCode;
     } finally {
       printed.countDown();
     }
-    return exitCode;
   }
 
-  private void requireArguments() {
-    requireAtLeastOne("--sessions", sessions);
-    requireAtLeastOne("--rate", rate);
-    if (names < 0) {
-      throw new ParameterException(spec.commandLine(), "--names must not be negative");
-    }
-    requireAtLeastOne("--patience", patience);
-    requireAtLeastOne("--convergence", convergence);
-    requireUrls(spec, frontEnds);
-    requireUrls(spec, readBack);
-  }
-
-  private void requireAtLeastOne(String option, int value) {
-    if (value < 1) {
-      throw new ParameterException(spec.commandLine(), option + " must be at least 1");
-    }
-  }
-
-  static void requireUrls(CommandSpec spec, List<String> urls) {
-    for (String url : urls) {
-      if (!url.matches("http://[^\\s/]+")) {
-        throw new ParameterException(
-            spec.commandLine(), "give a front end as http://HOST:PORT, not " + url);
-      }
-    }
+  @Override
+  boolean check() throws InterruptedException {
+    require(sessions >= 1, "--sessions must be at least 1");
+    require(rate >= 1, "--rate must be at least 1");
+    require(names >= 0, "--names must not be negative");
+    require(patience >= 1, "--patience must be at least 1");
+    require(convergence >= 1, "--convergence must be at least 1");
+    requireUrls(frontEnds);
+    requireUrls(readBack);
+    long began = System.nanoTime();
+    Runtime.getRuntime().addShutdownHook(new Thread(this::endBySignal, "on-signal"));
+    ProgressFile acknowledged = new ProgressFile(Optional.ofNullable(progress));
+    Report report = new Run(settings(), atLeast, () -> stage(began), acknowledged::write).go();
+    print(isJson ? List.of(report.json()) : report.lines());
+    return report.isGood();
   }
 
   private Settings settings() {
@@ -251,16 +214,6 @@ public final class FaultsMain implements Callable<Integer> {
     } catch (IOException e) {
       return Stage.LOAD; // somebody is writing the file
     }
-  }
-
-  private void print(Report report) {
-    PrintWriter out = spec.commandLine().getOut();
-    if (isJson) {
-      out.println(report.json());
-    } else {
-      report.lines().forEach(out::println);
-    }
-    out.flush();
   }
 
   /** Waits until the result is printed, because the process ends together with this hook. */

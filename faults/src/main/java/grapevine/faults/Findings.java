@@ -1,24 +1,35 @@
 package grapevine.faults;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Collects what went wrong in a run, and counts what went right. All sessions share it. */
 final class Findings {
-  private static final int VIOLATIONS_KEPT = 50;
+  static final int LISTED_MAX = 50;
 
-  private final TreeSet<String> lost = new TreeSet<>();
-  private final TreeSet<String> missing = new TreeSet<>();
-  private final TreeSet<String> duplicated = new TreeSet<>();
-  private final List<String> violations = new ArrayList<>();
+  /** Acknowledged writes that must never be lost. */
+  final LongAdder acknowledged = new LongAdder();
+
+  /** Writes acknowledged on one disk only, which may be missing. */
+  final LongAdder onOneDisk = new LongAdder();
+
+  /** Writes whose outcome was still unknown after all retries. */
+  final LongAdder unknown = new LongAdder();
+
+  final LongAdder reads = new LongAdder();
+  final LongAdder handedOver = new LongAdder();
+  final LongAdder violationCount = new LongAdder();
+  final Set<String> lost = new ConcurrentSkipListSet<>();
+  final Set<String> missing = new ConcurrentSkipListSet<>();
+  final Set<String> duplicated = new ConcurrentSkipListSet<>();
+
+  /** The first violations. */
+  final BlockingQueue<String> violations = new ArrayBlockingQueue<>(LISTED_MAX);
+
   private final boolean doDisksFail;
-  private long violationCount;
-  private long acknowledged;
-  private long onOneDisk;
-  private long unknown;
-  private long reads;
-  private long handedOver;
 
   /**
    * @param doDisksFail whether a write that was acknowledged on one disk only may be missing
@@ -32,83 +43,8 @@ final class Findings {
     return durability > 1 || !doDisksFail;
   }
 
-  synchronized void acknowledged() {
-    acknowledged++;
+  void violation(String what) {
+    violationCount.increment();
+    violations.offer(what);
   }
-
-  synchronized void acknowledgedOnOneDisk() {
-    onOneDisk++;
-  }
-
-  synchronized void missing(String write) {
-    missing.add(write);
-  }
-
-  synchronized void unknownOutcome() {
-    unknown++;
-  }
-
-  synchronized void read() {
-    reads++;
-  }
-
-  synchronized void handedOver() {
-    handedOver++;
-  }
-
-  synchronized void lost(String write) {
-    lost.add(write);
-  }
-
-  synchronized void duplicated(String write) {
-    duplicated.add(write);
-  }
-
-  synchronized void violation(String what) {
-    violationCount++;
-    if (violations.size() < VIOLATIONS_KEPT) {
-      violations.add(what);
-    }
-  }
-
-  synchronized long acknowledgedSoFar() {
-    return acknowledged;
-  }
-
-  synchronized Summary summary() {
-    return new Summary(
-        acknowledged,
-        onOneDisk,
-        missing.size(),
-        lost.size(),
-        duplicated.size(),
-        unknown,
-        reads,
-        handedOver,
-        violationCount,
-        List.copyOf(violations),
-        lost.stream().limit(VIOLATIONS_KEPT).toList(),
-        duplicated.stream().limit(VIOLATIONS_KEPT).toList());
-  }
-
-  /**
-   * @param acknowledged acknowledged writes that must never be lost
-   * @param onOneDisk writes acknowledged on one disk only, which may be missing
-   * @param missing how many of those are missing
-   * @param unknown writes whose outcome was still unknown after all retries
-   * @param violations the first violations
-   */
-  record Summary(
-      long acknowledged,
-      long onOneDisk,
-      long missing,
-      long lost,
-      long duplicated,
-      long unknown,
-      long reads,
-      long handedOver,
-      long violationCount,
-      List<String> violations,
-      List<String> lostWrites,
-      List<String> duplicatedWrites) {}
 }

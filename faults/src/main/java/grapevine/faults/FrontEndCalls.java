@@ -1,12 +1,10 @@
 package grapevine.faults;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import grapevine.common.Json;
 import grapevine.faults.Outcome.Kind;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,7 +15,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -26,8 +23,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Sends a call to a front end once, and returns what the answer means for a client. */
 final class FrontEndCalls {
-  private static final String GUEST = "Grapevine-Guest";
-  private static final String TOKEN = "Causal-Token";
 
   /** With these statuses the call had no effect, as the API promises. */
   private static final Set<Integer> NOT_TAKEN = Set.of(429, 503, 507);
@@ -47,28 +42,10 @@ final class FrontEndCalls {
             .build();
   }
 
-  Outcome send(String frontEnd, Call call, Optional<String> guest, Optional<String> token)
-      throws InterruptedException {
-    return send(frontEnd, call, guest, token, Optional.empty());
-  }
-
-  /**
-   * @param session the login session, if the customer has logged in
-   */
-  Outcome send(
-      String frontEnd,
-      Call call,
-      Optional<String> guest,
-      Optional<String> token,
-      Optional<String> session)
-      throws InterruptedException {
+  Outcome send(String frontEnd, Call call) throws InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(frontEnd + call.path())).timeout(timeout);
-    guest.ifPresent(value -> request.header(GUEST, value));
-    token.ifPresent(value -> request.header(TOKEN, value));
-    session.ifPresent(value -> request.header("Authorization", "Bearer " + value));
-    call.credential().ifPresent(value -> request.header("Grapevine-Credential", value));
-    call.key().ifPresent(value -> request.header("Idempotency-Key", value));
+    call.headers().forEach(request::header);
     call.body()
         .ifPresent(
             body ->
@@ -119,18 +96,16 @@ final class FrontEndCalls {
         status,
         isWellFormed ? body.path("code").asText("HTTP_" + status) : "not an answer",
         body,
-        response.headers().firstValue(TOKEN),
-        response.headers().firstValue(GUEST));
+        response.headers().firstValue(Call.TOKEN),
+        response.headers().firstValue(Call.GUEST));
   }
 
   private static JsonNode parse(byte[] bytes) {
     try {
       JsonNode node = Json.mapper().readTree(bytes);
       return node == null ? MissingNode.getInstance() : node;
-    } catch (JsonProcessingException e) {
+    } catch (IOException notJson) {
       return MissingNode.getInstance();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

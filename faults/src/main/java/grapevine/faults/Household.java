@@ -6,7 +6,6 @@ import grapevine.simulator.history.HistoryChecker;
 import grapevine.simulator.history.HistoryEvent;
 import grapevine.simulator.history.HistoryEvent.Result;
 import grapevine.simulator.history.SeenOrder;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -122,13 +121,13 @@ final class Household {
 
   synchronized void acknowledged(String write) {
     acknowledged.add(write);
-    findings.acknowledged();
+    findings.acknowledged.increment();
   }
 
   /** Counts a write that only one disk has. The checker treats its outcome as unknown. */
   synchronized void acknowledgedOnOneDisk(String write) {
     onOneDisk.add(write);
-    findings.acknowledgedOnOneDisk();
+    findings.onOneDisk.increment();
   }
 
   /** Hands one session's token to another. Returns false if there is none, or no room for it. */
@@ -141,7 +140,7 @@ final class Household {
     tokens.put(to, Optional.of(own.map(token -> token + "," + given.get()).orElse(given.get())));
     history.add("hand-over", to, 0, "from " + from, given);
     judge(new HistoryEvent.HandedOver(from, to));
-    findings.handedOver();
+    findings.handedOver.increment();
     return true;
   }
 
@@ -152,23 +151,21 @@ final class Household {
     for (ShownOrder order : shown) {
       learn(order);
       if (!names.add(order.name())) {
-        findings.duplicated(order.name());
+        findings.duplicated.add(order.name());
       }
       for (String write : order.seen().writes()) {
         if (!writes.add(write)) {
-          findings.duplicated(write);
+          findings.duplicated.add(write);
         }
       }
     }
     for (String write : acknowledged) {
       if (!writes.contains(write)) {
-        findings.lost(write);
+        findings.lost.add(write);
       }
     }
-    onOneDisk.stream().filter(write -> !writes.contains(write)).forEach(findings::missing);
-    List<SeenOrder> seen = new ArrayList<>();
-    shown.forEach(order -> seen.add(order.seen()));
-    judge(new HistoryEvent.AtTheEnd(where, seen));
+    onOneDisk.stream().filter(write -> !writes.contains(write)).forEach(findings.missing::add);
+    judge(new HistoryEvent.AtTheEnd(where, shown.stream().map(ShownOrder::seen).toList()));
   }
 
   synchronized void finish() {
@@ -196,7 +193,7 @@ final class Household {
   private void learn(ShownOrder order) {
     String known = idsByName.putIfAbsent(order.name(), order.id());
     if (known != null && !known.equals(order.id())) {
-      findings.duplicated(order.name());
+      findings.duplicated.add(order.name());
     }
   }
 

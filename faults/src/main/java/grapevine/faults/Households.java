@@ -47,8 +47,7 @@ final class Households {
   }
 
   private Optional<Household> open() throws InterruptedException {
-    Outcome outcome =
-        client.call(Call.get("/v1/orders?limit=1"), Optional.empty(), Optional.empty());
+    Outcome outcome = client.call(Call.get("/v1/orders?limit=1"));
     Optional<Household> opened =
         outcome
             .guest()

@@ -3,7 +3,6 @@ package grapevine.faults;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.faults.Outcome.Kind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,24 +19,17 @@ final class NameContest {
 
   private final String run;
   private final FrontEndCalls calls;
-  private final List<String> frontEnds;
-  private final Duration patience;
+  private final Settings settings;
   private final Findings findings;
   private final Map<Integer, Contender> owners = new LinkedHashMap<>();
 
   /**
    * @param run part of every name, to distinguish several runs on one cluster
    */
-  NameContest(
-      String run,
-      FrontEndCalls calls,
-      List<String> frontEnds,
-      Duration patience,
-      Findings findings) {
+  NameContest(String run, FrontEndCalls calls, Settings settings, Findings findings) {
     this.run = run;
     this.calls = calls;
-    this.frontEnds = frontEnds;
-    this.patience = patience;
+    this.settings = settings;
     this.findings = findings;
   }
 
@@ -51,7 +43,7 @@ final class NameContest {
 
     private Contender(int number) {
       this.who = "n" + number;
-      this.client = client(frontEnds, number);
+      this.client = client(settings.frontEnds(), number);
     }
 
     void step() throws InterruptedException {
@@ -62,7 +54,7 @@ final class NameContest {
       } else if (outcome.kind() == Kind.REFUSED && !isTaken(outcome)) {
         findings.violation("refused: " + text(name) + ": " + outcome.code());
       } else if (outcome.kind() == Kind.UNKNOWN && !isTaken(outcome)) {
-        findings.unknownOutcome();
+        findings.unknown.increment();
       }
     }
 
@@ -71,7 +63,7 @@ final class NameContest {
       ObjectNode wanted = Json.mapper().createObjectNode();
       wanted.put("kind", "ACCOUNT").put("name", text(name));
       Call call = Call.write("/v1/names", Json.bytes(wanted), run + "-" + who + "-" + name);
-      Outcome outcome = by.call(call, guest, token);
+      Outcome outcome = by.call(call.from(guest, token));
       guest = guest.or(outcome::guest);
       token = outcome.token().or(() -> token);
       return outcome;
@@ -96,14 +88,14 @@ final class NameContest {
       int name = given.getKey();
       Outcome second = late.ask(client(everywhere, name), name);
       if (second.isDone()) {
-        findings.lost(text(name));
+        findings.lost.add(text(name));
       } else if (!isTaken(second)) {
         findings.violation(text(name) + " cannot be requested after the load: " + second.code());
       }
       for (String frontEnd : everywhere) {
         Outcome again = given.getValue().ask(client(List.of(frontEnd), 0), name);
         if (isTaken(again)) {
-          findings.lost(text(name));
+          findings.lost.add(text(name));
         } else if (!again.isDone()) {
           findings.violation(frontEnd + " does not confirm " + text(name) + ": " + again.code());
           return; // one report is enough for a front end that does not answer
@@ -114,9 +106,9 @@ final class NameContest {
 
   private synchronized void won(int name, Contender contender) {
     if (owners.putIfAbsent(name, contender) == null) {
-      findings.acknowledged();
+      findings.acknowledged.increment();
     } else {
-      findings.duplicated(text(name));
+      findings.duplicated.add(text(name));
     }
   }
 
@@ -134,6 +126,6 @@ final class NameContest {
 
   // Not part of the measurement: without a majority nobody gets an answer, which is no failure.
   private RetryingClient client(List<String> through, int preferred) {
-    return new RetryingClient(calls, through, preferred, patience, new AnswerTimes());
+    return new RetryingClient(calls, through, preferred, settings.patience());
   }
 }

@@ -39,6 +39,11 @@ record Outcome(
     return kind == Kind.DONE;
   }
 
+  /** Whether another try would end the same way. */
+  boolean isKnown() {
+    return isDone() || kind == Kind.REFUSED;
+  }
+
   boolean isUnknownOrder() {
     return kind == Kind.REFUSED && status == 404;
   }

@@ -23,10 +23,10 @@ final class QuarterContest {
   }
 
   static QuarterContest prepare(Racer owner, String credential) throws InterruptedException {
-    require(owner.ask(Call.put(PATH + "/slots", LIMIT, "one-a-quarter").as(credential)));
+    ask(owner, Call.put(PATH + "/slots", LIMIT, "one-a-quarter").as(credential));
     LocalDate tomorrow = LocalDate.now(ZoneId.of("Europe/London")).plusDays(1);
-    JsonNode slots = require(owner.ask(Call.get(PATH + "/slots?date=" + tomorrow))).path("slots");
-    JsonNode menu = require(owner.ask(Call.get(PATH + "/menu")));
+    JsonNode slots = ask(owner, Call.get(PATH + "/slots?date=" + tomorrow)).path("slots");
+    JsonNode menu = ask(owner, Call.get(PATH + "/menu"));
     ObjectNode order = Json.mapper().createObjectNode();
     order
         .put("restaurantId", RESTAURANT)
@@ -37,7 +37,7 @@ final class QuarterContest {
         .put("itemId", simpleDish(menu))
         .put("quantity", 1)
         .putArray("choices");
-    JsonNode quote = require(owner.ask(Call.ask("/v1/quotes", Json.bytes(order))));
+    JsonNode quote = ask(owner, Call.ask("/v1/quotes", Json.bytes(order)));
     if (!quote.path("orderable").asBoolean()) {
       throw new CannotRun("no quarter of an hour can be ordered: " + quote.path("issues"));
     }
@@ -65,10 +65,7 @@ final class QuarterContest {
     throw new CannotRun(RESTAURANT + " has no dish without options");
   }
 
-  private static JsonNode require(Racer.Answer answer) {
-    if (!answer.outcome().isDone()) {
-      throw new CannotRun("cannot prepare the quarter of an hour: " + answer.outcome().code());
-    }
-    return answer.outcome().body();
+  private static JsonNode ask(Racer owner, Call call) throws InterruptedException {
+    return owner.prepare(call, "the quarter of an hour");
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.faults;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ final class Race {
   private static final byte[] NO_FIELDS = "{}".getBytes(StandardCharsets.UTF_8);
   private static final long LOOK_EVERY_MILLIS = 5;
   private static final int ENTERING_MAX = 6;
+  private static final Duration TRY_MAX = Duration.ofSeconds(2);
 
   /**
    * Timeout for one try to sign up or log in. Both are slow on purpose, because the front end
@@ -36,7 +38,7 @@ final class Race {
    */
   private static final Duration SIGN_UP_MAX = Duration.ofSeconds(25);
 
-  private final FrontEndCalls calls;
+  private final FrontEndCalls calls = new FrontEndCalls(TRY_MAX);
   private final FrontEndCalls patientCalls = new FrontEndCalls(SIGN_UP_MAX);
   private final List<String> frontEnds;
   private final int clients;
@@ -51,7 +53,6 @@ final class Race {
   /**
    * @param run part of every key and name, to distinguish several races on one cluster
    * @param credential the cluster's, because only operators and owners may set a stock
-   * @param timeout for one try
    * @param progress gets the number of known outcomes many times a second
    */
   Race(
@@ -60,9 +61,7 @@ final class Race {
       String run,
       String credential,
       Duration patience,
-      Duration timeout,
       LongConsumer progress) {
-    this.calls = new FrontEndCalls(timeout);
     this.frontEnds = List.copyOf(frontEnds);
     this.clients = clients;
     this.run = run;
@@ -118,7 +117,8 @@ final class Race {
         known.incrementAndGet();
       }
       for (Prize prize : prizes) {
-        if (racer.answer(prize).isKnown() && !racer.getsSameAnswer(prize, entries.get(prize))) {
+        if (racer.answer(prize).outcome().isKnown()
+            && !racer.getsSameAnswer(prize, entries.get(prize))) {
           wrong.add("client " + number + " got a different answer for " + prize + " later");
         }
       }
@@ -176,31 +176,22 @@ final class Race {
     ObjectNode stock = Json.mapper().createObjectNode().put("portions", Prize.PORTION.winners());
     String path = "/v1/restaurants/" + RESTAURANT + "/menu/items/" + DISH + "/stock";
     Call set = Call.put(path, Json.bytes(stock), run + "-stock").as(credential);
-    require(owner.ask(set), "the stock");
+    owner.prepare(set, "the stock");
   }
 
   private long price(Racer owner) throws InterruptedException {
-    Racer.Answer quote = owner.ask(Call.ask("/v1/quotes", Json.bytes(basket())));
-    require(quote, "the price");
-    if (!quote.outcome().body().path("orderable").asBoolean()) {
-      throw new CannotRun("the dish cannot be ordered: " + quote.outcome().body().path("issues"));
+    JsonNode quote = owner.prepare(Call.ask("/v1/quotes", Json.bytes(basket())), "the price");
+    if (!quote.path("orderable").asBoolean()) {
+      throw new CannotRun("the dish cannot be ordered: " + quote.path("issues"));
     }
-    return quote.outcome().body().path("totalPence").asLong();
+    return quote.path("totalPence").asLong();
   }
 
   /** Places the order whose delivery the clients compete for. */
   private String order(Racer owner) throws InterruptedException {
     Basket basket = Basket.quoted(Basket.LEAST, owner.ask(Basket.quote(Basket.LEAST)).outcome());
-    Racer.Answer order =
-        owner.ask(Call.write("/v1/orders", basket.orderBody(run + "-delivery"), run + "-delivery"));
-    require(order, "the delivery");
-    return order.outcome().body().path("id").asText();
-  }
-
-  private static void require(Racer.Answer answer, String what) {
-    if (!answer.outcome().isDone()) {
-      throw new CannotRun("cannot prepare " + what + ": " + answer.outcome().code());
-    }
+    Call order = Call.write("/v1/orders", basket.orderBody(run + "-delivery"), run + "-delivery");
+    return owner.prepare(order, "the delivery").path("id").asText();
   }
 
   /** One portion of the contested dish, and enough other food for a delivery. */

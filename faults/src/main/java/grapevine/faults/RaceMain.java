@@ -1,21 +1,13 @@
 package grapevine.faults;
 
 import grapevine.common.release.VersionText;
-import grapevine.common.security.ClusterKey;
-import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The command {@code grapevine check race}. */
 @Command(
@@ -37,8 +29,7 @@ import picocli.CommandLine.Spec;
       "Exit codes: 0 nothing is wrong; 1 something is wrong, or the race could not start;",
       "2 wrong arguments."
     })
-public final class RaceMain implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+public final class RaceMain extends CheckCommand {
 
   @Option(
       names = "--front-ends",
@@ -78,54 +69,17 @@ public final class RaceMain implements Callable<Integer> {
   @Option(names = "--json", description = "print the result as JSON")
   private boolean isJson;
 
-  static CommandLine commandLine() {
-    CommandLine line = new CommandLine(new RaceMain());
-    line.setParameterExceptionHandler(
-        (failure, given) -> {
-          line.getErr().println("grapevine check race: " + failure.getMessage() + " (see --help)");
-          return CommandLine.ExitCode.USAGE;
-        });
-    return line;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
-    requireArguments();
-    PrintWriter out = spec.commandLine().getOut();
+  boolean check() throws InterruptedException {
+    require(
+        clients >= 1 && clients <= 1_000 && patience >= 1,
+        "--clients must be from 1 to 1000, --patience at least 1");
+    requireUrls(frontEnds);
     ProgressFile known = new ProgressFile(Optional.ofNullable(progress));
-    String run = Long.toString(System.nanoTime() & Long.MAX_VALUE, Character.MAX_RADIX);
     Duration all = Duration.ofSeconds(patience);
-    try {
-      RaceReport report =
-          new Race(frontEnds, clients, run, credential(), all, Duration.ofSeconds(2), known::write)
-              .go();
-      if (isJson) {
-        out.println(report.json());
-      } else {
-        report.lines().forEach(out::println);
-      }
-      out.flush();
-      return report.isGood() ? 0 : 1;
-    } catch (CannotRun e) {
-      spec.commandLine().getErr().println("grapevine check race: " + e.getMessage());
-      return 1;
-    }
-  }
-
-  private String credential() {
-    try {
-      return ClusterKey.read(clusterKey).linkCredential();
-    } catch (IOException | IllegalArgumentException e) {
-      throw new ParameterException(
-          spec.commandLine(), "cannot read " + clusterKey + ": " + e.getMessage());
-    }
-  }
-
-  private void requireArguments() {
-    if (clients < 1 || clients > 1_000 || patience < 1) {
-      throw new ParameterException(
-          spec.commandLine(), "--clients must be from 1 to 1000, --patience at least 1");
-    }
-    FaultsMain.requireUrls(spec, frontEnds);
+    RaceReport report =
+        new Race(frontEnds, clients, newRun(), credential(clusterKey), all, known::write).go();
+    print(isJson ? List.of(report.json()) : report.lines());
+    return report.isGood();
   }
 }

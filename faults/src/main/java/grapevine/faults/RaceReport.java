@@ -1,6 +1,7 @@
 package grapevine.faults;
 
 import grapevine.common.Json;
+import grapevine.faults.RetryingClient.Answer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,16 +46,16 @@ record RaceReport(List<Row> rows, List<String> wrong) {
     return new RaceReport(rows, wrong);
   }
 
-  private static Row row(Prize prize, List<Racer.Answer> all, int clients) {
+  private static Row row(Prize prize, List<Answer> all, int clients) {
     long winners = all.stream().filter(answer -> answer.outcome().isDone()).count();
     long losers = all.stream().filter(answer -> prize.isLostBy(answer.outcome())).count();
-    List<Long> millis = all.stream().map(Racer.Answer::millis).sorted().toList();
+    List<Long> millis = all.stream().map(Answer::millis).sorted().toList();
     return new Row(
         prize,
         winners,
         losers,
         clients - winners - losers,
-        all.stream().mapToLong(Racer.Answer::retries).sum(),
+        all.stream().mapToLong(Answer::retries).sum(),
         quantile(millis, 50),
         quantile(millis, 99));
   }

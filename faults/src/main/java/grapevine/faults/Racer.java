@@ -3,27 +3,22 @@ package grapevine.faults;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
-import grapevine.faults.Outcome.Kind;
+import grapevine.faults.RetryingClient.Answer;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** One client of a race, a customer of its own. Retries until it gets an answer. For one thread. */
 final class Racer {
-  private static final long FIRST_PAUSE_MILLIS = 20;
-  private static final long LONGEST_PAUSE_MILLIS = 250;
 
   /** Not a secret: these accounts have nothing to protect. */
   private static final String PASSWORD = "a racer has nothing to hide";
 
   private final FrontEndCalls calls;
-  private final List<String> frontEnds;
-  private final Duration patience;
+  private final RetryingClient client;
   private final Map<Prize, Answer> answers = new EnumMap<>(Prize.class);
-  private int next;
   private Optional<String> guest = Optional.empty();
   private Optional<String> token = Optional.empty();
   private Optional<String> session = Optional.empty();
@@ -34,21 +29,12 @@ final class Racer {
    */
   Racer(FrontEndCalls calls, List<String> frontEnds, int first, Duration patience) {
     this.calls = calls;
-    this.frontEnds = frontEnds;
-    this.patience = patience;
-    this.next = first;
-  }
-
-  /** The outcome of a call after all its retries. */
-  record Answer(Outcome outcome, int retries, long millis) {
-    boolean isKnown() {
-      return outcome.isDone() || outcome.kind() == Kind.REFUSED;
-    }
+    this.client = new RetryingClient(calls, frontEnds, first, patience);
   }
 
   /** Gets the identity of a guest, before the race. */
   void enter() throws InterruptedException {
-    if (ask(Call.get("/v1/orders?limit=1")).isKnown() && guest.isPresent()) {
+    if (ask(Call.get("/v1/orders?limit=1")).outcome().isKnown() && guest.isPresent()) {
       return;
     }
     throw new CannotRun("no front end answers; start the cluster first");
@@ -73,6 +59,15 @@ final class Racer {
           name + " cannot log in: " + created.outcome().code() + ", " + loggedIn.outcome().code());
     }
     session = Optional.of(loggedIn.outcome().body().path("session").asText());
+  }
+
+  /** Makes a call without which the race cannot start, and returns the body of its answer. */
+  JsonNode prepare(Call call, String what) throws InterruptedException {
+    Outcome outcome = ask(call).outcome();
+    if (!outcome.isDone()) {
+      throw new CannotRun("cannot prepare " + what + ": " + outcome.code());
+    }
+    return outcome.body();
   }
 
   void raceFor(Prize prize, Call call) throws InterruptedException {
@@ -106,29 +101,13 @@ final class Racer {
   }
 
   private Answer ask(Call call, FrontEndCalls by) throws InterruptedException {
-    long began = System.nanoTime();
-    long pause = FIRST_PAUSE_MILLIS;
-    for (int retries = 0; ; retries++) {
-      String frontEnd = frontEnds.get(next % frontEnds.size());
-      next = (next + 1) % frontEnds.size();
-      Answer now =
-          new Answer(by.send(frontEnd, call, guest, token, session), retries, millisSince(began));
-      if (now.isKnown()) {
-        guest = now.outcome().guest().or(() -> guest);
-        token = now.outcome().token().or(() -> token);
-        return now;
-      }
-      if (now.millis() > patience.toMillis()) {
-        return now;
-      }
-      if (retries % frontEnds.size() == frontEnds.size() - 1) {
-        TimeUnit.MILLISECONDS.sleep(pause);
-        pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
-      }
+    Optional<String> bearer = session.map(id -> "Bearer " + id);
+    Answer answer = client.ask(call.from(guest, token).with("Authorization", bearer), by);
+    client.goToNext();
+    if (answer.outcome().isKnown()) {
+      guest = answer.outcome().guest().or(() -> guest);
+      token = answer.outcome().token().or(() -> token);
     }
-  }
-
-  private static long millisSince(long began) {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+    return answer;
   }
 }

@@ -25,27 +25,18 @@ final class ReadBack {
 
   void read(List<Household> households, List<String> frontEnds) throws InterruptedException {
     for (String frontEnd : frontEnds) {
-      readAll(households, frontEnd);
+      for (Household household : households) {
+        if (!read(household, frontEnd)) {
+          break; // one report is enough for a front end that does not answer
+        }
+      }
     }
     // This comes last, because a replica manager that lacks records named in a token may stop.
     for (String frontEnd : frontEnds) {
-      requireTokensAreCovered(households, frontEnd);
-    }
-  }
-
-  private void readAll(List<Household> households, String frontEnd) throws InterruptedException {
-    for (Household household : households) {
-      if (!read(household, frontEnd)) {
-        return; // one report is enough for a front end that does not answer
-      }
-    }
-  }
-
-  private void requireTokensAreCovered(List<Household> households, String frontEnd)
-      throws InterruptedException {
-    for (Household household : households) {
-      if (!requireTokenIsCovered(household, frontEnd)) {
-        return;
+      for (Household household : households) {
+        if (!requireTokenIsCovered(household, frontEnd)) {
+          break;
+        }
       }
     }
   }
@@ -92,7 +83,7 @@ final class ReadBack {
     Optional<String> token =
         tokens.isEmpty() ? Optional.empty() : Optional.of(String.join(",", tokens));
     // Not part of the measurement, which covers only the load.
-    return new RetryingClient(calls, List.of(frontEnd), 0, patience, new AnswerTimes())
-        .call(Call.get(path), Optional.of(household.guest()), token);
+    return new RetryingClient(calls, List.of(frontEnd), 0, patience)
+        .call(Call.get(path).from(Optional.of(household.guest()), token));
   }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param atLeast a run with fewer acknowledged writes fails
  */
 record Report(
-    Findings.Summary found,
+    Findings found,
     AnswerTimes.Summary times,
     Optional<Long> convergedMillis,
     List<String> readBack,
@@ -23,11 +23,11 @@ record Report(
   private static final int SHOWN_MAX = 10;
 
   boolean isGood() {
-    return found.lost() == 0
-        && found.duplicated() == 0
-        && found.violationCount() == 0
+    return found.lost.isEmpty()
+        && found.duplicated.isEmpty()
+        && found.violationCount.sum() == 0
         && convergedMillis.isPresent()
-        && found.acknowledged() >= atLeast;
+        && found.acknowledged.sum() >= atLeast;
   }
 
   List<String> lines() {
@@ -46,14 +46,14 @@ record Report(
         String.format(
             Locale.ROOT,
             "%d reads, %d tokens handed over, %d writes of unknown outcome",
-            found.reads(),
-            found.handedOver(),
-            found.unknown()));
-    if (found.onOneDisk() > 0) {
+            found.reads.sum(),
+            found.handedOver.sum(),
+            found.unknown.sum()));
+    if (found.onOneDisk.sum() > 0) {
       lines.add(
-          found.onOneDisk()
+          found.onOneDisk.sum()
               + " writes acknowledged on one disk only, which may be lost; "
-              + found.missing()
+              + found.missing.size()
               + " of them are missing");
     }
     if (!times.otherAnswers().isEmpty()) {
@@ -64,23 +64,21 @@ record Report(
             .map(millis -> "all replica managers equal after " + millis + " ms")
             .orElse("NOT EQUAL: the replica managers did not become equal in time"));
     lines.add("read back through " + String.join(", ", readBack));
-    found.lostWrites().stream().limit(SHOWN_MAX).forEach(write -> lines.add("LOST " + write));
-    found.duplicatedWrites().stream()
-        .limit(SHOWN_MAX)
-        .forEach(write -> lines.add("DUPLICATED " + write));
-    found.violations().stream().limit(SHOWN_MAX).forEach(what -> lines.add("VIOLATION " + what));
-    if (found.violationCount() > SHOWN_MAX) {
-      lines.add("VIOLATIONS in total: " + found.violationCount());
+    found.lost.stream().limit(SHOWN_MAX).forEach(write -> lines.add("LOST " + write));
+    found.duplicated.stream().limit(SHOWN_MAX).forEach(write -> lines.add("DUPLICATED " + write));
+    found.violations.stream().limit(SHOWN_MAX).forEach(what -> lines.add("VIOLATION " + what));
+    if (found.violationCount.sum() > SHOWN_MAX) {
+      lines.add("VIOLATIONS in total: " + found.violationCount.sum());
     }
-    if (found.acknowledged() < atLeast) {
+    if (found.acknowledged.sum() < atLeast) {
       lines.add("TOO FEW: a run needs " + atLeast + " acknowledged writes to prove anything");
     }
     lines.add(
-        found.acknowledged()
+        found.acknowledged.sum()
             + " acknowledged, "
-            + found.lost()
+            + found.lost.size()
             + " lost, "
-            + found.duplicated()
+            + found.duplicated.size()
             + " duplicated");
     return lines;
   }
@@ -88,14 +86,14 @@ record Report(
   String json() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("good", isGood());
-    document.put("acknowledged", found.acknowledged());
-    document.put("onOneDisk", found.onOneDisk());
-    document.put("missing", found.missing());
-    document.put("lost", found.lost());
-    document.put("duplicated", found.duplicated());
-    document.put("unknown", found.unknown());
-    document.put("reads", found.reads());
-    document.put("handedOver", found.handedOver());
+    document.put("acknowledged", found.acknowledged.sum());
+    document.put("onOneDisk", found.onOneDisk.sum());
+    document.put("missing", found.missing.size());
+    document.put("lost", found.lost.size());
+    document.put("duplicated", found.duplicated.size());
+    document.put("unknown", found.unknown.sum());
+    document.put("reads", found.reads.sum());
+    document.put("handedOver", found.handedOver.sum());
     document.put("operations", times.operations());
     document.put("answered", times.answered());
     document.put("answeredWithinOneSecondPercent", percentSoon());
@@ -104,10 +102,10 @@ record Report(
     document.put("otherAnswers", times.otherAnswers());
     document.put("converged", convergedMillis.isPresent());
     convergedMillis.ifPresent(millis -> document.put("convergedMillis", millis));
-    document.put("violationCount", found.violationCount());
-    document.put("violations", found.violations());
-    document.put("lostWrites", found.lostWrites());
-    document.put("duplicatedWrites", found.duplicatedWrites());
+    document.put("violationCount", found.violationCount.sum());
+    document.put("violations", List.copyOf(found.violations));
+    document.put("lostWrites", found.lost.stream().limit(Findings.LISTED_MAX).toList());
+    document.put("duplicatedWrites", found.duplicated.stream().limit(Findings.LISTED_MAX).toList());
     return Json.text(document);
   }
 

@@ -4,23 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.common.release.VersionText;
-import grapevine.common.security.ClusterKey;
 import grapevine.faults.requests.Caller;
 import grapevine.faults.requests.Traffic;
 import grapevine.faults.requests.TrafficReport;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The command {@code grapevine check requests}. */
 @Command(
@@ -41,14 +33,12 @@ import picocli.CommandLine.Spec;
       "It opens restaurants and creates accounts, so never use it on a cluster whose data matters.",
       "Exit codes: 0 all answers are right; 1 some are not; 2 wrong arguments."
     })
-public final class RequestsMain implements Callable<Integer> {
+public final class RequestsMain extends CheckCommand {
   /** Long enough for hashing a password. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final int CONNECTIONS_MAX = 500;
   private static final String PASSWORD = "nothing to hide";
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--front-ends",
@@ -86,42 +76,23 @@ public final class RequestsMain implements Callable<Integer> {
       description = "decides what is sent (default: ${DEFAULT-VALUE})")
   private long seed;
 
-  static CommandLine commandLine() {
-    CommandLine line = new CommandLine(new RequestsMain());
-    line.setParameterExceptionHandler(
-        (failure, given) -> {
-          line.getErr()
-              .println("grapevine check requests: " + failure.getMessage() + " (see --help)");
-          return CommandLine.ExitCode.USAGE;
-        });
-    return line;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
-    if (requests < 1 || connections < 1 || connections > CONNECTIONS_MAX) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--requests must be at least 1, --connections from 1 to " + CONNECTIONS_MAX);
-    }
-    FaultsMain.requireUrls(spec, frontEnds);
-    try {
-      FrontEndCalls calls = new FrontEndCalls(TIMEOUT);
-      JsonNode contract = done(calls, Call.get("/openapi.json")).body();
-      TrafficReport report =
-          new Traffic(frontEnds, contract, callers(calls)).send(requests, seed, connections);
-      report.lines().forEach(spec.commandLine().getOut()::println);
-      spec.commandLine().getOut().flush();
-      return report.isGood() ? 0 : 1;
-    } catch (CannotRun e) {
-      spec.commandLine().getErr().println("grapevine check requests: " + e.getMessage());
-      return 1;
-    }
+  boolean check() throws InterruptedException {
+    require(
+        requests >= 1 && connections >= 1 && connections <= CONNECTIONS_MAX,
+        "--requests must be at least 1, --connections from 1 to " + CONNECTIONS_MAX);
+    requireUrls(frontEnds);
+    FrontEndCalls calls = new FrontEndCalls(TIMEOUT);
+    JsonNode contract = done(calls, Call.get("/openapi.json")).body();
+    TrafficReport report =
+        new Traffic(frontEnds, contract, callers(calls)).send(requests, seed, connections);
+    print(report.lines());
+    return report.isGood();
   }
 
   /** Couriers and operators may change the orders of everybody, so they only look. */
   private List<Caller> callers(FrontEndCalls calls) throws InterruptedException {
-    String run = Long.toString(System.nanoTime() & Long.MAX_VALUE, Character.MAX_RADIX);
+    String run = newRun();
     return List.of(
         Caller.guest(),
         Caller.account("a customer", signedUp(calls, "CUSTOMER", run), true),
@@ -137,24 +108,15 @@ public final class RequestsMain implements Callable<Integer> {
         Json.mapper().createObjectNode().put("name", name).put("password", PASSWORD);
     byte[] login = Json.bytes(account);
     byte[] signUp = Json.bytes(account.put("role", role));
-    done(calls, Call.write("/v1/accounts", signUp, role + "-" + run).as(credential()));
+    done(calls, Call.write("/v1/accounts", signUp, role + "-" + run).as(credential(clusterKey)));
     return done(calls, Call.ask("/v1/sessions", login)).body().path("session").asText();
   }
 
   private Outcome done(FrontEndCalls calls, Call call) throws InterruptedException {
-    Outcome outcome = calls.send(frontEnds.get(0), call, Optional.empty(), Optional.empty());
+    Outcome outcome = calls.send(frontEnds.get(0), call);
     if (!outcome.isDone()) {
       throw new CannotRun(call.path() + " failed: " + outcome.code());
     }
     return outcome;
-  }
-
-  private String credential() {
-    try {
-      return ClusterKey.read(clusterKey).linkCredential();
-    } catch (IOException | IllegalArgumentException e) {
-      throw new ParameterException(
-          spec.commandLine(), "cannot read " + clusterKey + ": " + e.getMessage());
-    }
   }
 }

@@ -3,7 +3,6 @@ package grapevine.faults;
 import grapevine.faults.Outcome.Kind;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,6 +18,14 @@ final class RetryingClient {
   private final Duration patience;
   private final AnswerTimes times;
   private int preferred;
+
+  /** The last try of a call, and whether an earlier one may have had an effect. */
+  record Answer(Outcome outcome, int retries, long millis, boolean mayHaveHappened) {}
+
+  /** Creates a client whose calls are not part of the measurement. */
+  RetryingClient(FrontEndCalls calls, List<String> frontEnds, int preferred, Duration patience) {
+    this(calls, frontEnds, preferred, patience, new AnswerTimes());
+  }
 
   RetryingClient(
       FrontEndCalls calls,
@@ -37,23 +44,31 @@ final class RetryingClient {
     preferred = (preferred + 1) % frontEnds.size();
   }
 
-  Outcome call(Call call, Optional<String> guest, Optional<String> token)
-      throws InterruptedException {
+  Outcome call(Call call) throws InterruptedException {
+    Answer answer = ask(call, calls);
+    // If an earlier try may have had an effect, a refusal does not prove that it had none.
+    return answer.mayHaveHappened && !answer.outcome.isDone()
+        ? answer.outcome.as(Kind.UNKNOWN)
+        : answer.outcome;
+  }
+
+  Answer ask(Call call, FrontEndCalls by) throws InterruptedException {
     long began = System.nanoTime();
     boolean mayHaveHappened = false;
     long pause = FIRST_PAUSE_MILLIS;
     for (int tries = 1; ; tries++) {
-      Outcome outcome = calls.send(frontEnds.get(preferred), call, guest, token);
-      if (outcome.isDone() || outcome.kind() == Kind.REFUSED) {
-        times.answered(began, System.nanoTime());
-        // If an earlier try may have had an effect, a refusal does not prove that it had none.
-        return outcome.isDone() || !mayHaveHappened ? outcome : outcome.as(Kind.UNKNOWN);
+      Outcome outcome = by.send(frontEnds.get(preferred), call);
+      long nanos = System.nanoTime() - began;
+      Answer answer = new Answer(outcome, tries - 1, nanos / 1_000_000, mayHaveHappened);
+      if (outcome.isKnown()) {
+        times.answered(began, began + nanos);
+        return answer;
       }
       times.tryFailed(outcome.code());
       mayHaveHappened |= outcome.kind() == Kind.UNKNOWN;
-      if (System.nanoTime() - began > patience.toNanos()) {
+      if (nanos > patience.toNanos()) {
         times.unanswered();
-        return outcome.as(mayHaveHappened ? Kind.UNKNOWN : Kind.NOT_TAKEN);
+        return answer;
       }
       goToNext();
       if (tries % frontEnds.size() == 0) {

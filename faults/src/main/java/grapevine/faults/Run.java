@@ -35,7 +35,7 @@ final class Run {
     this.progress = progress;
     this.calls = new FrontEndCalls(settings.timeout());
     this.run = "r" + Integer.toHexString(new Random(settings.seed()).nextInt(1 << 24));
-    this.names = new NameContest(run, calls, settings.frontEnds(), settings.patience(), findings);
+    this.names = new NameContest(run, calls, settings, findings);
   }
 
   Report go() throws InterruptedException {
@@ -50,8 +50,7 @@ final class Run {
           .read(households.all(), settings.readBack());
       households.all().forEach(Household::finish);
       names.readBack(settings.readBack());
-      return new Report(
-          findings.summary(), times.summary(), converged, settings.readBack(), atLeast);
+      return new Report(findings, times.summary(), converged, settings.readBack(), atLeast);
     }
   }
 
@@ -80,7 +79,7 @@ final class Run {
     for (Thread thread : threads) {
       thread.join();
     }
-    progress.accept(findings.acknowledgedSoFar());
+    progress.accept(findings.acknowledged.sum());
     return households;
   }
 
@@ -132,7 +131,7 @@ final class Run {
   private List<Basket> baskets() throws InterruptedException {
     List<Basket> baskets = new ArrayList<>();
     for (int quantity = Basket.LEAST; quantity <= Basket.MOST; quantity++) {
-      Outcome quote = client(0).call(Basket.quote(quantity), Optional.empty(), Optional.empty());
+      Outcome quote = client(0).call(Basket.quote(quantity));
       if (!quote.body().path("orderable").asBoolean()) {
         throw new CannotRun(
             "nothing can be ordered at "
@@ -147,7 +146,7 @@ final class Run {
   }
 
   private void reportProgress() throws InterruptedException {
-    progress.accept(findings.acknowledgedSoFar());
+    progress.accept(findings.acknowledged.sum());
     TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
   }
 }

@@ -20,9 +20,9 @@ class RunTest {
     Report report = run(Cheat.NONE);
     assertThat(report.lines()).noneMatch(line -> line.startsWith("VIOLATION"));
     assertThat(report.isGood()).isTrue();
-    assertThat(report.found().acknowledged()).isGreaterThanOrEqualTo(WRITES);
-    assertThat(report.found().reads()).isPositive();
-    assertThat(report.found().handedOver()).isPositive();
+    assertThat(report.found().acknowledged.sum()).isGreaterThanOrEqualTo(WRITES);
+    assertThat(report.found().reads.sum()).isPositive();
+    assertThat(report.found().handedOver.sum()).isPositive();
     assertThat(report.times().answered()).isEqualTo(report.times().operations());
     assertThat(report.times().longestMillisWithoutAnswer())
         .isLessThanOrEqualTo(report.times().loadMillis());
@@ -36,7 +36,7 @@ class RunTest {
   void lost_writes_are_counted(Cheat cheat) throws InterruptedException {
     Report report = run(cheat);
     assertThat(report.isGood()).isFalse();
-    assertThat(report.found().lost()).isPositive();
+    assertThat(report.found().lost.size()).isPositive();
     assertThat(report.lines()).anyMatch(line -> line.startsWith("LOST "));
   }
 
@@ -47,7 +47,7 @@ class RunTest {
   void duplicated_writes_are_counted(Cheat cheat) throws InterruptedException {
     Report report = run(cheat);
     assertThat(report.isGood()).isFalse();
-    assertThat(report.found().duplicated()).isPositive();
+    assertThat(report.found().duplicated.size()).isPositive();
     assertThat(report.lines()).anyMatch(line -> line.startsWith("DUPLICATED "));
   }
 
@@ -55,19 +55,19 @@ class RunTest {
   void showing_an_older_state_than_before_is_a_violation() throws InterruptedException {
     Report report = run(Cheat.SHOWS_THE_PAST);
     assertThat(report.isGood()).isFalse();
-    assertThat(report.found().violations())
+    assertThat(report.found().violations)
         .anyMatch(what -> what.contains("read-your-writes") || what.contains("monotonic-reads"));
   }
 
   @Test
   void a_refusal_with_an_effect_is_a_violation() throws InterruptedException {
-    assertThat(run(Cheat.REFUSES_AND_DOES).found().violations())
+    assertThat(run(Cheat.REFUSES_AND_DOES).found().violations)
         .anyMatch(what -> what.contains("no-effect"));
   }
 
   @Test
   void another_price_is_a_violation() throws InterruptedException {
-    assertThat(run(Cheat.CHANGES_PRICES).found().violations())
+    assertThat(run(Cheat.CHANGES_PRICES).found().violations)
         .anyMatch(what -> what.contains("wrong-body"));
   }
 
@@ -83,18 +83,18 @@ class RunTest {
   void writes_on_one_disk_only_may_be_missing_when_disks_fail() throws InterruptedException {
     try (FakeFrontEnd frontEnd = new FakeFrontEnd(Cheat.LOSES_WHAT_IS_ON_ONE_DISK)) {
       Report report = run(frontEnd, WRITES, 1, true);
-      assertThat(report.found().violations()).isEmpty();
+      assertThat(report.found().violations).isEmpty();
       assertThat(report.isGood()).isTrue();
-      assertThat(report.found().missing()).isPositive();
-      assertThat(report.found().onOneDisk()).isEqualTo(report.found().missing());
+      assertThat(report.found().missing.size()).isPositive();
+      assertThat(report.found().onOneDisk.sum()).isEqualTo(report.found().missing.size());
     }
-    assertThat(run(Cheat.LOSES_WHAT_IS_ON_ONE_DISK).found().lost()).isPositive();
+    assertThat(run(Cheat.LOSES_WHAT_IS_ON_ONE_DISK).found().lost.size()).isPositive();
   }
 
   @Test
   void missing_writes_on_two_disks_are_lost_even_when_disks_fail() throws InterruptedException {
     try (FakeFrontEnd frontEnd = new FakeFrontEnd(Cheat.LOSES)) {
-      assertThat(run(frontEnd, WRITES, 1, true).found().lost()).isPositive();
+      assertThat(run(frontEnd, WRITES, 1, true).found().lost.size()).isPositive();
     }
   }
 

@@ -62,7 +62,7 @@ final class RequestMaker {
   }
 
   /** The bytes to send, and what they were made from. */
-  record Made(Operation operation, Kind kind, Caller caller, Payload request) {}
+  record Made(Operation operation, Caller caller, Payload request) {}
 
   /**
    * @param guest the guest id and token that the front end gave last, as header lines
@@ -91,7 +91,7 @@ final class RequestMaker {
     byte[] head = (String.join("\r\n", lines) + "\r\n\r\n").getBytes(StandardCharsets.UTF_8);
     byte[] bytes = Arrays.copyOf(head, head.length + body.length);
     System.arraycopy(body, 0, bytes, head.length, body.length);
-    return new Made(operation, kind, caller, Payload.of(bytes));
+    return new Made(operation, caller, Payload.of(bytes));
   }
 
   private Caller caller(Operation operation, SplittableRandom random) {

@@ -61,6 +61,14 @@ import picocli.CommandLine.Spec;
     },
     subcommands = {MicroCommand.class, CityCommand.class})
 public final class BenchMain implements Callable<Integer> {
+  // The exit codes. Scripts rely on the numbers.
+  private static final int MEASURED = 0;
+
+  /** No request succeeded, or the load generator itself failed. */
+  private static final int NOTHING_SUCCEEDED = 1;
+
+  private static final int NOT_READY = 3;
+
   private static final int RATE_MAX = 1_000_000;
   private static final int STEPS_MAX = 100;
   private static final int BODY_BYTES_MAX = 32 << 10;
@@ -132,14 +140,12 @@ public final class BenchMain implements Callable<Integer> {
           line.getErr()
               .println(
                   "grapevine bench: " + failure.getMessage() + " (see grapevine bench --help)");
-          return ExitCode.USAGE.number();
+          return CommandLine.ExitCode.USAGE;
         });
     line.setExecutionExceptionHandler(
         (failure, command, given) -> {
           line.getErr().println("grapevine bench: " + failure.getMessage());
-          return failure instanceof BenchFailure
-              ? ExitCode.NOT_READY.number()
-              : ExitCode.NOTHING_SUCCEEDED.number();
+          return failure instanceof BenchFailure ? NOT_READY : NOTHING_SUCCEEDED;
         });
     return line;
   }
@@ -175,7 +181,7 @@ public final class BenchMain implements Callable<Integer> {
       TextReport.lines(result).forEach(out()::println);
     }
     boolean isAnySuccess = steps.stream().anyMatch(step -> step.total().succeeded() > 0);
-    return (isAnySuccess ? ExitCode.MEASURED : ExitCode.NOTHING_SUCCEEDED).number();
+    return isAnySuccess ? MEASURED : NOTHING_SUCCEEDED;
   }
 
   private void requireSteps(LoadSettings settings) {

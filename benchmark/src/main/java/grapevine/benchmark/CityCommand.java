@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -94,7 +95,7 @@ public final class CityCommand implements Callable<Integer> {
         spec.commandLine().getOut().println(Json.text(rows));
       }
     }
-    return ExitCode.MEASURED.number();
+    return CommandLine.ExitCode.OK;
   }
 
   private void open(FrontEndApi api) throws InterruptedException {

@@ -41,12 +41,12 @@ final class FrontEndApi implements AutoCloseable {
   }
 
   <T> T get(String frontEnd, String path, Class<T> type) {
-    return call(request(frontEnd, path).build(), type);
+    return call(request(frontEnd, path).build(), type, response -> {});
   }
 
   <T> T post(String frontEnd, String path, Object body, Class<T> type) {
-    return call(
-        request(frontEnd, path).post(RequestBody.create(Json.bytes(body), JSON)).build(), type);
+    RequestBody json = RequestBody.create(Json.bytes(body), JSON);
+    return call(request(frontEnd, path).post(json).build(), type, response -> {});
   }
 
   /** Somebody who sees their own changes. Used by one thread. */
@@ -78,10 +78,6 @@ final class FrontEndApi implements AutoCloseable {
       }
       return call(request.build(), JsonNode.class, response -> token = response.header(TOKEN));
     }
-  }
-
-  private <T> T call(Request request, Class<T> type) {
-    return call(request, type, response -> {});
   }
 
   private <T> T call(Request request, Class<T> type, Consumer<Response> onAnswer) {

@@ -5,6 +5,7 @@ import grapevine.benchmark.load.LoadSettings;
 import grapevine.benchmark.load.Mix;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -120,7 +121,7 @@ final class LoadOptions {
       throw new ParameterException(
           command.commandLine(),
           String.format(
-              java.util.Locale.ROOT,
+              Locale.ROOT,
               "%s must be from %.0f to %.0f, not %s",
               option,
               least,
@@ -141,13 +142,9 @@ final class LoadOptions {
       try {
         addresses.add(FrontEndAddress.parse(text));
       } catch (IllegalArgumentException e) {
-        throw usage(e.getMessage());
+        throw new ParameterException(spec.commandLine(), e.getMessage());
       }
     }
     return addresses;
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

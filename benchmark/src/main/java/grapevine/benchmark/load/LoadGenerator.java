@@ -1,11 +1,20 @@
 package grapevine.benchmark.load;
 
+import grapevine.benchmark.http.Exchange;
+import grapevine.benchmark.http.Failure;
+import grapevine.benchmark.http.FrontEndAddress;
+import grapevine.benchmark.http.HttpAnswer;
 import grapevine.benchmark.http.HttpLoop;
+import grapevine.benchmark.http.Traffic;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Runs the steps of a load one after the other, with the same customers and connections. */
 public final class LoadGenerator implements AutoCloseable {
@@ -16,7 +25,10 @@ public final class LoadGenerator implements AutoCloseable {
   private final HttpLoop loop;
   private final RequestWriter writer;
   private final List<Customer> customers;
-  private final CustomerPool pool;
+
+  /** The customers without an outstanding request, so that nobody sends two at the same time. */
+  private final Deque<Customer> free;
+
   private final SplittableRandom random;
 
   public LoadGenerator(LoadSettings settings, List<byte[]> bodies) throws IOException {
@@ -27,8 +39,8 @@ public final class LoadGenerator implements AutoCloseable {
             settings.connectionsMax(),
             TimeUnit.SECONDS.toNanos(settings.timeoutSeconds()));
     this.writer = new RequestWriter("bench-" + UUID.randomUUID(), bodies);
-    this.customers = CustomerPool.create(settings.customers());
-    this.pool = new CustomerPool(customers);
+    this.customers = Stream.generate(Customer::new).limit(settings.customers()).toList();
+    this.free = new ArrayDeque<>(customers);
     this.random = new SplittableRandom(settings.seed());
   }
 
@@ -45,15 +57,9 @@ public final class LoadGenerator implements AutoCloseable {
       Pace pace =
           new ClosedPace(
               Math.min(PREPARING_CONNECTIONS, settings.connectionsMax()), deadline, without.size());
+      // All of it is warm-up, so nothing is counted.
       loop.run(
-          new StepTraffic(
-              pace,
-              Mix.PLACE,
-              random,
-              new CustomerPool(without),
-              writer,
-              new StepTally(deadline, 0),
-              new GeneratorCost(deadline)));
+          new Step(pace, Mix.PLACE, new ArrayDeque<>(without), new Window(deadline, deadline, 0)));
       without = without.stream().filter(customer -> !customer.hasOrder()).toList();
     }
     return without.size();
@@ -64,11 +70,11 @@ public final class LoadGenerator implements AutoCloseable {
     long seed = random.nextLong();
     long start = System.nanoTime();
     Window window = Window.after(start, settings);
-    Step step = new Step(pace(perSecond, seed, start, window), window);
+    Step step = new Step(pace(perSecond, seed, start, window), settings.mix(), free, window);
     OpenPace same = pace(perSecond, seed, start, window);
-    try (AlarmClock alarm = new AlarmClock(same, () -> loop.pump(step.traffic))) {
+    try (AlarmClock alarm = new AlarmClock(same, () -> loop.pump(step))) {
       alarm.start();
-      loop.run(step.traffic);
+      loop.run(step);
     }
     return step.result(perSecond, null);
   }
@@ -76,8 +82,9 @@ public final class LoadGenerator implements AutoCloseable {
   /** Runs a closed loop: each connection gets a new request as soon as the last one is answered. */
   public StepResult closed(int connections) throws IOException {
     Window window = Window.after(System.nanoTime(), settings);
-    Step step = new Step(new ClosedPace(connections, window.endNanos(), Long.MAX_VALUE), window);
-    loop.run(step.traffic);
+    Pace pace = new ClosedPace(connections, window.endNanos(), Long.MAX_VALUE);
+    Step step = new Step(pace, settings.mix(), free, window);
+    loop.run(step);
     return step.result(null, connections);
   }
 
@@ -100,17 +107,50 @@ public final class LoadGenerator implements AutoCloseable {
   }
 
   /** A running step: its requests and their counts. */
-  private final class Step {
+  private final class Step implements Traffic {
+    private final Pace pace;
+    private final Mix mix;
+    private final Deque<Customer> waiting;
     private final Window window;
     private final StepTally tally;
     private final GeneratorCost cost;
-    private final StepTraffic traffic;
 
-    Step(Pace pace, Window window) {
+    /**
+     * @param waiting never runs out, because there are more customers than outstanding requests
+     */
+    Step(Pace pace, Mix mix, Deque<Customer> waiting, Window window) {
+      this.pace = pace;
+      this.mix = mix;
+      this.waiting = waiting;
       this.window = window;
-      tally = new StepTally(window.startNanos(), settings.seconds());
+      tally =
+          new StepTally(
+              window.startNanos(),
+              (int) TimeUnit.NANOSECONDS.toSeconds(window.endNanos() - window.startNanos()));
       cost = new GeneratorCost(window.startNanos());
-      traffic = new StepTraffic(pace, settings.mix(), random, pool, writer, tally, cost);
+    }
+
+    @Override
+    public long takeDue(long nowNanos, int outstanding) {
+      return pace.takeDue(nowNanos, outstanding);
+    }
+
+    @Override
+    public boolean isOver(long nowNanos) {
+      return pace.isOver(nowNanos);
+    }
+
+    @Override
+    public Exchange begin(long dueNanos) {
+      cost.begun(dueNanos);
+      return new Request(dueNanos);
+    }
+
+    @Override
+    public void notSent(Exchange exchange) {
+      Request unsent = (Request) exchange;
+      waiting.addLast(unsent.customer);
+      tally.notSent(unsent.kind, unsent);
     }
 
     StepResult result(Double perSecond, Integer connections) {
@@ -124,6 +164,38 @@ public final class LoadGenerator implements AutoCloseable {
           tally.lag(),
           cost.microsPerRequest(),
           tally.perSecond());
+    }
+
+    /** The request of the customer whose turn it is. */
+    private final class Request extends Exchange {
+      private final RequestKind kind = mix.draw(random);
+      private final Customer customer = waiting.removeFirst();
+
+      Request(long dueNanos) {
+        super(dueNanos);
+      }
+
+      @Override
+      protected void write(ByteBuffer out, FrontEndAddress frontEnd) {
+        if (kind == RequestKind.PLACE) {
+          writer.writePlace(out, frontEnd, customer);
+        } else {
+          writer.writeRead(out, frontEnd, customer);
+        }
+      }
+
+      @Override
+      protected void answered(HttpAnswer answer, long nowNanos) {
+        customer.learn(answer);
+        waiting.addLast(customer);
+        tally.answered(kind, this, answer, nowNanos);
+      }
+
+      @Override
+      protected void failed(Failure failure, long nowNanos) {
+        waiting.addLast(customer);
+        tally.failed(kind, this, failure);
+      }
     }
   }
 

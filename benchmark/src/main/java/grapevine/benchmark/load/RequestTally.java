@@ -9,23 +9,28 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
-/** Counts requests by outcome. Latencies are in microseconds, with three significant digits. */
+/** Counts requests by outcome. Latencies are in microseconds. */
 final class RequestTally {
-  private static final int DIGITS = 3;
   private static final int REFUSAL_KINDS_MAX = 64;
   private static final String NO_CODE = "-";
   private static final String OTHER = "OTHER";
 
-  private final Histogram succeeded = new Histogram(DIGITS);
-  private final Histogram refused = new Histogram(DIGITS);
+  private final Histogram succeeded;
+  private final Histogram refused;
   private final Map<String, Refusals> refusals = new TreeMap<>();
   private final Map<Failure, Long> failed = new EnumMap<>(Failure.class);
   private long notSent;
   private long good;
+  private long refusedMaxMicros;
 
   private record Refusals(int status, String code, Histogram latency) {}
 
-  RequestTally() {
+  /**
+   * @param digits how many significant digits of a latency are kept
+   */
+  RequestTally(int digits) {
+    succeeded = new Histogram(digits);
+    refused = new Histogram(digits);
     for (Failure failure : Failure.values()) {
       failed.put(failure, 0L);
     }
@@ -37,6 +42,7 @@ final class RequestTally {
       return;
     }
     refused.recordValue(micros);
+    refusedMaxMicros = Math.max(refusedMaxMicros, micros);
     String code = answer.jsonText("code");
     refusals(answer.status(), code == null ? NO_CODE : code).latency().recordValue(micros);
   }
@@ -48,7 +54,9 @@ final class RequestTally {
     }
     String name = refusals.size() < REFUSAL_KINDS_MAX ? code : OTHER;
     return refusals.computeIfAbsent(
-        status + name, key -> new Refusals(status, name, new Histogram(DIGITS)));
+        status + name,
+        key ->
+            new Refusals(status, name, new Histogram(refused.getNumberOfSignificantValueDigits())));
   }
 
   /** Counts a 2xx answer that arrived in the measured time. */
@@ -95,5 +103,22 @@ final class RequestTally {
         lost() - timedOut,
         failed,
         notSent);
+  }
+
+  SecondCounts ofSecond(int second) {
+    long timedOut = failed.get(Failure.TIMED_OUT);
+    return new SecondCounts(
+        second,
+        offered(),
+        succeeded.getTotalCount(),
+        good,
+        refused.getTotalCount(),
+        timedOut,
+        lost() - timedOut,
+        notSent,
+        succeeded.getValueAtPercentile(50),
+        succeeded.getValueAtPercentile(99),
+        succeeded.getMaxValue(),
+        refusedMaxMicros);
   }
 }

@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -19,10 +20,13 @@ final class StepTally {
   private static final long NANOS_A_SECOND = TimeUnit.SECONDS.toNanos(1);
   private static final int DIGITS = 3;
 
+  /** A run may have thousands of seconds, so their latencies are less exact. */
+  private static final int SECOND_DIGITS = 2;
+
   private final long startNanos;
-  private final RequestTally all = new RequestTally();
+  private final RequestTally all = new RequestTally(DIGITS);
   private final Map<RequestKind, RequestTally> kinds = new EnumMap<>(RequestKind.class);
-  private final List<SecondTally> seconds = new ArrayList<>();
+  private final List<RequestTally> seconds = new ArrayList<>();
   private final Histogram lag = new Histogram(DIGITS);
 
   /**
@@ -31,21 +35,21 @@ final class StepTally {
   StepTally(long startNanos, int secondsMeasured) {
     this.startNanos = startNanos;
     for (RequestKind kind : RequestKind.values()) {
-      kinds.put(kind, new RequestTally());
+      kinds.put(kind, new RequestTally(DIGITS));
     }
     for (int i = 0; i < secondsMeasured; i++) {
-      seconds.add(new SecondTally());
+      seconds.add(new RequestTally(SECOND_DIGITS));
     }
   }
 
   void answered(RequestKind kind, Exchange exchange, HttpAnswer answer, long nowNanos) {
-    SecondTally ended = second(nowNanos);
+    RequestTally ended = second(nowNanos);
     if (ended != null && answer.isSuccess()) {
       ended.good();
       all.good();
       kinds.get(kind).good();
     }
-    SecondTally due = second(exchange.dueNanos());
+    RequestTally due = second(exchange.dueNanos());
     if (due == null) {
       return;
     }
@@ -53,24 +57,20 @@ final class StepTally {
     all.answered(answer, micros);
     kinds.get(kind).answered(answer, micros);
     lag.recordValue(micros(exchange.sentNanos() - exchange.dueNanos()));
-    if (answer.isSuccess()) {
-      due.succeeded(micros);
-    } else {
-      due.refused(micros);
-    }
+    due.answered(answer, micros);
   }
 
   void failed(RequestKind kind, Exchange exchange, Failure failure) {
-    SecondTally due = second(exchange.dueNanos());
+    RequestTally due = second(exchange.dueNanos());
     if (due != null) {
       all.failed(failure);
       kinds.get(kind).failed(failure);
-      due.failed(failure == Failure.TIMED_OUT);
+      due.failed(failure);
     }
   }
 
   void notSent(RequestKind kind, Exchange exchange) {
-    SecondTally due = second(exchange.dueNanos());
+    RequestTally due = second(exchange.dueNanos());
     if (due != null) {
       all.notSent();
       kinds.get(kind).notSent();
@@ -78,7 +78,7 @@ final class StepTally {
     }
   }
 
-  private SecondTally second(long nanos) {
+  private RequestTally second(long nanos) {
     long second = Math.floorDiv(nanos - startNanos, NANOS_A_SECOND);
     return second < 0 || second >= seconds.size() ? null : seconds.get((int) second);
   }
@@ -109,10 +109,6 @@ final class StepTally {
   }
 
   List<SecondCounts> perSecond() {
-    List<SecondCounts> counts = new ArrayList<>();
-    for (int i = 0; i < seconds.size(); i++) {
-      counts.add(seconds.get(i).counts(i));
-    }
-    return counts;
+    return IntStream.range(0, seconds.size()).mapToObj(i -> seconds.get(i).ofSecond(i)).toList();
   }
 }

@@ -1,6 +1,5 @@
 package grapevine.benchmark.tier;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -108,18 +107,10 @@ final class OrderTier implements AutoCloseable {
     if (!(read instanceof ObjectNode order)
         || !order.path("restaurantId").isTextual()
         || order.path("lines").isEmpty()) {
-      throw new MalformedOrderException();
+      throw new IOException("an order needs a restaurant and at least one line");
     }
     order.put("status", "PLACED").put("placedAt", Instant.now().toString());
     return json.writeValueAsBytes(order);
-  }
-
-  private static final class MalformedOrderException extends JsonProcessingException {
-    private static final long serialVersionUID = 1;
-
-    MalformedOrderException() {
-      super("an order needs a restaurant and at least one line");
-    }
   }
 
   /** Returns a number for the customer. A real service would get it from the session. */

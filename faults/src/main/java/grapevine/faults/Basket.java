@@ -47,15 +47,13 @@ record Basket(int quantity, long totalPence) {
 
   static ObjectNode basket(int quantity) {
     ObjectNode basket = Json.mapper().createObjectNode();
-    basket
-        .put("restaurantId", RESTAURANT)
-        .put("service", "DELIVERY")
-        .put("postcode", "DH1 3LE")
-        .putArray("lines")
-        .addObject()
-        .put("itemId", ITEM)
-        .put("quantity", quantity)
-        .putArray("choices");
+    basket.put("restaurantId", RESTAURANT).put("service", "DELIVERY").put("postcode", "DH1 3LE");
+    return withLine(basket, ITEM, quantity);
+  }
+
+  static ObjectNode withLine(ObjectNode basket, String item, int quantity) {
+    ObjectNode line = basket.withArray("lines").addObject();
+    line.put("itemId", item).put("quantity", quantity).putArray("choices");
     return basket;
   }
 }

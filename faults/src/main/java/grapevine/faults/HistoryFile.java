@@ -1,9 +1,9 @@
 package grapevine.faults;
 
 import grapevine.common.Json;
-import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -12,10 +12,10 @@ import java.util.Optional;
 
 /** Writes every event as a line of JSON, in the same sequence as the checker gets them. */
 final class HistoryFile implements AutoCloseable {
-  private final Optional<BufferedWriter> writer;
+  private final Writer writer;
 
   HistoryFile(Optional<Path> file) {
-    writer = file.map(HistoryFile::open);
+    writer = file.map(HistoryFile::open).orElseGet(Writer::nullWriter);
   }
 
   /**
@@ -23,9 +23,6 @@ final class HistoryFile implements AutoCloseable {
    */
   synchronized void add(
       String type, String session, int position, String what, Optional<String> token) {
-    if (writer.isEmpty()) {
-      return;
-    }
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("atMillis", System.currentTimeMillis());
     line.put("type", type);
@@ -34,8 +31,7 @@ final class HistoryFile implements AutoCloseable {
     line.put("what", what);
     token.ifPresent(text -> line.put("token", Integer.toHexString(text.hashCode())));
     try {
-      writer.get().write(Json.text(line));
-      writer.get().newLine();
+      writer.write(Json.text(line) + System.lineSeparator());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -44,15 +40,13 @@ final class HistoryFile implements AutoCloseable {
   @Override
   public synchronized void close() {
     try {
-      if (writer.isPresent()) {
-        writer.get().close();
-      }
+      writer.close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static BufferedWriter open(Path file) {
+  private static Writer open(Path file) {
     try {
       return Files.newBufferedWriter(file);
     } catch (IOException e) {

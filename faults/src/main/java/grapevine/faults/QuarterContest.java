@@ -31,12 +31,8 @@ final class QuarterContest {
     order
         .put("restaurantId", RESTAURANT)
         .put("service", "COLLECTION")
-        .put("wantedAt", slots.path(0).path("at").asText())
-        .putArray("lines")
-        .addObject()
-        .put("itemId", simpleDish(menu))
-        .put("quantity", 1)
-        .putArray("choices");
+        .put("wantedAt", slots.path(0).path("at").asText());
+    Basket.withLine(order, simpleDish(menu), 1);
     JsonNode quote = ask(owner, Call.ask("/v1/quotes", Json.bytes(order)));
     if (!quote.path("orderable").asBoolean()) {
       throw new CannotRun("no quarter of an hour can be ordered: " + quote.path("issues"));

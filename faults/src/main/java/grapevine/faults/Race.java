@@ -196,13 +196,6 @@ final class Race {
 
   /** One portion of the contested dish, and enough other food for a delivery. */
   private static ObjectNode basket() {
-    ObjectNode basket = Basket.basket(Basket.LEAST);
-    basket
-        .withArray("lines")
-        .addObject()
-        .put("itemId", DISH)
-        .put("quantity", 1)
-        .putArray("choices");
-    return basket;
+    return Basket.withLine(Basket.basket(Basket.LEAST), DISH, 1);
   }
 }

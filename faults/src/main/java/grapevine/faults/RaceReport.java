@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The result of a race.
@@ -37,11 +38,9 @@ record RaceReport(List<Row> rows, List<String> wrong) {
   static RaceReport of(List<Racer> racers, List<String> wrong) {
     List<Row> rows = new ArrayList<>();
     for (Prize prize : Prize.values()) {
-      rows.add(
-          row(
-              prize,
-              racers.stream().map(racer -> racer.answer(prize)).filter(it -> it != null).toList(),
-              racers.size()));
+      List<Answer> all =
+          racers.stream().map(racer -> racer.answer(prize)).filter(Objects::nonNull).toList();
+      rows.add(row(prize, all, racers.size()));
     }
     return new RaceReport(rows, wrong);
   }
@@ -85,16 +84,13 @@ record RaceReport(List<Row> rows, List<String> wrong) {
               row.medianMillis(),
               row.slowMillis()));
     }
-    rows.stream()
-        .filter(row -> !row.isGood())
-        .forEach(
-            row ->
-                lines.add(
-                    "WRONG "
-                        + row.prize()
-                        + ": there must be "
-                        + row.prize().winners()
-                        + " winners, and all others must be refused"));
+    for (Row row : rows) {
+      if (!row.isGood()) {
+        lines.add(
+            "WRONG %s: there must be %s winners, and all others must be refused"
+                .formatted(row.prize(), row.prize().winners()));
+      }
+    }
     wrong.stream().limit(SHOWN_MAX).forEach(what -> lines.add("WRONG " + what));
     if (wrong.size() > SHOWN_MAX) {
       lines.add("WRONG: " + wrong.size() + " errors in total");

@@ -74,12 +74,8 @@ record Report(
       lines.add("TOO FEW: a run needs " + atLeast + " acknowledged writes to prove anything");
     }
     lines.add(
-        found.acknowledged.sum()
-            + " acknowledged, "
-            + found.lost.size()
-            + " lost, "
-            + found.duplicated.size()
-            + " duplicated");
+        "%s acknowledged, %s lost, %s duplicated"
+            .formatted(found.acknowledged.sum(), found.lost.size(), found.duplicated.size()));
     return lines;
   }
 

@@ -134,11 +134,8 @@ final class Run {
       Outcome quote = client(0).call(Basket.quote(quantity));
       if (!quote.body().path("orderable").asBoolean()) {
         throw new CannotRun(
-            "nothing can be ordered at "
-                + settings.frontEnds()
-                + " ("
-                + quote.code()
-                + "); start the cluster first");
+            "nothing can be ordered at %s (%s); start the cluster first"
+                .formatted(settings.frontEnds(), quote.code()));
       }
       baskets.add(Basket.quoted(quantity, quote));
     }

@@ -228,14 +228,8 @@ public final class SimulatorMain implements Callable<Integer> {
     if (isReplayed) {
       replay.lastSteps().forEach(out()::println);
     }
-    out()
-        .println(
-            "seed "
-                + seed
-                + (isReplayed ? ", twice the same" : "")
-                + ": "
-                + replay.steps()
-                + " steps, no violation");
+    String twice = isReplayed ? ", twice the same" : "";
+    out().println("seed " + seed + twice + ": " + replay.steps() + " steps, no violation");
     return WELL;
   }
 

@@ -17,7 +17,7 @@ final class HttpConnection {
   final FrontEndAddress frontEnd;
   private final SocketChannel channel;
   private final SelectionKey key;
-  private byte[] received;
+  private byte[] received = new byte[0];
   private int receivedLength;
   private boolean isConnected;
   private boolean isClosed;
@@ -96,16 +96,10 @@ final class HttpConnection {
     if (count < 0) {
       throw new IOException("closed by the front end");
     }
-    shared.flip();
-    if (receivedLength == 0) {
-      shared.get(sharedBytes, 0, count);
-      if (count > 0 && answer.read(sharedBytes, count)) {
-        return true;
-      }
-      keep(sharedBytes, count);
-      return false;
+    shared.flip().get(sharedBytes, 0, count);
+    if (receivedLength == 0 && answer.read(sharedBytes, count)) {
+      return true;
     }
-    shared.get(sharedBytes, 0, count);
     keep(sharedBytes, count);
     if (!answer.read(received, receivedLength)) {
       return false;
@@ -118,9 +112,9 @@ final class HttpConnection {
     if (receivedLength + count > ANSWER_BYTES_MAX) {
       throw new MalformedAnswerException("an answer of more than " + ANSWER_BYTES_MAX + " bytes");
     }
-    if (received == null || received.length < receivedLength + count) {
+    if (received.length < receivedLength + count) {
       int room = Math.max(1 << 12, 2 * (receivedLength + count));
-      received = received == null ? new byte[room] : Arrays.copyOf(received, room);
+      received = Arrays.copyOf(received, room);
     }
     System.arraycopy(bytes, 0, received, receivedLength, count);
     receivedLength += count;

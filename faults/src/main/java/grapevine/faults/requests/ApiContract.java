@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -69,15 +70,12 @@ final class ApiContract {
     String mediaType = content.isEmpty() ? "" : content.fieldNames().next();
     JsonNode body = mediaType.isEmpty() ? MissingNode.getInstance() : content.path(mediaType);
     Set<Integer> serverErrors = new TreeSet<>();
-    operation
-        .path("responses")
-        .fieldNames()
-        .forEachRemaining(
-            status -> {
-              if (!status.equals("default") && Integer.parseInt(status) >= SERVER_ERROR) {
-                serverErrors.add(Integer.parseInt(status));
-              }
-            });
+    for (Map.Entry<String, JsonNode> response : operation.path("responses").properties()) {
+      String status = response.getKey();
+      if (!status.equals("default") && Integer.parseInt(status) >= SERVER_ERROR) {
+        serverErrors.add(Integer.parseInt(status));
+      }
+    }
     return new Operation(
         method.toUpperCase(Locale.ROOT),
         path,

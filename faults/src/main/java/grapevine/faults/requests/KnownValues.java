@@ -38,16 +38,13 @@ final class KnownValues {
 
   synchronized void learn(JsonNode answer) {
     if (answer.isObject()) {
-      answer
-          .properties()
-          .forEach(
-              field -> {
-                if (field.getValue().isTextual()) {
-                  keep(field.getKey(), field.getValue().textValue());
-                } else {
-                  learn(field.getValue());
-                }
-              });
+      for (Map.Entry<String, JsonNode> field : answer.properties()) {
+        if (field.getValue().isTextual()) {
+          keep(field.getKey(), field.getValue().textValue());
+        } else {
+          learn(field.getValue());
+        }
+      }
     } else {
       answer.forEach(this::learn);
     }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /** Makes JSON values that a schema of the contract allows, and such that are nearly right. */
@@ -63,14 +64,11 @@ final class SchemaValues {
     }
     if (schema.has("allOf")) {
       ObjectNode all = make.objectNode();
-      schema
-          .path("allOf")
-          .forEach(
-              part -> {
-                if (valid(name, part, random, depth + 1) instanceof ObjectNode fields) {
-                  all.setAll(fields);
-                }
-              });
+      for (JsonNode part : schema.path("allOf")) {
+        if (valid(name, part, random, depth + 1) instanceof ObjectNode fields) {
+          all.setAll(fields);
+        }
+      }
       return all;
     }
     JsonNode types = schema.path("type");
@@ -90,16 +88,11 @@ final class SchemaValues {
     ObjectNode object = make.objectNode();
     List<String> required = new ArrayList<>();
     schema.path("required").forEach(field -> required.add(field.asText()));
-    schema
-        .path("properties")
-        .properties()
-        .forEach(
-            field -> {
-              if (required.contains(field.getKey()) || random.nextInt(3) > 0) {
-                object.set(
-                    field.getKey(), valid(field.getKey(), field.getValue(), random, depth + 1));
-              }
-            });
+    for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
+      if (required.contains(field.getKey()) || random.nextInt(3) > 0) {
+        object.set(field.getKey(), valid(field.getKey(), field.getValue(), random, depth + 1));
+      }
+    }
     JsonNode others = schema.path("additionalProperties");
     if (others.isObject()) {
       String name = random.nextBoolean() ? "mon-sun" : "2026-12-25";

@@ -28,14 +28,7 @@ public final class GaplessPrefix extends Checker<GaplessPrefix.Replica> {
     if (!value.equals(known.value) || !logged.equals(known.logged)) {
       throw violated(
           replica,
-          "opened with "
-              + value
-              + " of "
-              + logged
-              + ", not "
-              + known.value
-              + " of "
-              + known.logged);
+          "opened with %s of %s, not %s of %s".formatted(value, logged, known.value, known.logged));
     }
   }
 

@@ -49,15 +49,8 @@ public final class LamportOrder extends Checker<LamportOrder.Stamped> {
   private void requireAbove(LogRecord record, long lamport, MemberId origin, long n) {
     if (record.update().lamport() <= lamport) {
       throw violated(
-          record.dot()
-              + " is not above lamport "
-              + lamport
-              + " of "
-              + origin
-              + "="
-              + n
-              + ": "
-              + record);
+          "%s is not above lamport %s of %s=%s: %s"
+              .formatted(record.dot(), lamport, origin, n, record));
     }
   }
 

@@ -18,13 +18,8 @@ public final class QuietTicks {
     if (quiet > 0 && (!effects.isEmpty() || core.quietTicks() < quiet - 1)) {
       throw new InvariantViolated(
           "quiet-ticks",
-          core.report().member()
-              + " had "
-              + quiet
-              + " quiet ticks; after one it has "
-              + core.quietTicks()
-              + " and asks for "
-              + effects);
+          "%s had %s quiet ticks; after one it has %s and asks for %s"
+              .formatted(core.report().member(), quiet, core.quietTicks(), effects));
     }
     return effects;
   }

@@ -67,13 +67,8 @@ public final class StartUp extends Checker<StartUp.Replica> {
   private void requireHeard(MemberId replica, Replica process, LogRecord record) {
     if (process.ticks < TICKS && process.heard.size() < knownMembers.othersOf(replica)) {
       throw violated(
-          replica
-              + " makes "
-              + record.dot()
-              + " after "
-              + process.ticks
-              + " ticks, answered only by "
-              + process.heard);
+          "%s makes %s after %s ticks, answered only by %s"
+              .formatted(replica, record.dot(), process.ticks, process.heard));
     }
   }
 

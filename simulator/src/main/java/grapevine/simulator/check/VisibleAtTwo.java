@@ -43,11 +43,8 @@ public final class VisibleAtTwo extends Checker<VisibleAtTwo.Replica> {
     long executed = state.valueTimestamp().get(replica);
     if (executed > known.executedAlone && executed > onDisks(disks, replica)) {
       throw violated(
-          replica
-              + " has executed "
-              + executed
-              + " own records without being degraded: "
-              + describe(replica));
+          "%s has executed %s own records without being degraded: %s"
+              .formatted(replica, executed, describe(replica)));
     }
   }
 

@@ -41,7 +41,6 @@ final class Attempt {
 
   private final Write write;
   private final FrontEndMachine frontEnd;
-  private final AttemptLog attemptLog;
   private final OrderWorkload workload;
   private final Consumer<Result> whenDone;
   private Token token;
@@ -58,7 +57,6 @@ final class Attempt {
     this.write = write;
     this.frontEnd = frontEnd;
     this.token = token;
-    this.attemptLog = workload.attemptLog;
     this.workload = workload;
     this.whenDone = whenDone;
   }
@@ -103,7 +101,7 @@ final class Attempt {
       return;
     }
     token = answer.token();
-    Optional<SeenOrder> order = answered(answer.answer(), attemptLog);
+    Optional<SeenOrder> order = answered(answer.answer(), workload.attemptLog);
     seen = order.map(List::of).orElse(List.of());
     if (order.isPresent() && order.get().writes().contains(write.id())) {
       end(End.DONE);
@@ -122,7 +120,8 @@ final class Attempt {
   private void update() {
     hasUpdated = true;
     frontEnd.call(
-        attemptLog.newTry(write, token, workload.world.timeline().nowMicros()), this::updated);
+        workload.attemptLog.newTry(write, token, workload.world.timeline().nowMicros()),
+        this::updated);
   }
 
   private void updated(FrontEndMachine.Outcome outcome) {

@@ -13,19 +13,15 @@ import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quarter;
 import grapevine.ordering.orders.QuoteRequest;
-import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.places.Position;
 import grapevine.simulator.client.SequentialClient.Request;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongFunction;
 
 /**
@@ -40,10 +36,6 @@ final class DeliveryWorkload extends Workload {
   private static final List<String> COURIERS = List.of("bike", "van");
   private static final List<Position> PICK_UPS =
       List.of(new Position(54.77, -1.57), new Position(50.37, -4.14));
-
-  /** Without those that earlier releases do not know (R26). */
-  private static final Set<OrderMove> MOVES =
-      EnumSet.complementOf(EnumSet.of(OrderMove.CUSTOMER_DECLINES, OrderMove.OPERATOR_CANCELS));
 
   private final SequentialClient dispatcher;
   private final SequentialClient rival;
@@ -144,7 +136,7 @@ final class DeliveryWorkload extends Workload {
   private void move(Delivery delivery) {
     Hash128 key = newKey();
     OrderMove move =
-        legalMoves(delivery).stream()
+        Write.legalMoves(delivery.status, Service.DELIVERY).stream()
             .filter(each -> each.to() == OrderStatus.COMPLETED || !each.to().isFinal())
             .findFirst()
             .orElseThrow();
@@ -181,15 +173,7 @@ final class DeliveryWorkload extends Workload {
   }
 
   private OrderMove anyMove(Delivery delivery) {
-    return dice.pick(legalMoves(delivery));
-  }
-
-  private static List<OrderMove> legalMoves(Delivery delivery) {
-    return MOVES.stream()
-        .filter(
-            move ->
-                OrderMove.isLegal(delivery.status, Service.DELIVERY, move.command(), move.actor()))
-        .toList();
+    return dice.pick(Write.legalMoves(delivery.status, Service.DELIVERY));
   }
 
   private LongFunction<Operation> command(Delivery delivery, OrderMove move) {
@@ -212,30 +196,12 @@ final class DeliveryWorkload extends Workload {
     Position pickUp = isRaised && dice.chance(0.9) ? dice.pick(PICK_UPS) : null;
     Long due = delivery.dueAtMillis;
     Timing timing = due == null ? null : new Timing(20, 10, due + 3 * Quarter.MILLIS, due);
-    List<QuotedLine> lines = List.of(new QuotedLine("soup", "Soup", 1, 500, 500, List.of()));
+    Basket soup =
+        new Basket(
+            restaurant, restaurant, Service.DELIVERY, List.of(Basket.line("soup", "Soup", 1, 500)));
+    Basket.Extras extras = new Basket.Extras(0, null, null, timing, pickUp);
     return atMillis ->
-        new PlaceOrder(
-            delivery.orderId,
-            dispatcher.name,
-            delivery.key,
-            atMillis,
-            restaurant,
-            restaurant,
-            Service.DELIVERY,
-            null,
-            lines,
-            500,
-            0,
-            0,
-            0,
-            0,
-            500,
-            null,
-            null,
-            null,
-            null,
-            timing,
-            pickUp);
+        soup.order(delivery.orderId, dispatcher.name, delivery.key, atMillis, extras);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package grapevine.simulator.client;
 
-import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
@@ -47,8 +46,7 @@ public final class NameWorkload extends Workload {
     }
 
     CallId callId() {
-      Hash128 hash = CanonicalHash.callId(racer, key());
-      return hash.toCallId();
+      return CanonicalHash.callId(racer, key()).toCallId();
     }
   }
 

@@ -16,7 +16,6 @@ import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quarter;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
@@ -186,33 +185,15 @@ final class QuarterWorkload extends Workload {
   }
 
   private static Operation order(Hash128 hash, String customer, long atMillis, long wanted) {
-    long subtotal = 2 * ORDERED * PRICE;
-    return new PlaceOrder(
-        CanonicalHash.orderId(hash),
-        customer,
-        hash,
-        atMillis,
-        RESTAURANT,
-        "The Diner",
-        Service.COLLECTION,
-        null,
-        List.of(line("soup"), line("bread")),
-        subtotal,
-        DISCOUNT,
-        0,
-        0,
-        0,
-        subtotal - DISCOUNT,
-        null,
-        null,
-        null,
-        null,
-        new Timing(20, 0, wanted, wanted - Quarter.MILLIS),
-        null);
+    Timing timing = new Timing(20, 0, wanted, wanted - Quarter.MILLIS);
+    Basket.Extras extras = new Basket.Extras(DISCOUNT, null, null, timing, null);
+    return new Basket(
+            RESTAURANT, "The Diner", Service.COLLECTION, List.of(line("soup"), line("bread")))
+        .order(CanonicalHash.orderId(hash), customer, hash, atMillis, extras);
   }
 
   private static QuotedLine line(String dish) {
-    return new QuotedLine(dish, dish, ORDERED, PRICE, ORDERED * PRICE, List.of());
+    return Basket.line(dish, dish, ORDERED, PRICE);
   }
 
   private static void requireRoom(long quarter, int orders) {

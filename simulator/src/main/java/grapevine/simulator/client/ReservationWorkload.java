@@ -198,28 +198,12 @@ public final class ReservationWorkload extends Workload {
   private static PlaceOrder newOrder(Hash128 hash, SequentialClient customer) {
     int pies = customer.dice().between(1, 2);
     long discount = customer.dice().chance(0.5) ? DISCOUNT : 0;
-    return new PlaceOrder(
-        CanonicalHash.orderId(hash),
-        customer.name,
-        hash,
-        customer.nowMillis(),
-        RESTAURANT,
-        "The Pantry",
-        Service.COLLECTION,
-        null,
-        List.of(new QuotedLine(PIE, PIE, pies, PRICE, pies * PRICE, List.of())),
-        pies * PRICE,
-        discount,
-        0,
-        0,
-        0,
-        pies * PRICE - discount,
-        discount == 0 ? null : VOUCHER,
-        null,
-        null,
-        null,
-        new Timing(20, 0, QUARTER),
-        null);
+    String voucher = discount == 0 ? null : VOUCHER;
+    Basket.Extras extras =
+        new Basket.Extras(discount, voucher, null, new Timing(20, 0, QUARTER), null);
+    List<QuotedLine> lines = List.of(Basket.line(PIE, PIE, pies, PRICE));
+    return new Basket(RESTAURANT, "The Pantry", Service.COLLECTION, lines)
+        .order(CanonicalHash.orderId(hash), customer.name, hash, customer.nowMillis(), extras);
   }
 
   /** The cook saw the order before its cancellation, and the command may take long to arrive. */

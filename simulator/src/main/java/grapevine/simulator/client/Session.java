@@ -22,10 +22,8 @@ import grapevine.simulator.history.HistoryEvent.WriteInvoked;
 import grapevine.simulator.history.SeenOrder;
 import grapevine.simulator.world.Dice;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -35,10 +33,6 @@ import java.util.function.Function;
  */
 final class Session {
   private static final int LIST_LIMIT = 100;
-
-  /** Without those that earlier releases do not know (R26). */
-  private static final Set<OrderMove> MOVES =
-      EnumSet.complementOf(EnumSet.of(OrderMove.CUSTOMER_DECLINES, OrderMove.OPERATOR_CANCELS));
 
   private static final int LATELY = 2;
   private static final int HASTY_ORDERS = Token.PENDING_MAX + 8;
@@ -139,14 +133,8 @@ final class Session {
         order,
         own,
         seen -> {
-          List<OrderMove> legal = new ArrayList<>();
-          for (OrderMove move : MOVES) {
-            if (seen.isPresent()
-                && OrderMove.isLegal(
-                    seen.get().status(), Service.COLLECTION, move.command(), move.actor())) {
-              legal.add(move);
-            }
-          }
+          List<OrderMove> legal =
+              seen.map(it -> Write.legalMoves(it.status(), Service.COLLECTION)).orElse(List.of());
           if (legal.isEmpty()) {
             think();
           } else {

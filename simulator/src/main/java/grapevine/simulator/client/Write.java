@@ -10,12 +10,12 @@ import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import grapevine.simulator.history.HistoryEvent;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A write that a client makes under one idempotency key. Every try has new facts.
@@ -26,6 +26,14 @@ import java.util.List;
 record Write(String id, CallId callId, KnownOrder order, OrderMove move, String body) {
   /** An order that a session knows, and its owner. */
   record KnownOrder(String orderId, String owner) {}
+
+  /** The moves that are legal now, without those that earlier releases do not know (R26). */
+  static List<OrderMove> legalMoves(OrderStatus from, Service service) {
+    return Stream.of(OrderMove.values())
+        .filter(move -> move != OrderMove.CUSTOMER_DECLINES && move != OrderMove.OPERATOR_CANCELS)
+        .filter(move -> OrderMove.isLegal(from, service, move.command(), move.actor()))
+        .toList();
+  }
 
   static Write placing(String customer, String key, String body) {
     Hash128 callId = CanonicalHash.callId(customer, key);
@@ -63,28 +71,9 @@ record Write(String id, CallId callId, KnownOrder order, OrderMove move, String 
   }
 
   Operation placed(long atMillis) {
-    long total = AttemptLog.priceAt(atMillis);
-    return new PlaceOrder(
-        order.orderId(),
-        order.owner(),
-        new Hash128(0, requestHash()),
-        atMillis,
-        "dh1-3le-burger",
-        "The Bun",
-        Service.COLLECTION,
-        null,
-        List.of(new QuotedLine("burger", "Burger", 1, total, total, List.of())),
-        total,
-        0,
-        0,
-        0,
-        0,
-        total,
-        null,
-        null,
-        body,
-        null,
-        null,
-        null);
+    QuotedLine burger = Basket.line("burger", "Burger", 1, AttemptLog.priceAt(atMillis));
+    Basket.Extras note = new Basket.Extras(0, null, body, null, null);
+    return new Basket("dh1-3le-burger", "The Bun", Service.COLLECTION, List.of(burger))
+        .order(order.orderId(), order.owner(), new Hash128(0, requestHash()), atMillis, note);
   }
 }

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Makes web pages that play diagrams. They need no server: browsers do not load modules from files,
@@ -34,9 +35,7 @@ public final class DiagramPage {
 
   /** The styles of all pages. */
   public static String styles() {
-    StringBuilder styles = new StringBuilder();
-    STYLES.forEach(file -> styles.append(read(file)));
-    return styles.toString();
+    return STYLES.stream().map(DiagramPage::read).collect(Collectors.joining());
   }
 
   /**
@@ -86,7 +85,7 @@ public final class DiagramPage {
 
   // The text must not end the element that it is in.
   private static String json(Object value) {
-    return new String(Json.bytes(value), StandardCharsets.UTF_8).replace("<", "\\u003c");
+    return Json.text(value).replace("<", "\\u003c");
   }
 
   public static String escaped(String text) {

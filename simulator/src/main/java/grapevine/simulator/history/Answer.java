@@ -15,14 +15,14 @@ import java.util.TreeSet;
  */
 final class Answer {
   private final String where;
-  private final ObservedWrites attemptLog;
+  private final ObservedWrites allWrites;
   private final TreeSet<String> orders = new TreeSet<>();
   private final List<ObservedWrite> writes = new ArrayList<>();
   private final BitSet numbers = new BitSet();
 
-  Answer(String where, List<SeenOrder> seen, ObservedWrites attemptLog) {
+  Answer(String where, List<SeenOrder> seen, ObservedWrites allWrites) {
     this.where = where;
-    this.attemptLog = attemptLog;
+    this.allWrites = allWrites;
     for (SeenOrder order : seen) {
       if (!orders.add(order.order())) {
         throw shows(Promise.DUPLICATE, "order " + order.order() + " twice");
@@ -59,7 +59,7 @@ final class Answer {
       joined = StatusRank.higher(joined, write.status());
     }
     ObservedWrite placing =
-        attemptLog
+        allWrites
             .placing(order.order())
             .filter(this::shows)
             .orElseThrow(() -> shows(Promise.THIN_AIR, order + ", which was never placed"));
@@ -73,7 +73,7 @@ final class Answer {
 
   private ObservedWrite take(String id, SeenOrder order) {
     ObservedWrite write =
-        attemptLog
+        allWrites
             .find(id)
             .filter(found -> found.order().equals(order.order()))
             .orElseThrow(() -> shows(Promise.THIN_AIR, id + " in " + order + ", never written"));

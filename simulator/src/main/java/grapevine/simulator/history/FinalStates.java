@@ -7,11 +7,11 @@ import java.util.TreeMap;
  * client. So if only some replicas have a write that no client ever saw, that is a divergence.
  */
 final class FinalStates {
-  private final ObservedWrites attemptLog;
+  private final ObservedWrites allWrites;
   private final TreeMap<String, TreeMap<String, SeenOrder>> states = new TreeMap<>();
 
-  FinalStates(ObservedWrites attemptLog) {
-    this.attemptLog = attemptLog;
+  FinalStates(ObservedWrites allWrites) {
+    this.allWrites = allWrites;
   }
 
   void add(HistoryEvent.AtTheEnd event) {
@@ -19,10 +19,16 @@ final class FinalStates {
     if (states.containsKey(event.replica())) {
       throw Promise.BAD_HISTORY.broken(where + " is reported twice");
     }
-    requireNothingLost(where, new Answer(where, event.orders(), attemptLog));
+    requireNothingLost(where, new Answer(where, event.orders(), allWrites));
     TreeMap<String, SeenOrder> state = new TreeMap<>();
     event.orders().forEach(order -> state.put(order.order(), order));
-    states.forEach((replica, other) -> requireSame(where, state, replica, other));
+    states.forEach(
+        (replica, other) -> {
+          if (!state.equals(other)) {
+            throw Promise.DIVERGENCE.broken(
+                where + " shows " + state.values() + ", and " + replica + " " + other.values());
+          }
+        });
     states.put(event.replica(), state);
   }
 
@@ -31,21 +37,10 @@ final class FinalStates {
   }
 
   private void requireNothingLost(String where, Answer answer) {
-    for (ObservedWrite write : attemptLog.all()) {
+    for (ObservedWrite write : allWrites.all()) {
       if (write.hasHappened() && !answer.shows(write)) {
         throw Promise.LOST_WRITE.broken(where + " lacks " + write);
       }
-    }
-  }
-
-  private static void requireSame(
-      String where,
-      TreeMap<String, SeenOrder> state,
-      String replica,
-      TreeMap<String, SeenOrder> other) {
-    if (!state.equals(other)) {
-      throw Promise.DIVERGENCE.broken(
-          where + " shows " + state.values() + ", and " + replica + " " + other.values());
     }
   }
 }

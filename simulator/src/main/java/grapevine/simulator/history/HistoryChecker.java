@@ -17,9 +17,9 @@ import java.util.TreeSet;
  * all writes so far.
  */
 public final class HistoryChecker {
-  private final ObservedWrites attemptLog = new ObservedWrites();
+  private final ObservedWrites allWrites = new ObservedWrites();
   private final TreeMap<String, ObservedSession> sessions = new TreeMap<>();
-  private final FinalStates finalStates = new FinalStates(attemptLog);
+  private final FinalStates finalStates = new FinalStates(allWrites);
   private int okWrites;
   private int okReads;
   private int readsOfOthers;
@@ -59,7 +59,7 @@ public final class HistoryChecker {
 
   private void writeInvoked(HistoryEvent.WriteInvoked event) {
     ObservedSession session = session(event.session());
-    ObservedWrite write = attemptLog.add(event, session.known());
+    ObservedWrite write = allWrites.add(event, session.known());
     session.begins(event.position(), new Operation(session.known(), Optional.of(write), List.of()));
   }
 
@@ -72,8 +72,7 @@ public final class HistoryChecker {
   private void completed(HistoryEvent.Completed event) {
     ObservedSession session = session(event.session());
     Operation operation = session.ends(event.position());
-    Answer answer =
-        new Answer(session.name() + " at " + event.position(), event.seen(), attemptLog);
+    Answer answer = new Answer(session.name() + " at " + event.position(), event.seen(), allWrites);
     BitSet known = answer.addedTo(operation.known());
     requireNothingMissing(session, operation, event, answer, known);
     session.learns(known);
@@ -100,7 +99,7 @@ public final class HistoryChecker {
       orders.addAll(operation.orders());
     }
     for (String order : orders) {
-      for (ObservedWrite write : attemptLog.on(order)) {
+      for (ObservedWrite write : allWrites.on(order)) {
         if (owed.get(write.number()) && !answer.shows(write)) {
           throw brokenBy(write, session, operation, answer)
               .broken(session.name() + " at " + event.position() + " does not see " + write);

@@ -15,10 +15,10 @@ import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
+import grapevine.simulator.client.Basket;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,28 +66,9 @@ final class Orders {
   }
 
   private static Operation place(String key, long pricePence, long atMillis) {
-    return new PlaceOrder(
-        orderId(key),
-        CUSTOMER,
-        new Hash128(0, 1),
-        atMillis,
-        "r1",
-        "The Restaurant",
-        Service.COLLECTION,
-        null,
-        List.of(new QuotedLine("i1", key, 1, pricePence, pricePence, List.of())),
-        pricePence,
-        0,
-        0,
-        0,
-        0,
-        pricePence,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
+    List<QuotedLine> lines = List.of(Basket.line("i1", key, 1, pricePence));
+    return new Basket("r1", "The Restaurant", Service.COLLECTION, lines)
+        .order(orderId(key), CUSTOMER, new Hash128(0, 1), atMillis, Basket.Extras.NONE);
   }
 
   private static Operation command(String order, OrderCommandKind kind, long atMillis) {

@@ -2,23 +2,16 @@ package grapevine.simulator.scenario;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * A scenario from a text file. Each block has comments behind {@code #}, commands, {@code ----},
  * and the expected output up to the next empty line. Rewriting a file changes only the outputs.
+ *
+ * @param closing the lines after the last block
  */
-final class Scenario {
-  private static final String SEPARATOR = "----";
-
-  private final List<Block> blocks;
-  private final List<String> closing;
-
-  private Scenario(List<Block> blocks, List<String> closing) {
-    this.blocks = blocks;
-    this.closing = closing;
-  }
+record Scenario(List<Block> blocks, List<String> closing) {
+  static final String SEPARATOR = "----";
 
   /**
    * @param input all lines before the separator: comments and commands
@@ -64,27 +57,5 @@ final class Scenario {
       input = List.of();
     }
     return new Scenario(List.copyOf(blocks), List.copyOf(input));
-  }
-
-  /** Returns the same scenario with new outputs: {@code play} gives that of each block. */
-  Scenario played(Function<Block, List<String>> play) {
-    return new Scenario(
-        blocks.stream().map(block -> new Block(block.input(), play.apply(block))).toList(),
-        closing);
-  }
-
-  List<Block> blocks() {
-    return blocks;
-  }
-
-  String text() {
-    StringBuilder text = new StringBuilder();
-    for (Block block : blocks) {
-      block.input().forEach(line -> text.append(line).append('\n'));
-      text.append(SEPARATOR).append('\n');
-      block.output().forEach(line -> text.append(line).append('\n'));
-    }
-    closing.forEach(line -> text.append(line).append('\n'));
-    return text.toString();
   }
 }

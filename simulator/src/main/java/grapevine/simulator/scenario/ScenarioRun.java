@@ -374,16 +374,11 @@ final class ScenarioRun implements AutoCloseable {
       String letter =
           values.computeIfAbsent(
               report.digest(), digest -> String.valueOf((char) ('A' + values.size())));
-      print(
-          name
-              + ": holds "
-              + OutputText.plain(report.replicaTimestamp())
-              + " executed "
-              + OutputText.plain(report.valueTimestamp())
-              + " log "
-              + report.logLength()
-              + " value "
-              + letter);
+      String state =
+          "holds %s executed %s log %s value %s"
+              .formatted(
+                  report.replicaTimestamp(), report.valueTimestamp(), report.logLength(), letter);
+      print(name + ": " + OutputText.plain(state));
     }
   }
 

@@ -8,29 +8,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The scenarios that come with the program. The name of each says which behaviour it shows. */
 public final class Scenarios {
   static final String FOLDER = "/grapevine/simulator/scenarios/";
   static final String INDEX = "index";
-  private static final Pattern RULES = Pattern.compile("^# (R\\d+[ab]?(?:, R\\d+[ab]?)*)[:,] ");
 
   private Scenarios() {}
 
   /** Returns all names, sorted. */
   public static List<String> names() {
     return read(INDEX).lines().toList();
-  }
-
-  /** The rules that a scenario shows, the most important first. */
-  public static List<String> rules(String name) {
-    Matcher rules = RULES.matcher(text(name));
-    if (!rules.find()) {
-      throw new IllegalArgumentException(name + " names no rules");
-    }
-    return List.of(rules.group(1).split(", ", -1));
   }
 
   /** Plays a scenario, and returns what happened. */
@@ -55,15 +43,8 @@ public final class Scenarios {
     }
   }
 
-  static String text(String name) {
+  public static String text(String name) {
     return read(name + ".txt");
-  }
-
-  /** Returns the scenario with the outputs that its commands give now. */
-  static Scenario play(Scenario scenario) {
-    try (ScenarioRun run = new ScenarioRun()) {
-      return scenario.played(run::play);
-    }
   }
 
   private static String read(String file) {

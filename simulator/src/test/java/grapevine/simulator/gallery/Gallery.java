@@ -6,12 +6,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The pages of docs/gallery. Each rule has a page with the scenarios that begin with it. If there
  * is none, it has those that also show the rule.
  */
 final class Gallery {
+  private static final Pattern RULES = Pattern.compile("^# (R\\d+[ab]?(?:, R\\d+[ab]?)*)[:,] ");
   private static final String LINKS =
       "<link rel=\"stylesheet\" href=\"diagram.css\">\n<script src=\"diagram.js\" defer></script>\n";
 
@@ -37,16 +40,14 @@ final class Gallery {
   static List<String> shownBy(Rule rule) {
     List<String> first =
         Scenarios.names().stream()
-            .filter(name -> Scenarios.rules(name).get(0).equals(rule.name()))
+            .filter(name -> rules(name).get(0).equals(rule.name()))
             .sorted(Comparator.comparing(name -> !rule.evidence().contains(name)))
             .toList();
     return first.isEmpty() ? mentioning(rule) : first;
   }
 
   private static List<String> mentioning(Rule rule) {
-    return Scenarios.names().stream()
-        .filter(name -> Scenarios.rules(name).contains(rule.name()))
-        .toList();
+    return Scenarios.names().stream().filter(name -> rules(name).contains(rule.name())).toList();
   }
 
   private String index() {
@@ -78,7 +79,7 @@ final class Gallery {
     if (!others.isEmpty()) {
       page.append("<h2>Also shown by</h2>\n<ul>\n");
       for (String name : others) {
-        page.append("<li>").append(link(Scenarios.rules(name).get(0), name)).append("</li>\n");
+        page.append("<li>").append(link(rules(name).get(0), name)).append("</li>\n");
       }
       page.append("</ul>\n");
     }
@@ -93,5 +94,14 @@ final class Gallery {
     String place = scenario.isEmpty() ? "" : "#" + scenario;
     String text = scenario.isEmpty() ? rule : titleOf(scenario);
     return "<a href=\"" + Rule.fileOf(rule) + place + "\">" + text + "</a>";
+  }
+
+  /** The rules that a scenario shows, the most important first. */
+  private static List<String> rules(String name) {
+    Matcher rules = RULES.matcher(Scenarios.text(name));
+    if (!rules.find()) {
+      throw new IllegalArgumentException(name + " names no rules");
+    }
+    return List.of(rules.group(1).split(", ", -1));
   }
 }

@@ -51,7 +51,7 @@ class ScenariosTest {
     Path file = FOLDER.resolve(name + ".txt");
     try {
       Scenario scenario = Scenario.parse(Files.readString(file));
-      Files.writeString(file, Scenarios.play(scenario).text());
+      Files.writeString(file, text(played(scenario)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -75,14 +75,14 @@ class ScenariosTest {
   @Test
   void reading_and_writing_a_scenario_changes_nothing() throws IOException {
     assertThat(files())
-        .allMatch(name -> Scenario.parse(Scenarios.text(name)).text().equals(Scenarios.text(name)));
+        .allMatch(name -> text(Scenario.parse(Scenarios.text(name))).equals(Scenarios.text(name)));
   }
 
   /** Shows that the check does find differences. */
   @Test
   void a_different_output_is_shown_with_the_expected_one() {
     String commands = "cluster rms=1\nupdate pizza\n----\n";
-    String golden = Scenarios.play(Scenario.parse(commands)).text();
+    String golden = text(played(Scenario.parse(commands)));
     assertThat(ScenarioCheck.difference(Scenario.parse(golden))).isNull();
     assertThat(
             ScenarioCheck.difference(
@@ -102,5 +102,27 @@ class ScenariosTest {
 
   private static String played(String commands) {
     return ScenarioCheck.difference(Scenario.parse(commands + "\n----\n"));
+  }
+
+  /** Returns the scenario with the outputs that its commands give now. */
+  private static Scenario played(Scenario scenario) {
+    try (ScenarioRun run = new ScenarioRun()) {
+      return new Scenario(
+          scenario.blocks().stream()
+              .map(block -> new Scenario.Block(block.input(), run.play(block)))
+              .toList(),
+          scenario.closing());
+    }
+  }
+
+  private static String text(Scenario scenario) {
+    StringBuilder text = new StringBuilder();
+    for (Scenario.Block block : scenario.blocks()) {
+      block.input().forEach(line -> text.append(line).append('\n'));
+      text.append(Scenario.SEPARATOR).append('\n');
+      block.output().forEach(line -> text.append(line).append('\n'));
+    }
+    scenario.closing().forEach(line -> text.append(line).append('\n'));
+    return text.toString();
   }
 }

@@ -1,0 +1,50 @@
+package grapevine.simulator.client;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.places.Position;
+import java.util.List;
+
+/** What a simulated customer orders, and where. There are no fees, so the lines make the price. */
+public record Basket(
+    String restaurantId, String restaurantName, Service service, List<QuotedLine> lines) {
+  /** What only some orders have; all but the discount may be null. */
+  public record Extras(
+      long discountPence, String voucher, String note, Timing timing, Position pickUp) {
+    public static final Extras NONE = new Extras(0, null, null, null, null);
+  }
+
+  public static QuotedLine line(String dish, String name, int quantity, long pence) {
+    return new QuotedLine(dish, name, quantity, pence, quantity * pence, List.of());
+  }
+
+  public PlaceOrder order(
+      String orderId, String customer, Hash128 hash, long atMillis, Extras extras) {
+    long subtotal = lines.stream().mapToLong(QuotedLine::linePence).sum();
+    return new PlaceOrder(
+        orderId,
+        customer,
+        hash,
+        atMillis,
+        restaurantId,
+        restaurantName,
+        service,
+        null,
+        lines,
+        subtotal,
+        extras.discountPence,
+        0,
+        0,
+        0,
+        subtotal - extras.discountPence,
+        extras.voucher,
+        null,
+        extras.note,
+        null,
+        extras.timing,
+        extras.pickUp);
+  }
+}

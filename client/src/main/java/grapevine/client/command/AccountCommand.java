@@ -1,13 +1,10 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
 import grapevine.client.json.Caller;
 import grapevine.client.json.Codec;
-import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
 import grapevine.client.text.AccountText;
-import grapevine.client.text.Screen;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -16,24 +13,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code grapevine account}: creates accounts, and lets operators manage them. */
-@Command(
-    name = "account",
-    description = "Create, list or delete accounts, or set the owner of a restaurant.",
-    subcommands = {
-      AccountCommand.Create.class,
-      AccountCommand.ListAll.class,
-      AccountCommand.Delete.class,
-      AccountCommand.Own.class
-    },
-    footer = {
-      "  grapevine account create ann",
-      "  grapevine account create boss --role operator --cluster-key data/cluster.key",
-      "  grapevine login ann"
-    })
-final class AccountCommand extends BaseCommand {
-  @Override
-  public Integer call() {
+/** The commands about who somebody is: accounts, logins and registered names. */
+final class AccountCommand {
+  private record Owned(Caller.Account owner) {}
+
+  private AccountCommand() {}
+
+  @Command(
+      name = "account",
+      description = "Create, list or delete accounts, or set the owner of a restaurant.",
+      footer = {
+        "  grapevine account create ann",
+        "  grapevine account create boss --role operator --cluster-key data/cluster.key",
+        "  grapevine login ann"
+      })
+  static void account(@Mixin Invocation user) {
     throw new UsageException(
         "choose create, list, delete or own, as in: grapevine account create ann");
   }
@@ -49,40 +43,36 @@ final class AccountCommand extends BaseCommand {
         "A name can be used once only, whether in upper or lower case. Operators",
         "create the accounts with the roles restaurant and operator."
       })
-  static final class Create extends WriteCommand {
-    @Parameters(index = "0", paramLabel = "NAME", description = "2 to 60 letters and digits.")
-    private String name;
-
-    @Option(
-        names = "--role",
-        paramLabel = "ROLE",
-        description = "customer, courier, restaurant or operator (default: customer).")
-    private String role;
-
-    @Mixin private PasswordOptions password;
-    @Mixin private OperatorOptions operator;
-
-    @Override
-    void check() {
-      if (role != null && !role.matches("customer|courier|restaurant|operator")) {
-        throw new UsageException("--role must be customer, courier, restaurant or operator");
-      }
+  static void create(
+      @Parameters(index = "0", paramLabel = "NAME", description = "2 to 60 letters and digits.")
+          String name,
+      @Option(
+              names = "--role",
+              paramLabel = "ROLE",
+              description = "customer, courier, restaurant or operator (default: customer).")
+          String role,
+      @Mixin PasswordOptions password,
+      @Mixin OperatorOptions operator,
+      @Mixin ApiWrite call) {
+    if (role != null && !role.matches("customer|courier|restaurant|operator")) {
+      throw new UsageException("--role must be customer, courier, restaurant or operator");
     }
-
-    @Override
-    Request request() { // The key is read first, so that nobody types a password in vain.
-      UnaryOperator<Request> asOperator = operator.read();
-      String upperRole = role == null ? null : role.toUpperCase(Locale.ROOT);
-      return asOperator.apply(
-          Requests.createAccount(name, password.read(terminal(), true), upperRole));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      String created = answer.as(Caller.Account.class).name();
-      return List.of(
-          screen.good("Created: " + created), "Log in with: grapevine login \"" + created + "\"");
-    }
+    call.run(
+        api -> {
+          String key = call.announceKey();
+          // The cluster's key is read first, so that nobody types a password in vain.
+          UnaryOperator<Request> asOperator = operator.read();
+          String upperRole = role == null ? null : role.toUpperCase(Locale.ROOT);
+          Request request =
+              Requests.createAccount(name, password.read(call.terminal(), true), upperRole);
+          return api.send(asOperator.apply(request).withKey(key));
+        },
+        (screen, answer) -> {
+          String created = answer.as(Caller.Account.class).name();
+          return List.of(
+              screen.good("Created: " + created),
+              "Log in with: grapevine login \"" + created + "\"");
+        });
   }
 
   @Command(
@@ -92,28 +82,22 @@ final class AccountCommand extends BaseCommand {
         "  grapevine account list",
         "  grapevine account list 'a*' --cluster-key data/cluster.key --json"
       })
-  static final class ListAll extends RequestCommand {
-    @Parameters(
-        index = "0",
-        arity = "0..1",
-        paramLabel = "PATTERN",
-        description = "A name; * matches any characters, ? matches one.")
-    private String pattern;
-
-    @Mixin private PageOptions page;
-    @Mixin private OperatorOptions operator;
-
-    @Override
-    Answer ask(Connection api) {
-      return api.send(
-          operator.authorise(
-              page.of(Request.get("/v1/accounts").withOptionalParameter("name", pattern))));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return AccountText.list(screen, answer.asPageOf(Caller.Account.class));
-    }
+  static void list(
+      @Parameters(
+              index = "0",
+              arity = "0..1",
+              paramLabel = "PATTERN",
+              description = "A name; * matches any characters, ? matches one.")
+          String pattern,
+      @Mixin PageOptions page,
+      @Mixin OperatorOptions operator,
+      @Mixin ApiCall call) {
+    Request request =
+        operator.authorise(
+            page.of(Request.get("/v1/accounts").withOptionalParameter("name", pattern)));
+    call.read(
+        request,
+        (screen, answer) -> AccountText.list(screen, answer.asPageOf(Caller.Account.class)));
   }
 
   @Command(
@@ -121,21 +105,13 @@ final class AccountCommand extends BaseCommand {
       description = "Delete your account; operators can delete any account.",
       footerHeading = "%nExample:%n",
       footer = {"  grapevine account delete ann", "", "Nobody can use its name again."})
-  static final class Delete extends WriteCommand {
-    @Parameters(index = "0", paramLabel = "NAME", description = "The account's name.")
-    private String name;
-
-    @Mixin private OperatorOptions operator;
-
-    @Override
-    Request request() {
-      return operator.authorise(Request.delete("/v1/accounts/{name}", name));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return List.of(screen.good("Deleted: " + answer.as(Caller.Account.class).name()));
-    }
+  static void delete(
+      @Parameters(index = "0", paramLabel = "NAME", description = "The account's name.")
+          String name,
+      @Mixin OperatorOptions operator,
+      @Mixin ApiWrite call) {
+    Request request = operator.authorise(Request.delete("/v1/accounts/{name}", name));
+    call.confirm(request, answer -> "Deleted: " + answer.as(Caller.Account.class).name());
   }
 
   @Command(
@@ -145,43 +121,81 @@ final class AccountCommand extends BaseCommand {
         "  grapevine account own RESTAURANT vine",
         "  grapevine account own RESTAURANT --nobody"
       })
-  static final class Own extends WriteCommand {
-    private record Owned(Caller.Account owner) {}
-
-    @Mixin private RestaurantArgument restaurant;
-
-    @Parameters(
-        index = "1",
-        arity = "0..1",
-        paramLabel = "NAME",
-        description = "An account with the role restaurant.")
-    private String name;
-
-    @Option(names = "--nobody", description = "Remove the owner.")
-    private boolean nobody;
-
-    @Mixin private OperatorOptions operator;
-
-    @Override
-    void check() {
-      if ((name == null) != nobody) {
-        throw new UsageException("give either NAME or --nobody");
-      }
+  static void own(
+      @Mixin RestaurantArgument restaurant,
+      @Parameters(
+              index = "1",
+              arity = "0..1",
+              paramLabel = "NAME",
+              description = "An account with the role restaurant.")
+          String name,
+      @Option(names = "--nobody", description = "Remove the owner.") boolean nobody,
+      @Mixin OperatorOptions operator,
+      @Mixin ApiWrite call) {
+    if ((name == null) != nobody) {
+      throw new UsageException("give either NAME or --nobody");
     }
+    Request request =
+        operator.authorise(
+            Requests.changeSetting(restaurant.id(), "owner", Codec.write("account", name)));
+    call.confirm(
+        request,
+        answer ->
+            name == null
+                ? "This restaurant has no owner any more."
+                : "Owner: " + answer.as(Owned.class).owner().name());
+  }
 
-    @Override
-    Request request() {
-      return operator.authorise(
-          Requests.changeSetting(restaurant.id(), "owner", Codec.write("account", name)));
-    }
+  @Command(
+      name = "login",
+      description = "Log in, until you log out or the session expires.",
+      footer = {"  grapevine login ann", "  grapevine login ann --password-file ann.txt"})
+  static void login(
+      @Parameters(index = "0", paramLabel = "NAME", description = "The account's name.")
+          String name,
+      @Mixin PasswordOptions password,
+      @Mixin ApiCall call) {
+    call.run(api -> api.logIn(name, password.read(call.terminal(), false)), AccountText::identity);
+  }
 
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return List.of(
-          screen.good(
-              name == null
-                  ? "This restaurant has no owner any more."
-                  : "Owner: " + answer.as(Owned.class).owner().name()));
+  @Command(
+      name = "logout",
+      description = "Log out; you continue as the guest you were before.",
+      footerHeading = "%nExample:%n",
+      footer = {"  grapevine logout"})
+  static void logout(@Mixin ApiCall call) {
+    call.run(api -> api.logOut(), (screen, answer) -> List.of(screen.good("Logged out.")));
+  }
+
+  @Command(
+      name = "whoami",
+      description = "Show who you are logged in as.",
+      footer = {"  grapevine whoami", "  grapevine whoami --json"})
+  static void whoami(@Mixin ApiCall call) {
+    call.read(Request.get("/v1/sessions"), AccountText::identity);
+  }
+
+  @Command(
+      name = "name",
+      description = "Register a name that nobody else has.",
+      footer = {
+        "  grapevine name account \"Ada King\"",
+        "  grapevine name restaurant \"The Vine\" --json",
+        "",
+        "The name is yours in upper and lower case."
+      })
+  static void name(
+      @Parameters(index = "0", paramLabel = "KIND", description = "account or restaurant.")
+          String kind,
+      @Parameters(index = "1", paramLabel = "NAME", description = "2 to 60 letters and digits.")
+          String name,
+      @Mixin ApiWrite call) {
+    if (!kind.equals("account") && !kind.equals("restaurant")) {
+      throw new UsageException("KIND must be account or restaurant");
     }
+    record Name(String name) {}
+    call.confirm(
+        Requests.registerName(kind.toUpperCase(Locale.ROOT), name),
+        answer -> "Yours: " + answer.as(Name.class).name());
   }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Parameters;
       "/openapi.json lists all paths. A path that ends in /events prints a line for",
       "each event, until you press Ctrl-C. To log in, use: grapevine login"
     })
-final class ApiCommand extends BaseCommand {
+final class ApiCommand extends Invocation implements Callable<Integer> {
   /** No path takes more: this is the limit for a menu's file. */
   private static final int BODY_BYTES_MAX = 2 * 1024 * 1024;
 
@@ -83,7 +84,7 @@ final class ApiCommand extends BaseCommand {
     }
     try (Connection api = connection.connect(terminal())) {
       if (isWrite) {
-        screen().line(api.send(request.withKey(key.announce(this))).json());
+        screen().line(api.send(request.withKey(key.announce(screen()))).json());
       } else if (path.matches("[^?]*/events(\\?.*)?")) {
         follow(api, request);
       } else {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "    --replica http://10.0.0.1:7100",
       "Keep the cluster key with it. To restore the backup: ./grapevine restore"
     })
-final class BackupCommand extends BaseCommand {
+final class BackupCommand extends Invocation implements Callable<Integer> {
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final double MEGABYTE = 1e6;
   @Mixin private ConnectionOptions connection;

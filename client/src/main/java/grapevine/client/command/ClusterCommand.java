@@ -1,42 +1,148 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
 import grapevine.client.json.Cluster;
-import grapevine.client.request.Connection;
+import grapevine.client.json.Members;
 import grapevine.client.text.ClusterText;
-import grapevine.client.text.Screen;
+import grapevine.client.text.MembersText;
+import grapevine.client.text.ProvidersText;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code grapevine cluster}: shows the cluster as a front end sees it, or changes its members. */
-@Command(
-    name = "cluster",
-    description = "Show front ends and replica managers, or invite, drain or remove one.",
-    subcommands = {
-      MemberCommand.ListAll.class,
-      ClusterKeyCommands.InviteCommand.class,
-      ClusterKeyCommands.AcceptCommand.class,
-      MemberCommand.Providers.class,
-      MemberCommand.Retire.class,
-      MemberCommand.Leave.class,
-      MemberCommand.Drain.class,
-      MemberCommand.Resume.class
-    },
-    footer = {
-      "  grapevine cluster",
-      "  grapevine cluster --json",
-      "  grapevine cluster members --url http://127.0.0.1:8180 --cluster-key data/cluster.key",
-      "To add a replica manager, start it with: grapevine replica --join URL"
-    })
-final class ClusterCommand extends RequestCommand {
-  @Override
-  Answer ask(Connection api) {
-    return api.send(Request.get("/v1/cluster"));
+/**
+ * {@code grapevine cluster}: shows the cluster as a front end sees it, or changes its members. Each
+ * subcommand here calls one replica manager.
+ */
+final class ClusterCommand {
+
+  private record Retired(long cut) {}
+
+  private ClusterCommand() {}
+
+  @Command(
+      name = "cluster",
+      description = "Show front ends and replica managers, or invite, drain or remove one.",
+      footer = {
+        "  grapevine cluster",
+        "  grapevine cluster --json",
+        "  grapevine cluster members --url http://127.0.0.1:8180 --cluster-key data/cluster.key",
+        "To add a replica manager, start it with: grapevine replica --join URL"
+      })
+  static void cluster(@Mixin ApiCall call) {
+    call.read(
+        Request.get("/v1/cluster"),
+        (screen, answer) -> ClusterText.lines(screen, answer.as(Cluster.class)));
   }
 
-  @Override
-  List<String> show(Screen screen, Answer answer) {
-    return ClusterText.lines(screen, answer.as(Cluster.class));
+  @Command(
+      name = "members",
+      description = "Show the members that the replica managers have agreed on.",
+      footerHeading = "%nExample:%n",
+      footer =
+          "  grapevine cluster members --url http://127.0.0.1:8180 --cluster-key data/cluster.key")
+  static void members(@Mixin MemberCall call) {
+    call.run(
+        admin -> admin.members(call.url()),
+        (screen, answer) -> MembersText.lines(screen, answer.as(Members.class)));
+  }
+
+  @Command(
+      name = "providers",
+      description = "Show the state of the external APIs, as one replica manager sees them.",
+      footerHeading = "%nExample:%n",
+      footer = "  grapevine providers --url http://127.0.0.1:8180 --cluster-key data/cluster.key")
+  static void providers(@Mixin MemberCall call) {
+    call.run(admin -> admin.providers(call.url()), ProvidersText::lines);
+  }
+
+  @Command(
+      name = "retire",
+      description = {
+        "Remove a replica manager for good that is dead or cannot be restarted.",
+        "A majority must agree. The others keep all the records that they have from it. If it is"
+            + " started again, it joins as a new member and adds the records that only it had.",
+        "A process that was invited is shut out, and its key does not count any more."
+      },
+      footerHeading = "%nExample:%n",
+      footer = {
+        "  grapevine cluster retire rm3 --url http://127.0.0.1:8180 \\",
+        "    --cluster-key data/cluster.key"
+      })
+  static void retire(
+      @Mixin MemberCall call,
+      @Parameters(paramLabel = "NAME", description = "The replica manager to remove.") String name,
+      @Option(
+              names = "--front-end",
+              order = 2,
+              description = "NAME is a front end that was invited.")
+          boolean isFrontEnd) {
+    call.run(
+        admin -> admin.retire(call.url(), name, isFrontEnd),
+        (screen, answer) -> {
+          if (isFrontEnd) {
+            return List.of(
+                "Front end " + name + " is shut out; another invitation lets it in again");
+          }
+          return List.of(
+              "Retired %s; the cluster keeps its records up to number %d"
+                  .formatted(name, answer.as(Retired.class).cut()));
+        });
+  }
+
+  @Command(
+      name = "leave",
+      description = {
+        "Remove a running replica manager from the cluster.",
+        "It takes no more calls, waits until the others have all its data, and then stops with exit"
+            + " code 0."
+      },
+      footerHeading = "%nExample:%n",
+      footer = {
+        "  grapevine cluster leave rm3 --url http://127.0.0.1:8180 \\",
+        "    --cluster-key data/cluster.key"
+      })
+  static void leave(
+      @Mixin MemberCall call,
+      @Parameters(paramLabel = "NAME", description = "The replica manager to remove.")
+          String name) {
+    call.run(
+        admin -> admin.leave(call.urlOf(admin, name)),
+        (screen, answer) -> List.of(name + " has handed over all its data and is stopping"));
+  }
+
+  @Command(
+      name = "drain",
+      description = "Stop sending calls to a replica manager; it stays an up-to-date member.",
+      footerHeading = "%nExample:%n",
+      footer = {
+        "  grapevine cluster drain rm3 --url http://127.0.0.1:8180 \\",
+        "    --cluster-key data/cluster.key"
+      })
+  static void drain(
+      @Mixin MemberCall call,
+      @Parameters(paramLabel = "NAME", description = "The replica manager to drain.") String name) {
+    call.run(
+        admin -> admin.status(call.urlOf(admin, name), "OFFLINE"),
+        (screen, answer) ->
+            List.of(name + " takes no more calls; to undo this: grapevine cluster resume " + name));
+  }
+
+  @Command(
+      name = "resume",
+      description = "Let a drained replica manager take calls again.",
+      footerHeading = "%nExample:%n",
+      footer = {
+        "  grapevine cluster resume rm3 --url http://127.0.0.1:8180 \\",
+        "    --cluster-key data/cluster.key"
+      })
+  static void resume(
+      @Mixin MemberCall call,
+      @Parameters(paramLabel = "NAME", description = "The drained replica manager.") String name) {
+    call.run(
+        admin -> admin.status(call.urlOf(admin, name), "AUTO"),
+        (screen, answer) -> List.of(name + " takes calls again"));
   }
 }

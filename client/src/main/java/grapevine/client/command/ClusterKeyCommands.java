@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /** The commands that derive invitations, keys and credentials from the cluster's key. */
 final class ClusterKeyCommands {
+
   private ClusterKeyCommands() {}
 
   @Command(
@@ -32,54 +33,46 @@ final class ClusterKeyCommands {
       },
       footerHeading = "%nExample:%n",
       footer = "  grapevine cluster invite fe3 --cluster-key data/cluster.key")
-  static final class InviteCommand extends BaseCommand {
-    @Parameters(paramLabel = "NAME", description = "The name of the new process.")
-    private String name;
-
-    @Option(names = "--replica-manager", description = "It is a replica manager, not a front end.")
-    private boolean isReplicaManager;
-
-    @Option(
-        names = "--minutes",
-        defaultValue = "60",
-        paramLabel = "N",
-        description = "How long the code can be used (default: ${DEFAULT-VALUE}).")
-    private int minutes;
-
-    @Option(
-        names = "--cluster-key",
-        required = true,
-        paramLabel = "FILE",
-        description = "The cluster's key.")
-    private Path clusterKey;
-
-    @Option(names = "--json", description = "Print it as {\"code\": ...}.")
-    private boolean json;
-
-    @Override
-    public Integer call() {
-      if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,31}")) {
-        throw new UsageException("a name has 1 to 32 letters, digits, '-' and '_'");
-      }
-      if (minutes < 1 || minutes > Invitation.LIFETIME_MAX.toMinutes()) {
-        throw new UsageException(
-            "--minutes must be from 1 to " + Invitation.LIFETIME_MAX.toMinutes());
-      }
-      ProcessIdentity process =
-          isReplicaManager ? ProcessIdentity.replicaManager(name) : ProcessIdentity.frontEnd(name);
-      try {
-        String code =
-            Invitation.code(
-                ClusterKey.read(clusterKey),
-                process,
-                Duration.ofMinutes(minutes),
-                System.currentTimeMillis());
-        String document = Codec.write("code", code);
-        screen().line(json ? document : code);
-        return 0;
-      } catch (IOException | IllegalArgumentException e) {
-        throw new UsageException("cannot use " + clusterKey + ": " + e.getMessage());
-      }
+  static void invite(
+      @Parameters(paramLabel = "NAME", description = "The name of the new process.") String name,
+      @Option(
+              names = "--replica-manager",
+              description = "It is a replica manager, not a front end.")
+          boolean isReplicaManager,
+      @Option(
+              names = "--minutes",
+              defaultValue = "60",
+              paramLabel = "N",
+              description = "How long the code can be used (default: ${DEFAULT-VALUE}).")
+          int minutes,
+      @Option(
+              names = "--cluster-key",
+              required = true,
+              paramLabel = "FILE",
+              description = "The cluster's key.")
+          Path clusterKey,
+      @Option(names = "--json", description = "Print it as {\"code\": ...}.") boolean json,
+      @Mixin Invocation user) {
+    if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,31}")) {
+      throw new UsageException("a name has 1 to 32 letters, digits, '-' and '_'");
+    }
+    if (minutes < 1 || minutes > Invitation.LIFETIME_MAX.toMinutes()) {
+      throw new UsageException(
+          "--minutes must be from 1 to " + Invitation.LIFETIME_MAX.toMinutes());
+    }
+    ProcessIdentity process =
+        isReplicaManager ? ProcessIdentity.replicaManager(name) : ProcessIdentity.frontEnd(name);
+    try {
+      String code =
+          Invitation.code(
+              ClusterKey.read(clusterKey),
+              process,
+              Duration.ofMinutes(minutes),
+              System.currentTimeMillis());
+      String document = Codec.write("code", code);
+      user.screen().line(json ? document : code);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new UsageException("cannot use " + clusterKey + ": " + e.getMessage());
     }
   }
 
@@ -92,62 +85,50 @@ final class ClusterKeyCommands {
       },
       footerHeading = "%nExample:%n",
       footer = "  grapevine cluster accept CODE --url http://10.0.0.1:7100 --to fe3.key")
-  static final class AcceptCommand extends BaseCommand {
-    @Parameters(paramLabel = "CODE", arity = "1..*", description = "The code.")
-    private String[] code;
-
-    @Option(
-        names = "--url",
-        required = true,
-        paramLabel = "URL",
-        description = "A running replica manager that has the cluster's key.")
-    private String url;
-
-    @Option(names = "--to", required = true, paramLabel = "FILE", description = "The new file.")
-    private Path file;
-
-    @Option(names = "--json", description = "Print {\"process\": ..., \"file\": ...}.")
-    private boolean json;
-
-    @Override
-    public Integer call() {
-      if (Files.exists(file)) {
-        throw new UsageException(file + " exists already: name another file, or delete it");
-      }
-      try {
-        ProcessKey key = CertificateClient.first(address(), String.join("", code));
-        key.write(file);
-        record Accepted(String process, String file) {}
-        String document = Codec.write(new Accepted(key.process(), file.toString()));
-        screen().line(json ? document : file + " is the " + key);
-        return 0;
-      } catch (CertificateClient.Refused e) {
-        throw new GrapevineException(
-            403, "NOT_INVITED", "The replica manager gives no key", e.getMessage());
-      } catch (IOException e) {
-        throw new GrapevineException(
-            0,
-            ReplicaAdmin.UNREACHABLE,
-            "There is no key yet",
-            url + ", or " + file + ": " + e.getMessage());
-      } catch (IllegalArgumentException e) {
-        throw new UsageException(e.getMessage());
-      }
+  static void accept(
+      @Parameters(paramLabel = "CODE", arity = "1..*", description = "The code.") String[] code,
+      @Option(
+              names = "--url",
+              required = true,
+              paramLabel = "URL",
+              description = "A running replica manager that has the cluster's key.")
+          String url,
+      @Option(names = "--to", required = true, paramLabel = "FILE", description = "The new file.")
+          Path file,
+      @Option(names = "--json", description = "Print {\"process\": ..., \"file\": ...}.")
+          boolean json,
+      @Mixin Invocation user) {
+    if (Files.exists(file)) {
+      throw new UsageException(file + " exists already: name another file, or delete it");
     }
-
-    private HostPort address() {
-      try {
-        return HostPort.parse(url.strip().replaceFirst("^https?://", "").replaceFirst("/$", ""));
-      } catch (IllegalArgumentException e) {
-        throw new UsageException("--url must be such as http://10.0.0.1:7100, not '" + url + "'");
-      }
+    try {
+      ProcessKey key = CertificateClient.first(address(url), String.join("", code));
+      key.write(file);
+      record Accepted(String process, String file) {}
+      String document = Codec.write(new Accepted(key.process(), file.toString()));
+      user.screen().line(json ? document : file + " is the " + key);
+    } catch (CertificateClient.Refused e) {
+      throw new GrapevineException(
+          403, "NOT_INVITED", "The replica manager gives no key", e.getMessage());
+    } catch (IOException e) {
+      throw new GrapevineException(
+          0,
+          ReplicaAdmin.UNREACHABLE,
+          "There is no key yet",
+          url + ", or " + file + ": " + e.getMessage());
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(e.getMessage());
     }
   }
 
-  /**
-   * {@code grapevine credential}: prints the bearer token for a replica manager's own endpoints.
-   * The token is derived from the cluster key but does not reveal it.
-   */
+  private static HostPort address(String url) {
+    try {
+      return HostPort.parse(url.strip().replaceFirst("^https?://", "").replaceFirst("/$", ""));
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--url must be such as http://10.0.0.1:7100, not '" + url + "'");
+    }
+  }
+
   @Command(
       name = "credential",
       description = "Print the bearer token for the replica managers' own endpoints.",
@@ -157,23 +138,17 @@ final class ClusterKeyCommands {
         "    -H \"Authorization: Bearer $(grapevine credential --cluster-key data/cluster.key)\" \\",
         "    http://127.0.0.1:8180/admin/status"
       })
-  static final class CredentialCommand extends BaseCommand {
-    @Mixin private ClusterKeyOption clusterKey;
-
-    @Option(
-        names = "--metrics",
-        description = "Print the token that opens /metrics, also of front ends, and nothing else.")
-    private boolean isForMetrics;
-
-    @Option(names = "--json", description = "Print it as {\"credential\": ...}.")
-    private boolean json;
-
-    @Override
-    public Integer call() {
-      ClusterKey key = clusterKey.read();
-      String credential = isForMetrics ? key.metricsCredential() : key.linkCredential();
-      screen().line(json ? Codec.write("credential", credential) : credential);
-      return 0;
-    }
+  static void credential(
+      @Mixin ClusterKeyOption clusterKey,
+      @Option(
+              names = "--metrics",
+              description =
+                  "Print the token that opens /metrics, also of front ends, and nothing else.")
+          boolean isForMetrics,
+      @Option(names = "--json", description = "Print it as {\"credential\": ...}.") boolean json,
+      @Mixin Invocation user) {
+    ClusterKey key = clusterKey.read();
+    String credential = isForMetrics ? key.metricsCredential() : key.linkCredential();
+    user.screen().line(json ? Codec.write("credential", credential) : credential);
   }
 }

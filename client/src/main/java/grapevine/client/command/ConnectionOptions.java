@@ -74,10 +74,7 @@ final class ConnectionOptions {
     if (given.size() > FRONT_ENDS_MAX) {
       throw new UsageException("give at most " + FRONT_ENDS_MAX + " front ends");
     }
-    try {
-      return ConnectionSettings.of(given.toArray(String[]::new));
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(e.getMessage());
-    }
+    String[] urls = given.toArray(String[]::new);
+    return UsageException.ifRefused(() -> ConnectionSettings.of(urls));
   }
 }

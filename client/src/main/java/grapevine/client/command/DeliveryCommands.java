@@ -2,16 +2,11 @@ package grapevine.client.command;
 
 import grapevine.api.Request;
 import grapevine.client.console.CourierConsole;
-import grapevine.client.dialogue.Prompt;
-import grapevine.client.json.Answer;
 import grapevine.client.json.Order;
 import grapevine.client.request.Area;
-import grapevine.client.request.Connection;
-import grapevine.client.request.ExitCode;
 import grapevine.client.request.Requests;
 import grapevine.client.text.AreaText;
-import grapevine.client.text.Screen;
-import java.util.List;
+import grapevine.client.text.OrderText;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,6 +14,7 @@ import picocli.CommandLine.Option;
 
 /** A courier's commands. Those that only change a status are in {@link MoveCommands}. */
 final class DeliveryCommands {
+
   private DeliveryCommands() {}
 
   @Command(
@@ -31,18 +27,10 @@ final class DeliveryCommands {
         "",
         "Type ? for the list of commands, q to quit."
       })
-  static final class CourierCommand extends DialogueCommand {
-    @Mixin private AreaOptions near;
-
-    @Override
-    ExitCode talk(Connection api, Prompt prompt, Screen screen) {
-      return new CourierConsole(api, prompt, screen, near.area()).run();
-    }
-
-    @Override
-    String inScripts() {
-      return "grapevine deliveries and grapevine claim ORDER";
-    }
+  static int courier(@Mixin AreaOptions near, @Mixin DialogueOptions dialogue) {
+    return dialogue.talk(
+        "grapevine deliveries and grapevine claim ORDER",
+        (api, prompt, screen) -> new CourierConsole(api, prompt, screen, near.area()).run());
   }
 
   @Command(
@@ -54,75 +42,54 @@ final class DeliveryCommands {
         "  grapevine deliveries --mine",
         "  grapevine deliveries --restaurant RESTAURANT"
       })
-  static final class DeliveriesCommand extends ListCommand {
-    @Option(names = "--mine", description = "Only those that you have claimed and not finished.")
-    private boolean mine;
-
-    @Option(
-        names = "--restaurant",
-        paramLabel = "ID",
-        description = "Only those of this restaurant.")
-    private String restaurant;
-
-    @Mixin private AreaOptions near;
-
-    @Override
-    Answer list(Connection api, PageOptions page) {
-      if (mine && restaurant != null) {
-        throw new UsageException("--mine covers all restaurants: leave out --restaurant");
-      }
-      Optional<Area> area = near.area();
-      if (area.isEmpty()) {
-        return api.send(
-            page.of(Requests.deliveries(mine).withOptionalParameter("restaurantId", restaurant)));
-      }
-      if (mine || restaurant != null) {
-        throw new UsageException(
-            "--postcode does not go with --mine or --restaurant: leave one out");
-      }
-      return area.get().offers(api, page.limit(), page.cursor());
+  static void deliveries(
+      @Option(names = "--mine", description = "Only those that you have claimed and not finished.")
+          boolean mine,
+      @Option(
+              names = "--restaurant",
+              paramLabel = "ID",
+              description = "Only those of this restaurant.")
+          String restaurant,
+      @Mixin AreaOptions near,
+      @Mixin PageOptions page,
+      @Mixin ApiCall call) {
+    if (mine && restaurant != null) {
+      throw new UsageException("--mine covers all restaurants: leave out --restaurant");
     }
-
-    @Override
-    String emptyText() {
-      String where = near.area().map(area -> " " + AreaText.of(area)).orElse("");
-      return mine ? "You have no deliveries." : "No deliveries wait for a courier" + where + ".";
+    Optional<Area> area = near.area();
+    if (area.isPresent() && (mine || restaurant != null)) {
+      throw new UsageException("--postcode does not go with --mine or --restaurant: leave one out");
     }
+    Request everywhere =
+        Requests.deliveries(mine).withOptionalParameter("restaurantId", restaurant);
+    String where = area.map(chosen -> " " + AreaText.of(chosen)).orElse("");
+    String ifEmpty =
+        mine ? "You have no deliveries." : "No deliveries wait for a courier" + where + ".";
+    call.run(
+        api ->
+            area.isEmpty()
+                ? api.send(page.of(everywhere))
+                : area.get().offers(api, page.limit(), page.cursor()),
+        (screen, answer) -> OrderText.page(screen, answer, ifEmpty));
   }
 
   @Command(
       name = "claim",
       description = "Claim a delivery that no other courier has claimed.",
       footer = {"  grapevine claim ORDER", "  grapevine claim ORDER --key KEY"})
-  static final class ClaimCommand extends WriteCommand {
-    @Mixin private OrderArgument order;
-
-    @Override
-    Request request() {
-      return Requests.move(order.id(), "claim", Requests.Move.PLAIN);
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return List.of(screen.good("Claimed: " + answer.as(Order.class).id()));
-    }
+  static void claim(@Mixin OrderArgument order, @Mixin ApiWrite call) {
+    call.confirm(
+        Requests.move(order.id(), "claim", Requests.Move.PLAIN),
+        answer -> "Claimed: " + answer.as(Order.class).id());
   }
 
   @Command(
       name = "release",
       description = "Give a claimed delivery back.",
       footer = {"  grapevine release ORDER", "  grapevine release ORDER --key KEY"})
-  static final class ReleaseCommand extends WriteCommand {
-    @Mixin private OrderArgument order;
-
-    @Override
-    Request request() {
-      return Requests.move(order.id(), "release", Requests.Move.PLAIN);
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return List.of(screen.good("Released: " + answer.as(Order.class).id()));
-    }
+  static void release(@Mixin OrderArgument order, @Mixin ApiWrite call) {
+    call.confirm(
+        Requests.move(order.id(), "release", Requests.Move.PLAIN),
+        answer -> "Released: " + answer.as(Order.class).id());
   }
 }

@@ -4,7 +4,6 @@ import grapevine.api.Request;
 import grapevine.client.json.Answer;
 import grapevine.client.json.Codec;
 import grapevine.client.json.Dish;
-import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.RelativeTime;
@@ -16,27 +15,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code grapevine dish}: lets owners edit the menu of their restaurant. */
-@Command(
-    name = "dish",
-    description = "Add and edit the dishes of your restaurant.",
-    subcommands = {
-      DishCommand.Add.class,
-      DishCommand.Edit.class,
-      DishCommand.On.class,
-      DishCommand.Off.class,
-      DishCommand.ListAll.class,
-      MenuFileCommands.DishImportCommand.class,
-      MenuFileCommands.DishExportCommand.class
-    },
-    footer = {
-      "  grapevine dish add RESTAURANT Halwa --category Puddings --price-pence 390",
-      "  grapevine dish edit RESTAURANT ITEM --price-pence 410",
-      "  grapevine dish off RESTAURANT ITEM",
-      "  grapevine dish import RESTAURANT menu.csv --dry-run"
-    })
-final class DishCommand extends BaseCommand {
-  @Override
-  public Integer call() {
+final class DishCommand {
+
+  private DishCommand() {}
+
+  @Command(
+      name = "dish",
+      description = "Add and edit the dishes of your restaurant.",
+      footer = {
+        "  grapevine dish add RESTAURANT Halwa --category Puddings --price-pence 390",
+        "  grapevine dish edit RESTAURANT ITEM --price-pence 410",
+        "  grapevine dish off RESTAURANT ITEM",
+        "  grapevine dish import RESTAURANT menu.csv --dry-run"
+      })
+  static void dish(@Mixin Invocation user) {
     throw new UsageException("choose add, edit, on, off, list, import or export");
   }
 
@@ -119,26 +111,6 @@ final class DishCommand extends BaseCommand {
     }
   }
 
-  abstract static class OfDish extends WriteCommand {
-    @Mixin private RestaurantArgument restaurant;
-
-    @Parameters(index = "1", paramLabel = "ITEM", description = "The dish's id.")
-    private String item;
-
-    String restaurant() {
-      return restaurant.id();
-    }
-
-    String item() {
-      return item;
-    }
-
-    @Override
-    final List<String> show(Screen screen, Answer answer) {
-      return KitchenText.dish(screen, answer.as(Dish.class));
-    }
-  }
-
   @Command(
       name = "add",
       description = "Add a dish to the menu.",
@@ -153,24 +125,15 @@ final class DishCommand extends BaseCommand {
         "allergens, or none. Without them, customers are told to ask you.",
         "A plain size, such as Large or 12 inch, has those of its dish."
       })
-  static final class Add extends WriteCommand {
-    @Mixin private RestaurantArgument restaurant;
-
-    @Parameters(index = "1", paramLabel = "NAME", description = "The dish's name.")
-    private String name;
-
-    @Mixin private Details details;
-
-    @Override
-    Request request() {
-      return Request.post("/v1/restaurants/{id}/menu/items", restaurant.id())
-          .withJson(details.json(name, null));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return KitchenText.dish(screen, answer.as(Dish.class));
-    }
+  static void add(
+      @Mixin RestaurantArgument restaurant,
+      @Parameters(index = "1", paramLabel = "NAME", description = "The dish's name.") String name,
+      @Mixin Details details,
+      @Mixin ApiWrite call) {
+    call.write(
+        Request.post("/v1/restaurants/{id}/menu/items", restaurant.id())
+            .withJson(details.json(name, null)),
+        DishCommand::show);
   }
 
   @Command(
@@ -181,48 +144,31 @@ final class DishCommand extends BaseCommand {
         "  grapevine dish edit RESTAURANT ITEM --off-menu",
         "  grapevine dish edit RESTAURANT ITEM --option \"Size: Small, Large +1.50\""
       })
-  static final class Edit extends OfDish {
-    @Option(names = "--name", paramLabel = "TEXT", description = "New name.")
-    private String name;
-
-    @Mixin private Details details;
-
-    @Option(names = "--on-menu", description = "Put it back on the menu.")
-    private boolean onMenu;
-
-    @Option(names = "--off-menu", description = "Take it off the menu.")
-    private boolean offMenu;
-
-    @Override
-    void check() {
-      if (onMenu && offMenu) {
-        throw new UsageException("give --on-menu or --off-menu, not both");
-      }
-      if (json().equals("{}")) {
-        throw new UsageException("nothing to change: give an option such as --price-pence 410");
-      }
+  static void edit(
+      @Mixin DishArguments dish,
+      @Option(names = "--name", paramLabel = "TEXT", description = "New name.") String name,
+      @Mixin Details details,
+      @Option(names = "--on-menu", description = "Put it back on the menu.") boolean onMenu,
+      @Option(names = "--off-menu", description = "Take it off the menu.") boolean offMenu,
+      @Mixin ApiWrite call) {
+    if (onMenu && offMenu) {
+      throw new UsageException("give --on-menu or --off-menu, not both");
     }
-
-    @Override
-    Request request() {
-      return Request.put("/v1/restaurants/{id}/menu/items/{dish}", restaurant(), item())
-          .withJson(json());
+    String json = details.json(name, (onMenu || offMenu) ? onMenu : null);
+    if (json.equals("{}")) {
+      throw new UsageException("nothing to change: give an option such as --price-pence 410");
     }
-
-    private String json() {
-      return details.json(name, (onMenu || offMenu) ? onMenu : null);
-    }
+    Request request =
+        Request.put("/v1/restaurants/{id}/menu/items/{dish}", dish.restaurant(), dish.id());
+    call.write(request.withJson(json), DishCommand::show);
   }
 
   @Command(
       name = "on",
       description = "Mark a dish as in stock.",
       footer = "  grapevine dish on RESTAURANT ITEM")
-  static final class On extends OfDish {
-    @Override
-    Request request() {
-      return Requests.availability(restaurant(), item(), true, null);
-    }
+  static void on(@Mixin DishArguments dish, @Mixin ApiWrite call) {
+    call.write(Requests.availability(dish.restaurant(), dish.id(), true, null), DishCommand::show);
   }
 
   @Command(
@@ -232,35 +178,27 @@ final class DishCommand extends BaseCommand {
         "  grapevine dish off RESTAURANT ITEM",
         "  grapevine dish off RESTAURANT ITEM --until tomorrow"
       })
-  static final class Off extends OfDish {
-    @Option(
-        names = "--until",
-        paramLabel = "INSTANT",
-        description = "When it can be had again, or tomorrow. Default: when you say so.")
-    private String until;
-
-    @Override
-    Request request() {
-      return Requests.availability(
-          restaurant(), item(), false, until == null ? null : RelativeTime.untilWord(until));
-    }
+  static void off(
+      @Mixin DishArguments dish,
+      @Option(
+              names = "--until",
+              paramLabel = "INSTANT",
+              description = "When it can be had again, or tomorrow. Default: when you say so.")
+          String until,
+      @Mixin ApiWrite call) {
+    String back = until == null ? null : RelativeTime.untilWord(until);
+    call.write(Requests.availability(dish.restaurant(), dish.id(), false, back), DishCommand::show);
   }
 
   @Command(
       name = "list",
       description = "List all dishes, including those that are off the menu.",
       footer = {"  grapevine dish list RESTAURANT", "  grapevine dish list RESTAURANT --json"})
-  static final class ListAll extends RequestCommand {
-    @Mixin private RestaurantArgument restaurant;
+  static void list(@Mixin RestaurantArgument restaurant, @Mixin ApiCall call) {
+    call.read(Requests.dishes(restaurant.id()), KitchenText::dishes);
+  }
 
-    @Override
-    Answer ask(Connection api) {
-      return api.send(Requests.dishes(restaurant.id()));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return KitchenText.dishes(screen, answer);
-    }
+  private static List<String> show(Screen screen, Answer answer) {
+    return KitchenText.dish(screen, answer.as(Dish.class));
   }
 }

@@ -8,43 +8,50 @@ import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.request.Requests;
 import grapevine.client.text.ExerciseResult;
-import grapevine.client.text.Screen;
 import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code grapevine exercise}: checks an exercise of course/README.md on a running cluster. */
-@Command(
-    name = "exercise",
-    description = {
-      "Check an exercise of course/README.md on a running cluster.",
-      "Exercise 4 registers a name if it can."
-    },
-    footer = {
-      "  grapevine exercise 1 o-7k3q",
-      "  grapevine exercise 2",
-      "",
-      "Exit codes: 0 solved; 1 not yet."
-    })
-final class ExerciseCommand extends RequestCommand {
+final class ExerciseCommand {
   private static final String NO_MAJORITY = "NO_MAJORITY";
 
-  @Parameters(index = "0", paramLabel = "NUMBER", description = "1, 2, 4 or 5.")
-  private int number;
+  private ExerciseCommand() {}
 
-  @Parameters(
-      index = "1",
-      arity = "0..1",
-      paramLabel = "ORDER",
-      description = "For exercise 1: the id of the order.")
-  private String order;
-
-  @Override
-  Answer ask(Connection api) {
+  @Command(
+      name = "exercise",
+      description = {
+        "Check an exercise of course/README.md on a running cluster.",
+        "Exercise 4 registers a name if it can."
+      },
+      footer = {
+        "  grapevine exercise 1 o-7k3q",
+        "  grapevine exercise 2",
+        "",
+        "Exit codes: 0 solved; 1 not yet."
+      })
+  static int exercise(
+      @Parameters(index = "0", paramLabel = "NUMBER", description = "1, 2, 4 or 5.") int number,
+      @Parameters(
+              index = "1",
+              arity = "0..1",
+              paramLabel = "ORDER",
+              description = "For exercise 1: the id of the order.")
+          String order,
+      @Mixin ApiCall call) {
     if ((number == 1) != (order != null)) {
       throw new UsageException("exercise 1 needs an order's id, and only that one");
     }
+    Answer found =
+        call.run(
+            api -> ask(api, number, order),
+            (screen, answer) -> List.of(judge(number, answer).line(screen)));
+    return (judge(number, found).isSolved() ? ExitCode.DONE : ExitCode.FAILED).number();
+  }
+
+  private static Answer ask(Connection api, int number, String order) {
     return switch (number) {
       case 1 -> api.send(Request.get("/v1/cluster/orders/{id}", order));
       case 2, 5 -> api.send(Request.get("/v1/cluster"));
@@ -67,24 +74,12 @@ final class ExerciseCommand extends RequestCommand {
     }
   }
 
-  private ExerciseResult judge(Answer answer) {
+  private static ExerciseResult judge(int number, Answer answer) {
     return switch (number) {
       case 1 -> ExerciseResult.survives(answer);
       case 2 -> ExerciseResult.differs(answer.as(Cluster.class));
       case 4 -> ExerciseResult.decidesAlone(answer);
       default -> ExerciseResult.keeps(answer.as(Cluster.class));
     };
-  }
-
-  @Override
-  List<String> show(Screen screen, Answer answer) {
-    ExerciseResult found = judge(answer);
-    return List.of(
-        found.isSolved() ? screen.good("Solved. " + found.text()) : "Not yet. " + found.text());
-  }
-
-  @Override
-  ExitCode exitCode(Answer answer) {
-    return judge(answer).isSolved() ? ExitCode.DONE : ExitCode.FAILED;
   }
 }

@@ -5,7 +5,6 @@ import grapevine.client.json.Codec;
 import grapevine.client.text.AffectedOrdersText;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.KitchenText.Hours;
-import grapevine.client.text.Screen;
 import grapevine.ordering.text.TypedHours;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,55 +20,59 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code grapevine hours}: shows or sets the opening hours of the owner's restaurant. */
-@Command(
-    name = "hours",
-    description = "Show or set your restaurant's opening hours, for the whole week at once.",
-    footer = {
-      "  grapevine hours RESTAURANT",
-      "  grapevine hours RESTAURANT tue-thu=12:00-14:30,17:00-22:00 fri-sat=17:00-01:30",
-      "  grapevine hours RESTAURANT --date \"2026-12-25 closed\" --last-orders 30",
-      "  grapevine hours RESTAURANT --date \"2026-12-26 12:00-16:00\"",
-      "",
-      "The restaurant is closed on days you leave out. Hours may go past midnight.",
-      "--date \"2026-12-26 usual\" removes the hours of that date."
-    })
-final class HoursCommand extends SettingCommand {
+final class HoursCommand {
   private static final Pattern DATE = Pattern.compile("([0-9]{4}-[0-9]{2}-[0-9]{2}) +(.+)");
 
-  @Parameters(
-      index = "1..*",
-      paramLabel = "DAYS=FROM-TO",
-      description = "For example mon-thu=12:00-14:00,17:00-22:00.")
-  private List<String> days;
+  private HoursCommand() {}
 
-  @Option(
-      names = "--date",
-      paramLabel = "\"DATE FROM-TO\"",
-      description = "Other hours on one date; repeatable. Other dates stay.")
-  private List<String> dates;
-
-  @Option(
-      names = "--last-orders",
-      paramLabel = "MINUTES",
-      description = "So long before closing the last orders are taken; 0 for none.")
-  private Integer lastOrders;
-
-  @Override
-  String part() {
-    return "hours";
+  @Command(
+      name = "hours",
+      description = "Show or set your restaurant's opening hours, for the whole week at once.",
+      footer = {
+        "  grapevine hours RESTAURANT",
+        "  grapevine hours RESTAURANT tue-thu=12:00-14:30,17:00-22:00 fri-sat=17:00-01:30",
+        "  grapevine hours RESTAURANT --date \"2026-12-25 closed\" --last-orders 30",
+        "  grapevine hours RESTAURANT --date \"2026-12-26 12:00-16:00\"",
+        "",
+        "The restaurant is closed on days you leave out. Hours may go past midnight.",
+        "--date \"2026-12-26 usual\" removes the hours of that date."
+      })
+  static void hours(
+      @Parameters(
+              index = "1..*",
+              paramLabel = "DAYS=FROM-TO",
+              description = "For example mon-thu=12:00-14:00,17:00-22:00.")
+          List<String> days,
+      @Option(
+              names = "--date",
+              paramLabel = "\"DATE FROM-TO\"",
+              description = "Other hours on one date; repeatable. Other dates stay.")
+          List<String> dates,
+      @Option(
+              names = "--last-orders",
+              paramLabel = "MINUTES",
+              description = "So long before closing the last orders are taken; 0 for none.")
+          Integer lastOrders,
+      @Mixin RestaurantSetting setting) {
+    setting.showOrChange(
+        "hours",
+        now -> body(days, dates, lastOrders, now),
+        (screen, answer) ->
+            AffectedOrdersText.below(KitchenText.hours(answer.as(Hours.class)), screen, answer));
   }
 
-  @Override
-  Optional<String> body(Supplier<Answer> now) {
+  private static Optional<String> body(
+      List<String> days, List<String> dates, Integer lastOrders, Supplier<Answer> now) {
     if (days == null && dates == null && lastOrders == null) {
       return Optional.empty();
     }
-    var given = dates();
-    var week = week();
+    var given = dates(dates);
+    var week = week(days);
     // The week and the dates are each replaced as a whole, so what is kept has to be sent, too.
     Hours kept = days != null && dates == null ? null : now.get().as(Hours.class);
     Map<String, List<List<String>>> all = null;
@@ -81,7 +84,7 @@ final class HoursCommand extends SettingCommand {
     return Optional.of(Codec.write(new Hours(days == null ? kept.hours() : week, all, lastOrders)));
   }
 
-  private Map<String, List<List<String>>> week() {
+  private static Map<String, List<List<String>>> week(List<String> days) {
     Map<String, List<List<String>>> hours = new LinkedHashMap<>();
     Set<Integer> given = new HashSet<>();
     for (String text : days == null ? List.<String>of() : days) {
@@ -95,7 +98,7 @@ final class HoursCommand extends SettingCommand {
   }
 
   /** The dates that were given. Null stands for a date with the usual hours of its weekday. */
-  private Map<String, List<List<String>>> dates() {
+  private static Map<String, List<List<String>>> dates(List<String> dates) {
     Map<String, List<List<String>>> all = new HashMap<>();
     for (String text : dates == null ? List.<String>of() : dates) {
       Matcher date = DATE.matcher(text.strip());
@@ -110,17 +113,12 @@ final class HoursCommand extends SettingCommand {
     return all;
   }
 
-  private void put(
+  private static void put(
       Map<String, List<List<String>>> hours,
       Set<Integer> given,
       String typedDays,
       String typedSpans) {
-    SortedSet<Integer> which;
-    try {
-      which = TypedHours.days(typedDays);
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(e.getMessage());
-    }
+    SortedSet<Integer> which = UsageException.ifRefused(() -> TypedHours.days(typedDays));
     if (which.stream().anyMatch(day -> !given.add(day))) {
       throw wrong();
     }
@@ -130,11 +128,7 @@ final class HoursCommand extends SettingCommand {
   }
 
   private static List<List<String>> spans(String typed) {
-    try {
-      return TypedHours.spans(typed);
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(e.getMessage());
-    }
+    return UsageException.ifRefused(() -> TypedHours.spans(typed));
   }
 
   /** A range like mon-thu if the days follow each other. */
@@ -147,13 +141,8 @@ final class HoursCommand extends SettingCommand {
         : which.stream().map(TypedHours.DAYS::get).toList();
   }
 
-  private RuntimeException wrong() {
+  private static RuntimeException wrong() {
     return new UsageException(
         "give hours like mon-thu=12:00-14:30,17:00-22:00, and each day only once");
-  }
-
-  @Override
-  List<String> show(Screen screen, Answer answer) {
-    return AffectedOrdersText.below(KitchenText.hours(answer.as(Hours.class)), screen, answer);
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.client.command;
 
+import grapevine.client.text.Screen;
 import java.util.UUID;
 import picocli.CommandLine.Option;
 
@@ -18,9 +19,9 @@ final class KeyOption {
   }
 
   /** Returns the key to use, and prints it before the request is sent: the answer may be lost. */
-  String announce(BaseCommand command) {
+  String announce(Screen screen) {
     String used = key == null ? UUID.randomUUID().toString() : checked();
-    command.screen().notice("To repeat this safely, add --key=" + used);
+    screen.notice("To repeat this safely, add --key=" + used);
     return used;
   }
 

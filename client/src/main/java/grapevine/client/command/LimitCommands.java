@@ -1,29 +1,32 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
 import grapevine.client.json.Codec;
-import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
 import grapevine.client.text.AffectedOrdersText;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.RelativeTime;
-import grapevine.client.text.Screen;
 import grapevine.client.text.SlotText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands with which a restaurant takes fewer orders: pauses, slots and portions. */
+/**
+ * The commands that limit what can be ordered: pauses, slots, portions and the uses of a voucher.
+ */
 final class LimitCommands {
+  private static final Duration PAUSE_MAX = Duration.ofDays(31);
+  private static final String UNLIMITED = "unlimited";
+
+  private record Voucher(String code, long discountPence, int limit, Integer limitPerCustomer) {}
+
   private LimitCommands() {}
 
   @Command(
@@ -37,70 +40,44 @@ final class LimitCommands {
         "",
         "tomorrow is when the restaurant first opens on the next day."
       })
-  static final class PauseCommand extends SettingCommand {
-    private static final Duration LONGEST = Duration.ofDays(31);
-
-    @Parameters(
-        index = "1",
-        arity = "0..1",
-        paramLabel = "WHEN",
-        description = "tomorrow, or how long, such as 45m.")
-    private String when;
-
-    @Option(names = "--for", paramLabel = "TIME", description = "How long: 45m, 1h30m.")
-    private String time;
-
-    @Option(names = "--until", paramLabel = "INSTANT", description = "When it ends, or tomorrow.")
-    private String until;
-
-    @Override
-    String part() {
-      return "pause";
+  static void pause(
+      @Parameters(
+              index = "1",
+              arity = "0..1",
+              paramLabel = "WHEN",
+              description = "tomorrow, or how long, such as 45m.")
+          String when,
+      @Option(names = "--for", paramLabel = "TIME", description = "How long: 45m, 1h30m.")
+          String time,
+      @Option(names = "--until", paramLabel = "INSTANT", description = "When it ends, or tomorrow.")
+          String until,
+      @Mixin RestaurantSetting setting) {
+    List<String> given = Stream.of(when, time, until).filter(Objects::nonNull).toList();
+    if (given.size() > 1) {
+      throw new UsageException("give --for or --until, not both");
     }
-
-    @Override
-    Optional<String> body(Supplier<Answer> now) {
-      List<String> given = Stream.of(when, time, until).filter(Objects::nonNull).toList();
-      if (given.size() > 1) {
-        throw new UsageException("give --for or --until, not both");
-      }
-      return given.stream().findFirst().map(text -> Codec.write("until", until(text)));
-    }
-
-    private String until(String text) {
-      if (until != null || RelativeTime.isTomorrow(text)) {
-        return RelativeTime.untilWord(text);
-      }
-      return RelativeTime.instant(text, LONGEST, Instant.now())
-          .orElseThrow(() -> new UsageException("give a time like 45m or 1h30m, or tomorrow"))
-          .toString();
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return AffectedOrdersText.below(KitchenText.pause(screen, answer), screen, answer);
-    }
+    Optional<String> end =
+        given.stream()
+            .findFirst()
+            .map(
+                text ->
+                    until != null || RelativeTime.isTomorrow(text)
+                        ? RelativeTime.untilWord(text)
+                        : endAfter(text));
+    setting.showOrChange(
+        "pause",
+        now -> end.map(instant -> Codec.write("until", instant)),
+        (screen, answer) ->
+            AffectedOrdersText.below(KitchenText.pause(screen, answer), screen, answer));
   }
 
   @Command(
       name = "resume",
       description = "End the pause: take orders again during opening hours.",
       footer = "  grapevine resume RESTAURANT")
-  static final class ResumeCommand extends SettingCommand {
-    @Override
-    String part() {
-      return "pause";
-    }
-
-    @Override
-    Optional<String> body(Supplier<Answer> now) {
-      return Optional.of(Codec.write("until", null));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return KitchenText.pause(screen, answer);
-    }
+  static void resume(@Mixin RestaurantSetting setting) {
+    setting.showOrChange(
+        "pause", now -> Optional.of(Codec.write("until", null)), KitchenText::pause);
   }
 
   @Command(
@@ -113,46 +90,32 @@ final class LimitCommands {
         "",
         "Only owners and operators can limit the orders."
       })
-  static final class SlotsCommand extends RequestCommand {
-    private static final String UNLIMITED = "unlimited";
-
-    @Mixin private RestaurantArgument restaurant;
-
-    @Option(names = "--date", paramLabel = "DATE", description = "Default: today.")
-    private String date;
-
-    @Option(names = "--postcode", paramLabel = "P", description = "Where to deliver.")
-    private String postcode;
-
-    @Option(
-        names = "--per-quarter",
-        paramLabel = "N",
-        description = "Take at most N orders for each quarter of an hour, or unlimited.")
-    private String perQuarter;
-
-    @Mixin private KeyOption key;
-
-    @Override
-    Answer ask(Connection api) {
-      if (perQuarter == null) {
-        return api.send(
-            Requests.setting(restaurant.id(), "slots")
-                .withOptionalParameter("date", date)
-                .withOptionalParameter("postcode", postcode));
-      }
-      if (!perQuarter.equals(UNLIMITED) && !perQuarter.matches("[0-9]{1,4}")) {
-        throw new UsageException("--per-quarter must be a whole number or " + UNLIMITED);
-      }
-      Integer limit = perQuarter.equals(UNLIMITED) ? null : Integer.valueOf(perQuarter);
-      Request change =
-          Requests.changeSetting(restaurant.id(), "slots", Codec.write("perQuarter", limit));
-      return api.send(change.withKey(key.announce(this)));
+  static void slots(
+      @Mixin RestaurantArgument restaurant,
+      @Option(names = "--date", paramLabel = "DATE", description = "Default: today.") String date,
+      @Option(names = "--postcode", paramLabel = "P", description = "Where to deliver.")
+          String postcode,
+      @Option(
+              names = "--per-quarter",
+              paramLabel = "N",
+              description = "Take at most N orders for each quarter of an hour, or unlimited.")
+          String perQuarter,
+      @Mixin ApiWrite call) {
+    if (perQuarter == null) {
+      Request free =
+          Requests.setting(restaurant.id(), "slots")
+              .withOptionalParameter("date", date)
+              .withOptionalParameter("postcode", postcode);
+      call.read(free, SlotText::lines);
+      return;
     }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return perQuarter == null ? SlotText.lines(screen, answer) : SlotText.limit(screen, answer);
+    if (!perQuarter.equals(UNLIMITED) && !perQuarter.matches("[0-9]{1,4}")) {
+      throw new UsageException("--per-quarter must be a whole number or " + UNLIMITED);
     }
+    Integer limit = perQuarter.equals(UNLIMITED) ? null : Integer.valueOf(perQuarter);
+    call.write(
+        Requests.changeSetting(restaurant.id(), "slots", Codec.write("perQuarter", limit)),
+        SlotText::limit);
   }
 
   @Command(
@@ -162,35 +125,60 @@ final class LimitCommands {
         "  grapevine stock RESTAURANT ITEM 10",
         "  grapevine stock RESTAURANT ITEM unlimited --cluster-key data/cluster.key"
       })
-  static final class StockCommand extends WriteCommand {
-    @Mixin private RestaurantArgument restaurant;
-
-    @Parameters(index = "1", paramLabel = "ITEM", description = "The dish's id.")
-    private String item;
-
-    @Parameters(
-        index = "2",
-        paramLabel = "PORTIONS",
-        description = "The number of portions left, or unlimited.")
-    private String portions;
-
-    @Mixin private OperatorOptions operator;
-
-    @Override
-    void check() {
-      if (!Requests.isPortions(portions)) {
-        throw new UsageException("PORTIONS must be a whole number or unlimited");
-      }
+  static void stock(
+      @Mixin DishArguments dish,
+      @Parameters(
+              index = "2",
+              paramLabel = "PORTIONS",
+              description = "The number of portions left, or unlimited.")
+          String portions,
+      @Mixin OperatorOptions operator,
+      @Mixin ApiWrite call) {
+    if (!Requests.isPortions(portions)) {
+      throw new UsageException("PORTIONS must be a whole number or unlimited");
     }
+    Request request = operator.authorise(Requests.stock(dish.restaurant(), dish.id(), portions));
+    call.write(request, (screen, answer) -> List.of(KitchenText.stock(screen, answer)));
+  }
 
-    @Override
-    Request request() {
-      return operator.authorise(Requests.stock(restaurant.id(), item, portions));
-    }
+  private static String endAfter(String time) {
+    return RelativeTime.instant(time, PAUSE_MAX, Instant.now())
+        .orElseThrow(() -> new UsageException("give a time like 45m or 1h30m, or tomorrow"))
+        .toString();
+  }
 
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return List.of(KitchenText.stock(screen, answer));
-    }
+  @Command(
+      name = "voucher",
+      description = "Issue a voucher with a limited number of uses (operators only).",
+      footer = {
+        "  grapevine voucher LUCKY-7 --discount-pence 300 --limit 100",
+        "  grapevine voucher LUCKY-7 --discount-pence 300 --limit 100 --cluster-key data/cluster.key"
+      })
+  static void voucher(
+      @Option(
+              names = "--discount-pence",
+              required = true,
+              paramLabel = "PENCE",
+              description = "Discount on the food.")
+          long discountPence,
+      @Option(
+              names = "--limit",
+              required = true,
+              paramLabel = "N",
+              description = "Number of orders that can use it.")
+          int limit,
+      @Option(
+              names = "--limit-per-customer",
+              paramLabel = "N",
+              description = "Number of orders of one customer that can use it (default: no limit).")
+          Integer limitPerCustomer,
+      @Parameters(paramLabel = "CODE", description = "3 to 32 letters A-Z, digits and dashes.")
+          String code,
+      @Mixin OperatorOptions operator,
+      @Mixin ApiWrite call) {
+    Voucher voucher = new Voucher(code, discountPence, limit, limitPerCustomer);
+    call.confirm(
+        operator.authorise(Request.post("/v1/vouchers").withJson(Codec.write(voucher))),
+        answer -> "Issued: " + answer.as(Voucher.class).code());
   }
 }

@@ -6,13 +6,11 @@ import grapevine.client.json.Answer;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.MenuFileText;
-import grapevine.client.text.Screen;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -22,6 +20,8 @@ import picocli.CommandLine.Parameters;
 
 /** The commands that read a menu from a file, and write it to one. */
 final class MenuFileCommands {
+  private static final List<String> FORMATS = List.of("csv", "json", "xlsx");
+
   private MenuFileCommands() {}
 
   @Command(
@@ -35,84 +35,72 @@ final class MenuFileCommands {
         "--dry-run changes nothing and shows how the file is understood. If a file",
         "cannot be understood, nothing is changed and the exit code is 4."
       })
-  static final class DishImportCommand extends RequestCommand {
-    @Mixin private RestaurantArgument restaurant;
-
-    @Parameters(index = "1", paramLabel = "FILE", description = "CSV, Excel, JSON or a web page.")
-    private Path file;
-
-    @Option(names = "--dry-run", description = "Only show what the file says.")
-    private boolean isDryRun;
-
-    @Option(
-        names = "--prices",
-        paramLabel = "UNIT",
-        description = "pounds or pence, if the file does not say it.")
-    private String prices;
-
-    @Option(names = "--replace", description = "Take dishes off the menu that are not in the file.")
-    private boolean isWhole;
-
-    @Option(
-        names = "--sheet",
-        paramLabel = "SHEET",
-        description = "The sheet to read, by name or number. Default: the first with a menu.")
-    private String sheet;
-
-    @Option(
-        names = "--column",
-        paramLabel = "USE=COLUMN",
-        description =
-            "Take this column, by name, letter or number, for the name, price, heading, description, size, diet, allergens or available. USE=none takes no column. Can be repeated.")
-    private List<String> columns = new ArrayList<>();
-
-    @Mixin private KeyOption key;
-
-    @Override
-    Answer ask(Connection api) {
-      if (prices != null && !prices.matches("pounds|pence")) {
-        throw new UsageException("--prices must be pounds or pence");
-      }
-      if (!columns.stream()
-          .allMatch(
-              column ->
-                  column.matches(
-                      "(?i)(name|price|heading|description|size|diet|allergens|available) *=.+"))) {
-        throw new UsageException("--column must be like name=B, price=Takeaway or diet=none");
-      }
-      if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-        throw new UsageException("cannot read the file " + file);
-      }
-      Request request =
-          Request.post("/v1/restaurants/{id}/menu/import", restaurant.id()).withFile(file);
-      for (String column : columns) {
-        request = request.withParameter("column", column);
-      }
-      request =
-          isDryRun
-              ? request.withParameter("dryRun", "true").withoutKey()
-              : request.withKey(key.announce(this));
-      try {
-        return api.send(
-            request
-                .withOptionalParameter("prices", prices)
-                .withOptionalParameter("replace", isWhole ? true : null)
-                .withOptionalParameter("sheet", sheet));
-      } catch (GrapevineException e) {
-        throw MenuFileText.whatToDo(e).map(e::withDetail).orElse(e);
-      }
+  static int importMenu(
+      @Mixin RestaurantArgument restaurant,
+      @Parameters(index = "1", paramLabel = "FILE", description = "CSV, Excel, JSON or a web page.")
+          Path file,
+      @Option(names = "--dry-run", description = "Only show what the file says.") boolean isDryRun,
+      @Option(
+              names = "--prices",
+              paramLabel = "UNIT",
+              description = "pounds or pence, if the file does not say it.")
+          String prices,
+      @Option(
+              names = "--replace",
+              description = "Take dishes off the menu that are not in the file.")
+          boolean isWhole,
+      @Option(
+              names = "--sheet",
+              paramLabel = "SHEET",
+              description = "The sheet to read, by name or number. Default: the first with a menu.")
+          String sheet,
+      @Option(
+              names = "--column",
+              paramLabel = "USE=COLUMN",
+              description =
+                  "Take this column, by name, letter or number, for the name, price, heading, description, size, diet, allergens or available. USE=none takes no column. Can be repeated.")
+          List<String> columns,
+      @Mixin ApiWrite call) {
+    List<String> chosen = columns == null ? List.of() : columns;
+    checkImport(file, prices, chosen);
+    Request request =
+        Request.post("/v1/restaurants/{id}/menu/import", restaurant.id()).withFile(file);
+    for (String column : chosen) {
+      request = request.withParameter("column", column);
     }
+    request =
+        isDryRun
+            ? request.withParameter("dryRun", "true").withoutKey()
+            : request.withKey(call.announceKey());
+    Request upload =
+        request
+            .withOptionalParameter("prices", prices)
+            .withOptionalParameter("replace", isWhole ? true : null)
+            .withOptionalParameter("sheet", sheet);
+    Answer answer =
+        call.run(
+            api -> send(api, upload), isDryRun ? MenuFileText::understood : MenuFileText::imported);
+    return (MenuFileText.isRefused(answer) ? ExitCode.REFUSED : ExitCode.DONE).number();
+  }
 
-    @Override
-    ExitCode exitCode(Answer answer) {
-      return MenuFileText.isRefused(answer) ? ExitCode.REFUSED : ExitCode.DONE;
+  private static void checkImport(Path file, String prices, List<String> columns) {
+    if (prices != null && !prices.matches("pounds|pence")) {
+      throw new UsageException("--prices must be pounds or pence");
     }
+    String form = "(?i)(name|price|heading|description|size|diet|allergens|available) *=.+";
+    if (!columns.stream().allMatch(column -> column.matches(form))) {
+      throw new UsageException("--column must be like name=B, price=Takeaway or diet=none");
+    }
+    if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+      throw new UsageException("cannot read the file " + file);
+    }
+  }
 
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return isDryRun
-          ? MenuFileText.understood(screen, answer)
-          : MenuFileText.imported(screen, answer);
+  private static Answer send(Connection api, Request upload) {
+    try {
+      return api.send(upload);
+    } catch (GrapevineException e) {
+      throw MenuFileText.whatToDo(e).map(e::withDetail).orElse(e);
     }
   }
 
@@ -125,76 +113,63 @@ final class MenuFileCommands {
         "",
         "You can edit the file and bring it back with: grapevine dish import"
       })
-  static final class DishExportCommand extends RequestCommand {
-    private static final List<String> FORMATS = List.of("csv", "json", "xlsx");
-
-    @Mixin private RestaurantArgument restaurant;
-
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "File to write.")
-    private Path file;
-
-    @Option(
-        names = "--format",
-        paramLabel = "FORMAT",
-        description = "csv, json or xlsx. Default: as FILE ends, else csv.")
-    private String format;
-
-    @Option(names = "--force", description = "Replace FILE if it exists.")
-    private boolean isForced;
-
-    private byte[] menu;
-
-    @Override
-    Answer ask(Connection api) {
-      if (isJson() && format != null && !format.equals("json")) {
-        throw new UsageException("--json prints JSON: leave it out, or give --format json");
-      }
-      if (file != null && !isForced && Files.exists(file)) {
-        throw new UsageException(
-            file + " already exists: choose another FILE, or replace it with --force");
-      }
-      menu =
-          api.download(
-              Request.get("/v1/restaurants/{id}/menu/export", restaurant.id())
-                  .withParameter("format", usedFormat()));
-      if (file != null) {
-        save();
-      }
-      return new Answer(new String(menu, StandardCharsets.UTF_8), false);
+  static void exportMenu(
+      @Mixin RestaurantArgument restaurant,
+      @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "File to write.")
+          Path file,
+      @Option(
+              names = "--format",
+              paramLabel = "FORMAT",
+              description = "csv, json or xlsx. Default: as FILE ends, else csv.")
+          String format,
+      @Option(names = "--force", description = "Replace FILE if it exists.") boolean isForced,
+      @Mixin ApiCall call) {
+    if (call.isJson() && format != null && !format.equals("json")) {
+      throw new UsageException("--json prints JSON: leave it out, or give --format json");
     }
-
-    private String usedFormat() {
-      if (format != null && !FORMATS.contains(format)) {
-        throw new UsageException("--format must be csv, json or xlsx");
-      }
-      if (format != null || isJson()) {
-        return format == null ? "json" : format;
-      }
-      String name = file == null ? "" : file.toString().toLowerCase(Locale.ROOT);
-      return FORMATS.stream().filter(each -> name.endsWith("." + each)).findFirst().orElse("csv");
+    if (file != null && !isForced && Files.exists(file)) {
+      throw new UsageException(
+          file + " already exists: choose another FILE, or replace it with --force");
     }
+    Request request =
+        Request.get("/v1/restaurants/{id}/menu/export", restaurant.id())
+            .withParameter("format", call.isJson() ? "json" : usedFormat(format, file));
+    call.run(
+        api -> {
+          byte[] menu = api.download(request);
+          if (file != null) {
+            save(file, menu, isForced);
+          } else if (!call.isJson()) {
+            call.screen().out().writeBytes(menu);
+            call.screen().out().flush();
+          }
+          return new Answer(new String(menu, StandardCharsets.UTF_8), false);
+        },
+        (screen, answer) ->
+            file == null ? List.of() : List.of(screen.good("Wrote the menu to " + file + ".")));
+  }
 
-    private void save() {
-      try {
-        Files.write(
-            file,
-            menu,
-            StandardOpenOption.WRITE,
-            isForced ? StandardOpenOption.CREATE : StandardOpenOption.CREATE_NEW,
-            StandardOpenOption.TRUNCATE_EXISTING);
-      } catch (IOException e) {
-        throw new UsageException("cannot write " + file + ": " + e.getMessage());
-      }
+  private static String usedFormat(String format, Path file) {
+    if (format != null && !FORMATS.contains(format)) {
+      throw new UsageException("--format must be csv, json or xlsx");
     }
+    if (format != null) {
+      return format;
+    }
+    String name = file == null ? "" : file.toString().toLowerCase(Locale.ROOT);
+    return FORMATS.stream().filter(each -> name.endsWith("." + each)).findFirst().orElse("csv");
+  }
 
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      if (file != null) {
-        return List.of(screen.good("Wrote the menu to " + file + "."));
-      }
-      screen.out().writeBytes(menu);
-      screen.out().flush();
-      return List.of();
+  private static void save(Path file, byte[] menu, boolean isForced) {
+    try {
+      Files.write(
+          file,
+          menu,
+          StandardOpenOption.WRITE,
+          isForced ? StandardOpenOption.CREATE : StandardOpenOption.CREATE_NEW,
+          StandardOpenOption.TRUNCATE_EXISTING);
+    } catch (IOException e) {
+      throw new UsageException("cannot write " + file + ": " + e.getMessage());
     }
   }
 }

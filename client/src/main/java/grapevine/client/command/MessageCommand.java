@@ -1,14 +1,12 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
 import grapevine.client.json.Codec;
 import grapevine.client.json.Message;
-import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
 import grapevine.client.text.MessageText;
-import grapevine.client.text.Screen;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,21 +14,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code grapevine message}: messages about an order, between accounts, or to a whole group. */
-@Command(
-    name = "message",
-    description = "Send and read messages.",
-    subcommands = {
-      MessageCommand.Send.class,
-      MessageCommand.ListAll.class,
-      MessageCommand.Read.class
-    },
-    footer = {
-      "  grapevine message send --order ORDER \"No onions, please\"",
-      "  grapevine message list --unread"
-    })
-final class MessageCommand extends BaseCommand {
-  @Override
-  public Integer call() {
+final class MessageCommand {
+
+  private MessageCommand() {}
+
+  @Command(
+      name = "message",
+      description = "Send and read messages.",
+      footer = {
+        "  grapevine message send --order ORDER \"No onions, please\"",
+        "  grapevine message list --unread"
+      })
+  static void message(@Mixin Invocation user) {
     throw new UsageException("choose send, list or read");
   }
 
@@ -43,47 +38,42 @@ final class MessageCommand extends BaseCommand {
         "  grapevine message send --customers-of RESTAURANT \"Two for one today\"",
         "  grapevine message send --couriers \"Mind the ice\""
       })
-  static final class Send extends WriteCommand {
-    @ArgGroup(multiplicity = "1")
-    private Receiver receiver;
+  static void send(
+      @ArgGroup(multiplicity = "1") Receiver receiver,
+      @Parameters(paramLabel = "TEXT", description = "At most 1000 characters.") String text,
+      @Mixin ApiWrite call) {
+    call.write(
+        receiver.request(text),
+        (screen, answer) -> MessageText.message(screen, answer.as(Message.class)));
+  }
 
-    @Parameters(paramLabel = "TEXT", description = "At most 1000 characters.")
-    private String text;
+  /** Exactly one of these options is given. */
+  static final class Receiver {
+    @Option(names = "--order", paramLabel = "ORDER", description = "All involved in an order.")
+    private String order;
 
-    /** Exactly one of these options is given. */
-    static final class Receiver {
-      @Option(names = "--order", paramLabel = "ORDER", description = "All involved in an order.")
-      private String order;
+    @Option(names = "--to", paramLabel = "NAME", description = "One account.")
+    private String account;
 
-      @Option(names = "--to", paramLabel = "NAME", description = "One account.")
-      private String account;
+    @Option(
+        names = "--customers-of",
+        paramLabel = "RESTAURANT",
+        description = "All customers of your restaurant.")
+    private String restaurant;
 
-      @Option(
-          names = "--customers-of",
-          paramLabel = "RESTAURANT",
-          description = "All customers of your restaurant.")
-      private String restaurant;
+    @Option(names = "--couriers", description = "All couriers (operators only).")
+    private boolean couriers;
 
-      @Option(names = "--couriers", description = "All couriers (operators only).")
-      private boolean couriers;
-    }
-
-    @Override
-    Request request() {
-      if (receiver.order != null) {
-        return Requests.text(text, "/v1/orders/{id}/messages", receiver.order);
+    Request request(String text) {
+      if (order != null) {
+        return Requests.text(text, "/v1/orders/{id}/messages", order);
       }
-      if (receiver.account != null) {
-        return Requests.message(receiver.account, text);
+      if (account != null) {
+        return Requests.message(account, text);
       }
-      return receiver.couriers
+      return couriers
           ? Requests.text(text, "/v1/broadcasts")
-          : Requests.text(text, "/v1/restaurants/{id}/broadcasts", receiver.restaurant);
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return MessageText.message(screen, answer.as(Message.class));
+          : Requests.text(text, "/v1/restaurants/{id}/broadcasts", restaurant);
     }
   }
 
@@ -95,34 +85,29 @@ final class MessageCommand extends BaseCommand {
         "  grapevine message list --order ORDER",
         "  grapevine message list --with Bob --json"
       })
-  static final class ListAll extends RequestCommand {
-    @ArgGroup private Asked asked = new Asked();
-    @Mixin private PageOptions part;
+  static void list(@ArgGroup Asked asked, @Mixin PageOptions part, @Mixin ApiCall call) {
+    call.read(
+        part.of(Objects.requireNonNullElseGet(asked, Asked::new).request()),
+        (screen, answer) -> MessageText.messages(screen, answer.asPageOf(Message.class)));
+  }
 
-    /** At most one of these options is given. */
-    static final class Asked {
-      @Option(names = "--unread", description = "Only unread messages.")
-      private boolean unread;
+  /** At most one of these options is given. */
+  static final class Asked {
+    @Option(names = "--unread", description = "Only unread messages.")
+    private boolean unread;
 
-      @Option(names = "--order", paramLabel = "ORDER", description = "Only those about an order.")
-      private String order;
+    @Option(names = "--order", paramLabel = "ORDER", description = "Only those about an order.")
+    private String order;
 
-      @Option(names = "--with", paramLabel = "NAME", description = "Only those with this account.")
-      private String account;
-    }
+    @Option(names = "--with", paramLabel = "NAME", description = "Only those with this account.")
+    private String account;
 
-    @Override
-    Answer ask(Connection api) {
-      Request inbox =
-          Request.get("/v1/messages")
-              .withOptionalParameter("unread", asked.unread ? true : null)
-              .withOptionalParameter("with", asked.account);
-      return api.send(part.of(asked.order == null ? inbox : Requests.orderMessages(asked.order)));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return MessageText.messages(screen, answer.asPageOf(Message.class));
+    Request request() {
+      return order != null
+          ? Requests.orderMessages(order)
+          : Request.get("/v1/messages")
+              .withOptionalParameter("unread", unread ? true : null)
+              .withOptionalParameter("with", account);
     }
   }
 
@@ -130,19 +115,13 @@ final class MessageCommand extends BaseCommand {
       name = "read",
       description = "Mark messages as read.",
       footer = {"  grapevine message read ID", "  grapevine message read ID ID --json"})
-  static final class Read extends WriteCommand {
-    @Parameters(arity = "1..100", paramLabel = "ID", description = "Ids from message list.")
-    private List<String> ids;
-
-    @Override
-    Request request() {
-      return Request.post("/v1/messages/read").withJson(Codec.write("ids", ids));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      record Marked(List<String> ids) {}
-      return List.of(screen.good("Read: " + answer.as(Marked.class).ids().size()));
-    }
+  static void read(
+      @Parameters(arity = "1..100", paramLabel = "ID", description = "Ids from message list.")
+          List<String> ids,
+      @Mixin ApiWrite call) {
+    record Marked(List<String> ids) {}
+    call.confirm(
+        Request.post("/v1/messages/read").withJson(Codec.write("ids", ids)),
+        answer -> "Read: " + answer.as(Marked.class).ids().size());
   }
 }

@@ -2,24 +2,22 @@ package grapevine.client.command;
 
 import grapevine.api.Request;
 import grapevine.client.dialogue.OrderDialogue;
-import grapevine.client.dialogue.Prompt;
-import grapevine.client.json.Answer;
-import grapevine.client.json.Order;
 import grapevine.client.json.Quote;
-import grapevine.client.request.Connection;
-import grapevine.client.request.ExitCode;
 import grapevine.client.request.Requests;
+import grapevine.client.text.MessageText;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.QuoteText;
-import grapevine.client.text.Screen;
 import grapevine.ordering.orders.OrderRequest;
-import java.util.List;
+import grapevine.ordering.orders.QuoteRequest;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** A customer's commands for orders. */
+/** A customer's commands for orders and their reviews. */
 final class OrderCommands {
+
   private OrderCommands() {}
 
   @Command(
@@ -31,16 +29,9 @@ final class OrderCommands {
         "",
         "At any prompt, type b to go back, q to quit or ? for help. Tab completes."
       })
-  static final class OrderCommand extends DialogueCommand {
-    @Override
-    ExitCode talk(Connection api, Prompt prompt, Screen screen) {
-      return new OrderDialogue(api, prompt, screen).run();
-    }
-
-    @Override
-    String inScripts() {
-      return "grapevine place";
-    }
+  static int order(@Mixin DialogueOptions dialogue) {
+    return dialogue.talk(
+        "grapevine place", (api, prompt, screen) -> new OrderDialogue(api, prompt, screen).run());
   }
 
   @Command(
@@ -51,20 +42,11 @@ final class OrderCommands {
         "  grapevine quote RESTAURANT --postcode \"DH1 3LE\" --item ITEM:1:MILD,RICE",
         "  grapevine quote RESTAURANT --collection --item ITEM --at \"tomorrow 18:30\""
       })
-  static final class QuoteCommand extends RequestCommand {
-    @Mixin private BasketOptions basket;
-
-    @Override
-    Answer ask(Connection api) {
-      return api.send(
-          Requests.quote(
-              Requests.checked(() -> basket.request(null, null, null).toQuoteRequest())));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return QuoteText.whole(screen, answer.as(Quote.class));
-    }
+  static void quote(@Mixin BasketOptions basket, @Mixin ApiCall call) {
+    Supplier<QuoteRequest> request = () -> basket.request(null, null, null).toQuoteRequest();
+    call.run(
+        api -> api.send(Requests.quote(Requests.checked(request))),
+        (screen, answer) -> QuoteText.whole(screen, answer.as(Quote.class)));
   }
 
   @Command(
@@ -77,81 +59,77 @@ final class OrderCommands {
         "",
         "Repeat the command with the same --key, and the food is ordered only once."
       })
-  static final class PlaceCommand extends RequestCommand {
-    @Mixin private BasketOptions basket;
-    @Mixin private DeliverToOptions to;
-    @Mixin private KeyOption key;
-
-    @Override
-    Answer ask(Connection api) {
-      if (!basket.isCollection() && !to.isComplete()) {
-        throw new UsageException(
-            "give --name and --line1, or --collection to collect the order yourself");
-      }
-      OrderRequest request =
-          Requests.checked(
-              () -> basket.request(to.deliverTo(), to.note(), to.expectedTotalPence()));
-      return api.send(Requests.place(request, key.announce(this)));
+  static void place(@Mixin BasketOptions basket, @Mixin DeliverToOptions to, @Mixin ApiWrite call) {
+    if (!basket.isCollection() && !to.isComplete()) {
+      throw new UsageException(
+          "give --name and --line1, or --collection to collect the order yourself");
     }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return OrderText.placed(screen, answer);
-    }
+    Supplier<OrderRequest> order =
+        () -> basket.request(to.deliverTo(), to.note(), to.expectedTotalPence());
+    call.run(
+        api -> api.send(Requests.place(Requests.checked(order), call.announceKey())),
+        OrderText::placed);
   }
 
   @Command(
       name = "orders",
       description = "List your orders, newest first.",
       footer = {"  grapevine orders", "  grapevine orders --session other.json --json"})
-  static final class OrdersCommand extends ListCommand {
-    @Override
-    Answer list(Connection api, PageOptions page) {
-      return api.send(page.of(Request.get("/v1/orders")));
-    }
-
-    @Override
-    String emptyText() {
-      return "No orders.";
-    }
+  static void orders(@Mixin PageOptions page, @Mixin ApiCall call) {
+    call.read(
+        page.of(Request.get("/v1/orders")),
+        (screen, answer) -> OrderText.page(screen, answer, "No orders."));
   }
 
   @Command(
       name = "show",
       description = "Show an order with its status, bill and history.",
       footer = {"  grapevine show ORDER", "  grapevine show ORDER --json"})
-  static final class ShowCommand extends RequestCommand {
-    @Mixin private OrderArgument order;
-
-    @Override
-    Answer ask(Connection api) {
-      return api.send(Requests.order(order.id()));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return OrderText.lines(screen, answer.as(Order.class));
-    }
+  static void show(@Mixin OrderArgument order, @Mixin ApiCall call) {
+    call.read(Requests.order(order.id()), OrderText::answered);
   }
 
   @Command(
       name = "cancel",
       description = "Cancel an order that the kitchen has not started.",
       footer = {"  grapevine cancel ORDER", "  grapevine cancel ORDER --reason \"wrong address\""})
-  static final class CancelCommand extends WriteCommand {
-    @Mixin private OrderArgument order;
+  static void cancel(
+      @Mixin OrderArgument order,
+      @Option(names = "--reason", paramLabel = "TEXT", description = "Why you cancel it.")
+          String reason,
+      @Mixin ApiWrite call) {
+    Request request = Requests.move(order.id(), "cancel", new Requests.Move(null, reason));
+    call.write(request, OrderText::answered);
+  }
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Why you cancel it.")
-    private String reason;
-
-    @Override
-    Request request() {
-      return Requests.move(order.id(), "cancel", new Requests.Move(null, reason));
+  @Command(
+      name = "review",
+      description = "Review a completed order; a new review replaces your earlier one.",
+      footer = {"  grapevine review ORDER 5", "  grapevine review ORDER 4 \"Hot and on time\""})
+  static void review(
+      @Mixin OrderArgument order,
+      @Parameters(index = "1", paramLabel = "STARS", description = "1 to 5.") int stars,
+      @Parameters(index = "2", arity = "0..1", paramLabel = "TEXT", description = "Your comment.")
+          String text,
+      @Mixin ApiWrite call) {
+    if (stars < 1 || stars > 5) {
+      throw new UsageException("STARS must be from 1 to 5");
     }
+    call.write(
+        Requests.review(order.id(), stars, text),
+        (screen, answer) -> MessageText.review(screen, answer.as(MessageText.Review.class)));
+  }
 
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return OrderText.lines(screen, answer.as(Order.class));
-    }
+  @Command(
+      name = "reviews",
+      description = "Show the reviews of a restaurant, newest first.",
+      footer = {
+        "  grapevine reviews RESTAURANT",
+        "  grapevine reviews RESTAURANT --limit 5 --json"
+      })
+  static void reviews(
+      @Mixin RestaurantArgument restaurant, @Mixin PageOptions part, @Mixin ApiCall call) {
+    Request request = part.of(Request.get("/v1/restaurants/{id}/reviews", restaurant.id()));
+    call.read(request, MessageText::reviews);
   }
 }

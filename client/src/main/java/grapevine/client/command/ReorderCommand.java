@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
       "others. --note \"\" leaves the note out.",
       "If a dish is no longer on the menu, --without-missing orders the rest."
     })
-final class ReorderCommand extends RequestCommand {
+final class ReorderCommand extends ApiWrite implements Runnable {
   @Mixin private OrderArgument order;
 
   @Option(names = "--place", description = "Place the order, not only show its price.")
@@ -47,10 +47,12 @@ final class ReorderCommand extends RequestCommand {
   @Option(names = "--tip-pence", paramLabel = "PENCE", description = "Tip, in pence.")
   private long tipPence;
 
-  @Mixin private KeyOption key;
-
   @Override
-  Answer ask(Connection api) {
+  public void run() {
+    run(this::ask, this::show);
+  }
+
+  private Answer ask(Connection api) {
     Reorder basket = api.send(Request.get("/v1/orders/{id}/basket", order.id())).as(Reorder.class);
     printMissing(basket.missing());
     to.fillFrom(api.send(Requests.order(order.id())).as(Order.class));
@@ -67,7 +69,7 @@ final class ReorderCommand extends RequestCommand {
       throw new UsageException("give --name and --line1 for the delivery");
     }
     OrderRequest again = Requests.checked(() -> again(earlier));
-    return api.send(Requests.place(again, key.announce(this)));
+    return api.send(Requests.place(again, announceKey()));
   }
 
   private OrderRequest again(QuoteRequest earlier) {
@@ -103,8 +105,7 @@ final class ReorderCommand extends RequestCommand {
     }
   }
 
-  @Override
-  List<String> show(Screen screen, Answer answer) {
+  private List<String> show(Screen screen, Answer answer) {
     if (place) {
       return OrderText.placed(screen, answer);
     }

@@ -2,7 +2,6 @@ package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
 import grapevine.api.Request;
-import grapevine.client.json.Answer;
 import grapevine.client.json.Caller;
 import grapevine.client.json.Codec;
 import grapevine.client.json.Restaurant;
@@ -25,26 +24,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code grapevine restaurant}: lets owners open restaurants and describe them. */
-@Command(
-    name = "restaurant",
-    description = "Open a restaurant, describe it, or take it off the lists.",
-    subcommands = {
-      RestaurantCommand.Add.class,
-      RestaurantCommand.Edit.class,
-      RestaurantCommand.ListOwn.class,
-      RestaurantCommand.Show.class,
-      RestaurantCommand.Hide.class,
-      RestaurantCommand.Unhide.class
-    },
-    footer = {
-      "  grapevine restaurant add \"Ann's Pies\" --postcode \"DH1 3LE\" --cuisine pies",
-      "  grapevine restaurant list",
-      "  grapevine restaurant hide RESTAURANT"
-    })
-final class RestaurantCommand extends BaseCommand {
+final class RestaurantCommand {
   private static final String HIDDEN = "Off the lists: customers do not find it, and cannot order.";
 
   private record Listed(boolean listed) {}
+
+  private RestaurantCommand() {}
+
+  @Command(
+      name = "restaurant",
+      description = "Open a restaurant, describe it, or take it off the lists.",
+      footer = {
+        "  grapevine restaurant add \"Ann's Pies\" --postcode \"DH1 3LE\" --cuisine pies",
+        "  grapevine restaurant list",
+        "  grapevine restaurant hide RESTAURANT"
+      })
+  static void restaurant(@Mixin Invocation user) {
+    throw new UsageException("choose add, edit, list, show, hide or unhide");
+  }
 
   private static Restaurant read(Connection api, String id) {
     return api.send(Request.get("/v1/restaurants/{id}", id)).as(Restaurant.class);
@@ -56,11 +53,6 @@ final class RestaurantCommand extends BaseCommand {
         && !api.send(Requests.setting(id, "listed")).as(Listed.class).listed();
   }
 
-  @Override
-  public Integer call() {
-    throw new UsageException("choose add, edit, list, show, hide or unhide");
-  }
-
   @Command(
       name = "add",
       description = "Open a restaurant. It is yours, and closed until you set its hours.",
@@ -69,39 +61,30 @@ final class RestaurantCommand extends BaseCommand {
         "  grapevine restaurant add \"Ann's Pies\" --postcode \"DH1 3LE\" --radius 3km \\",
         "    --phone \"0191 334 2000\" --no-collection --preparation 25"
       })
-  static final class Add extends WriteCommand {
-    @Parameters(index = "0", paramLabel = "NAME", description = "The restaurant's name.")
-    private String name;
-
-    @Mixin private ProfileOptions profile;
-
-    @Override
-    void check() {
-      if (!profile.hasPlace()) {
-        throw new UsageException("say where it is, as in --postcode \"DH1 3LE\"");
-      }
+  static void add(
+      @Parameters(index = "0", paramLabel = "NAME", description = "The restaurant's name.")
+          String name,
+      @Mixin ProfileOptions profile,
+      @Mixin ApiWrite call) {
+    if (!profile.hasPlace()) {
+      throw new UsageException("say where it is, as in --postcode \"DH1 3LE\"");
     }
-
-    @Override
-    Request request() {
-      return Request.post("/v1/restaurants").withJson(profile.json(name));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      Profile added = answer.as(Profile.class);
-      String id = added.restaurantId();
-      List<String> lines = new ArrayList<>();
-      lines.add(screen.good("Added. Customers can order when it has hours and dishes."));
-      lines.addAll(ProfileText.lines(screen, added));
-      lines.add("");
-      lines.add("Next, set its hours:");
-      lines.add("  grapevine hours " + id + " mon-sun=12:00-22:00");
-      lines.add("Then import its menu, or add its dishes one by one:");
-      lines.add("  grapevine dish import " + id + " FILE --dry-run");
-      lines.add("  grapevine dish add --help");
-      return lines;
-    }
+    call.write(
+        Request.post("/v1/restaurants").withJson(profile.json(name)),
+        (screen, answer) -> {
+          Profile added = answer.as(Profile.class);
+          String id = added.restaurantId();
+          List<String> lines = new ArrayList<>();
+          lines.add(screen.good("Added. Customers can order when it has hours and dishes."));
+          lines.addAll(ProfileText.lines(screen, added));
+          lines.add("");
+          lines.add("Next, set its hours:");
+          lines.add("  grapevine hours " + id + " mon-sun=12:00-22:00");
+          lines.add("Then import its menu, or add its dishes one by one:");
+          lines.add("  grapevine dish import " + id + " FILE --dry-run");
+          lines.add("  grapevine dish add --help");
+          return lines;
+        });
   }
 
   @Command(
@@ -111,143 +94,108 @@ final class RestaurantCommand extends BaseCommand {
         "  grapevine restaurant edit RESTAURANT --phone \"0191 334 2000\" --no-delivery",
         "  grapevine restaurant edit RESTAURANT --district DH1 --district DH7"
       })
-  static final class Edit extends WriteCommand {
-    @Mixin private RestaurantArgument restaurant;
-
-    @Option(names = "--name", paramLabel = "TEXT", description = "New name.")
-    private String name;
-
-    @Mixin private ProfileOptions profile;
-
-    @Override
-    void check() {
-      if (profile.json(name).equals("{}")) {
-        throw new UsageException(
-            "nothing to change: give an option such as --phone \"0191 334 2000\"");
-      }
+  static void edit(
+      @Mixin RestaurantArgument restaurant,
+      @Option(names = "--name", paramLabel = "TEXT", description = "New name.") String name,
+      @Mixin ProfileOptions profile,
+      @Mixin ApiWrite call) {
+    if (profile.json(name).equals("{}")) {
+      throw new UsageException(
+          "nothing to change: give an option such as --phone \"0191 334 2000\"");
     }
-
-    @Override
-    Request request() {
-      return Requests.changeSetting(restaurant.id(), "profile", profile.json(name));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      return AffectedOrdersText.below(
-          ProfileText.lines(screen, answer.as(Profile.class)), screen, answer);
-    }
+    Request request = Requests.changeSetting(restaurant.id(), "profile", profile.json(name));
+    call.write(
+        request,
+        (screen, answer) ->
+            AffectedOrdersText.below(
+                ProfileText.lines(screen, answer.as(Profile.class)), screen, answer));
   }
 
-  /** {@code grapevine restaurant list}. With --json it prints the same as whoami. */
+  /** With --json it prints the same as whoami. */
   @Command(
       name = "list",
       description = "List your restaurants.",
       footer = {"  grapevine restaurant list", "  grapevine restaurant list --json"})
-  static final class ListOwn extends RequestCommand {
-    private Connection frontEnds;
-
-    @Override
-    Answer ask(Connection api) {
-      frontEnds = api;
-      return api.send(Request.get("/v1/sessions"));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      List<Restaurant> own = new ArrayList<>();
-      Set<String> hidden = new HashSet<>();
-      for (String id : answer.as(Caller.class).restaurants()) {
-        try {
-          Restaurant restaurant = read(frontEnds, id);
-          if (isHidden(frontEnds, id, restaurant)) {
-            hidden.add(id);
-          }
-          own.add(restaurant);
-        } catch (GrapevineException e) {
-          if (ExitCode.of(e) != ExitCode.NOT_FOUND) {
-            throw e;
-          }
-          // A restaurant from the map may be gone from there; its owner still sees its id.
-          own.add(Restaurant.unknown(id));
-        }
-      }
-      return own.isEmpty()
-          ? screen.wrap("You have no restaurant. Open one with: grapevine restaurant add")
-          : RestaurantsText.lines(screen, own, true, hidden);
-    }
+  static void list(@Mixin ApiCall call) {
+    call.connected(
+        api ->
+            call.print(
+                () -> api.send(Request.get("/v1/sessions")),
+                (screen, answer) -> own(api, screen, answer.as(Caller.class))));
   }
 
   @Command(
       name = "show",
       description = "Show what a restaurant says of itself, and where it delivers.",
       footer = "  grapevine restaurant show RESTAURANT")
-  static final class Show extends RequestCommand {
-    @Mixin private RestaurantArgument restaurant;
-
-    private Connection frontEnds;
-
-    @Override
-    Answer ask(Connection api) {
-      frontEnds = api;
-      return api.send(Requests.setting(restaurant.id(), "profile"));
-    }
-
-    @Override
-    List<String> show(Screen screen, Answer answer) {
-      Restaurant now = read(frontEnds, restaurant.id());
-      List<String> lines = new ArrayList<>(ProfileText.lines(screen, answer.as(Profile.class)));
-      if (isHidden(frontEnds, restaurant.id(), now)) {
-        lines.add(screen.bad(HIDDEN));
-      } else {
-        lines.add(
-            now.openNow()
-                ? "Open now"
-                : RestaurantsText.opening(now, Instant.now()).orElse("Closed"));
-      }
-      return lines;
-    }
-  }
-
-  abstract static class Listing extends WriteCommand {
-    @Mixin private RestaurantArgument restaurant;
-
-    private final boolean isListed;
-
-    Listing(boolean isListed) {
-      this.isListed = isListed;
-    }
-
-    @Override
-    final Request request() {
-      return Requests.changeSetting(restaurant.id(), "listed", Codec.write("listed", isListed));
-    }
-
-    @Override
-    final List<String> show(Screen screen, Answer answer) {
-      return answer.as(Listed.class).listed()
-          ? List.of(screen.good("On the lists: customers find it."))
-          : AffectedOrdersText.below(List.of(screen.bad(HIDDEN)), screen, answer);
-    }
+  static void show(@Mixin RestaurantArgument restaurant, @Mixin ApiCall call) {
+    call.connected(
+        api ->
+            call.print(
+                () -> api.send(Requests.setting(restaurant.id(), "profile")),
+                (screen, answer) ->
+                    described(api, screen, restaurant.id(), answer.as(Profile.class))));
   }
 
   @Command(
       name = "hide",
       description = "Take a restaurant off the lists. It takes no orders then.",
       footer = "  grapevine restaurant hide RESTAURANT")
-  static final class Hide extends Listing {
-    Hide() {
-      super(false);
-    }
+  static void hide(@Mixin RestaurantArgument restaurant, @Mixin ApiWrite call) {
+    setListed(call, restaurant.id(), false);
   }
 
   @Command(
       name = "unhide",
       description = "Put a restaurant back on the lists.",
       footer = "  grapevine restaurant unhide RESTAURANT")
-  static final class Unhide extends Listing {
-    Unhide() {
-      super(true);
+  static void unhide(@Mixin RestaurantArgument restaurant, @Mixin ApiWrite call) {
+    setListed(call, restaurant.id(), true);
+  }
+
+  private static void setListed(ApiWrite call, String id, boolean isListed) {
+    call.write(
+        Requests.changeSetting(id, "listed", Codec.write("listed", isListed)),
+        (screen, answer) ->
+            answer.as(Listed.class).listed()
+                ? List.of(screen.good("On the lists: customers find it."))
+                : AffectedOrdersText.below(List.of(screen.bad(HIDDEN)), screen, answer));
+  }
+
+  private static List<String> own(Connection api, Screen screen, Caller owner) {
+    List<Restaurant> own = new ArrayList<>();
+    Set<String> hidden = new HashSet<>();
+    for (String id : owner.restaurants()) {
+      try {
+        Restaurant restaurant = read(api, id);
+        if (isHidden(api, id, restaurant)) {
+          hidden.add(id);
+        }
+        own.add(restaurant);
+      } catch (GrapevineException e) {
+        if (ExitCode.of(e) != ExitCode.NOT_FOUND) {
+          throw e;
+        }
+        // A restaurant from the map may be gone from there; its owner still sees its id.
+        own.add(Restaurant.unknown(id));
+      }
     }
+    return own.isEmpty()
+        ? screen.wrap("You have no restaurant. Open one with: grapevine restaurant add")
+        : RestaurantsText.lines(screen, own, true, hidden);
+  }
+
+  private static List<String> described(Connection api, Screen screen, String id, Profile profile) {
+    Restaurant now = read(api, id);
+    List<String> lines = ProfileText.lines(screen, profile);
+    if (isHidden(api, id, now)) {
+      lines.add(screen.bad(HIDDEN));
+    } else {
+      lines.add(
+          now.openNow()
+              ? "Open now"
+              : RestaurantsText.opening(now, Instant.now()).orElse("Closed"));
+    }
+    return lines;
   }
 }

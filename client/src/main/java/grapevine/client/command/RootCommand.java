@@ -4,7 +4,9 @@ import grapevine.api.GrapevineException;
 import grapevine.client.dialogue.Interrupted;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.ProblemText;
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -38,61 +40,68 @@ import picocli.CommandLine.ScopeType;
       "130:interrupted"
     })
 public final class RootCommand implements Runnable {
-  private static final List<Class<?>> COMMANDS =
+  /** In the order of the help. */
+  private static final List<Entry> COMMANDS =
       List.of(
-          OrderCommands.OrderCommand.class,
-          SearchCommands.RestaurantsCommand.class,
-          SearchCommands.PostcodeCommand.class,
-          SearchCommands.MenuCommand.class,
-          OrderCommands.QuoteCommand.class,
-          OrderCommands.PlaceCommand.class,
-          OrderCommands.OrdersCommand.class,
-          OrderCommands.ShowCommand.class,
-          OrderCommands.CancelCommand.class,
-          ReorderCommand.class,
-          FavouriteCommand.class,
-          NameCommand.class,
-          DeliveryCommands.ClaimCommand.class,
-          DeliveryCommands.ReleaseCommand.class,
-          LimitCommands.StockCommand.class,
-          LimitCommands.SlotsCommand.class,
-          RestaurantCommand.class,
-          DishCommand.class,
-          HoursCommand.class,
-          LimitCommands.PauseCommand.class,
-          LimitCommands.ResumeCommand.class,
-          TermsCommand.class,
-          VoucherCommand.class,
-          AccountCommand.class,
-          SessionCommands.LoginCommand.class,
-          SessionCommands.LogoutCommand.class,
-          SessionCommands.WhoamiCommand.class,
-          KitchenCommands.KitchenCommand.class,
-          DeliveryCommands.CourierCommand.class,
-          KitchenCommands.InboxCommand.class,
-          KitchenCommands.TakingsCommand.class,
-          MoveCommands.Accept.class,
-          MoveCommands.Reject.class,
-          MoveCommands.Prepare.class,
-          MoveCommands.Delay.class,
-          KitchenCommands.ShortenCommand.class,
-          MoveCommands.Ready.class,
-          MoveCommands.Collect.class,
-          DeliveryCommands.DeliveriesCommand.class,
-          MoveCommands.PickUp.class,
-          MoveCommands.Deliver.class,
-          MoveCommands.Fail.class,
-          MessageCommand.class,
-          NoticeCommand.class,
-          ReviewCommands.ReviewCommand.class,
-          ReviewCommands.ReviewsCommand.class,
-          ApiCommand.class,
-          ClusterCommand.class,
-          ClusterKeyCommands.CredentialCommand.class,
-          BackupCommand.class,
-          CompletionCommand.class,
-          DemoCommand.class,
-          ExerciseCommand.class);
+          new Entry(OrderCommands.class, "order"),
+          new Entry(SearchCommands.class, "restaurants"),
+          new Entry(SearchCommands.class, "postcode"),
+          new Entry(SearchCommands.class, "menu"),
+          new Entry(OrderCommands.class, "quote"),
+          new Entry(OrderCommands.class, "place"),
+          new Entry(OrderCommands.class, "orders"),
+          new Entry(OrderCommands.class, "show"),
+          new Entry(OrderCommands.class, "cancel"),
+          new Entry(ReorderCommand.class, "reorder"),
+          new Entry(FavouriteCommand.class, "favourite").with("add", "remove", "list"),
+          new Entry(AccountCommand.class, "name"),
+          new Entry(DeliveryCommands.class, "claim"),
+          new Entry(DeliveryCommands.class, "release"),
+          new Entry(LimitCommands.class, "stock"),
+          new Entry(LimitCommands.class, "slots"),
+          new Entry(RestaurantCommand.class, "restaurant")
+              .with("add", "edit", "list", "show", "hide", "unhide"),
+          new Entry(DishCommand.class, "dish")
+              .with("add", "edit", "on", "off", "list")
+              .with(MenuFileCommands.class, "import", "export"),
+          new Entry(HoursCommand.class, "hours"),
+          new Entry(LimitCommands.class, "pause"),
+          new Entry(LimitCommands.class, "resume"),
+          new Entry(TermsCommand.class, "terms"),
+          new Entry(LimitCommands.class, "voucher"),
+          new Entry(AccountCommand.class, "account").with("create", "list", "delete", "own"),
+          new Entry(AccountCommand.class, "login"),
+          new Entry(AccountCommand.class, "logout"),
+          new Entry(AccountCommand.class, "whoami"),
+          new Entry(KitchenCommands.class, "kitchen"),
+          new Entry(DeliveryCommands.class, "courier"),
+          new Entry(KitchenCommands.class, "inbox"),
+          new Entry(KitchenCommands.class, "takings"),
+          new Entry(MoveCommands.class, "accept"),
+          new Entry(MoveCommands.class, "reject"),
+          new Entry(MoveCommands.class, "prepare"),
+          new Entry(MoveCommands.class, "delay"),
+          new Entry(KitchenCommands.class, "shorten"),
+          new Entry(MoveCommands.class, "ready"),
+          new Entry(MoveCommands.class, "collect"),
+          new Entry(DeliveryCommands.class, "deliveries"),
+          new Entry(MoveCommands.class, "pick-up"),
+          new Entry(MoveCommands.class, "deliver"),
+          new Entry(MoveCommands.class, "fail"),
+          new Entry(MessageCommand.class, "message").with("send", "list", "read"),
+          new Entry(NoticeCommand.class, "notice").with("post", "list"),
+          new Entry(OrderCommands.class, "review"),
+          new Entry(OrderCommands.class, "reviews"),
+          new Entry(ApiCommand.class, "api"),
+          new Entry(ClusterCommand.class, "cluster")
+              .with(ClusterCommand.class, "members")
+              .with(ClusterKeyCommands.class, "invite", "accept")
+              .with(ClusterCommand.class, "providers", "retire", "leave", "drain", "resume"),
+          new Entry(ClusterKeyCommands.class, "credential"),
+          new Entry(BackupCommand.class, "backup"),
+          new Entry(CompletionCommand.class, "completion"),
+          new Entry(DemoCommand.class, "demo"),
+          new Entry(ExerciseCommand.class, "exercise"));
 
   private final UserTerminal terminal;
 
@@ -124,15 +133,11 @@ public final class RootCommand implements Runnable {
 
   /** Reading the options of all commands is slow, so a command that is named is read alone. */
   public static CommandLine commandLine(RootCommand main, String... args) {
-    List<Class<?>> named =
-        COMMANDS.stream()
-            .filter(
-                command ->
-                    args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
-            .toList();
-    boolean needsAll = named.isEmpty() || named.contains(CompletionCommand.class);
+    List<Entry> named =
+        COMMANDS.stream().filter(entry -> args.length > 0 && entry.name.equals(args[0])).toList();
+    boolean needsAll = named.isEmpty() || args[0].equals("completion");
     CommandLine line = new CommandLine(main);
-    (needsAll ? COMMANDS : named).forEach(line::addSubcommand);
+    (needsAll ? COMMANDS : named).forEach(entry -> line.addSubcommand(entry.read()));
     return line.setExpandAtFiles(false); // a note may begin with @
   }
 
@@ -166,5 +171,36 @@ public final class RootCommand implements Runnable {
     }
     terminal.screen().notice("grapevine failed: " + failure);
     return ExitCode.FAILED.number();
+  }
+
+  /**
+   * A command is a static method of {@code home}, or that class itself if it has the annotation.
+   */
+  private record Entry(Class<?> home, String name, List<Entry> subcommands) {
+    Entry(Class<?> home, String name) {
+      this(home, name, List.of());
+    }
+
+    Entry with(String... names) {
+      return with(home, names);
+    }
+
+    Entry with(Class<?> theirHome, String... names) {
+      Stream<Entry> more = Stream.of(names).map(each -> new Entry(theirHome, each));
+      return new Entry(home, name, Stream.concat(subcommands.stream(), more).toList());
+    }
+
+    CommandLine read() {
+      CommandLine line = new CommandLine(home.isAnnotationPresent(Command.class) ? home : method());
+      subcommands.forEach(entry -> line.addSubcommand(entry.read()));
+      return line;
+    }
+
+    private Method method() {
+      return CommandLine.getCommandMethods(home, null).stream()
+          .filter(method -> method.getAnnotation(Command.class).name().equals(name))
+          .findFirst()
+          .orElseThrow();
+    }
   }
 }

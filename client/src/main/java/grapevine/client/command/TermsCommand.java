@@ -1,78 +1,76 @@
 package grapevine.client.command;
 
-import grapevine.client.json.Answer;
 import grapevine.client.json.Codec;
 import grapevine.client.text.KitchenText;
 import grapevine.client.text.KitchenText.Band;
 import grapevine.client.text.KitchenText.Terms;
 import grapevine.client.text.KitchenText.Zone;
-import grapevine.client.text.Screen;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code grapevine terms}: shows or sets the minimum order and delivery fees of a restaurant. */
-@Command(
-    name = "terms",
-    description = "Show or set your restaurant's minimum order and delivery fees.",
-    footer = {
-      "  grapevine terms RESTAURANT",
-      "  grapevine terms RESTAURANT --minimum-pence 1500 --fee 0:299 --fee 3000:0",
-      "  grapevine terms RESTAURANT --zone \"3km +1.50 min 15\"",
-      "",
-      "--fee 3000:0 means: no delivery fee for orders of 3000 pence or more.",
-      "--zone \"3km +1.50 min 15\" means: from 3 km away, delivery costs 1.50",
-      "pounds more, and the minimum order is 15 pounds. Give all zones at once."
-    })
-final class TermsCommand extends SettingCommand {
+final class TermsCommand {
   private static final Pattern FEE = Pattern.compile("([0-9]{1,9}):([0-9]{1,9})");
   private static final Pattern ZONE = Pattern.compile("(\\S+) +\\+(\\S+) +min +(\\S+)");
 
-  @Option(
-      names = "--minimum-pence",
-      paramLabel = "PENCE",
-      description = "Minimum order for delivery.")
-  private Long minimumPence;
+  private TermsCommand() {}
 
-  @Option(
-      names = "--fee",
-      paramLabel = "FROM:FEE",
-      description = "Delivery fee for orders from this amount; repeatable.")
-  private List<String> fees;
-
-  @Option(
-      names = "--zone",
-      paramLabel = "ZONE",
-      description = "Other terms from a distance on; repeatable; none to remove all.")
-  private List<String> zones;
-
-  @Override
-  String part() {
-    return "terms";
+  @Command(
+      name = "terms",
+      description = "Show or set your restaurant's minimum order and delivery fees.",
+      footer = {
+        "  grapevine terms RESTAURANT",
+        "  grapevine terms RESTAURANT --minimum-pence 1500 --fee 0:299 --fee 3000:0",
+        "  grapevine terms RESTAURANT --zone \"3km +1.50 min 15\"",
+        "",
+        "--fee 3000:0 means: no delivery fee for orders of 3000 pence or more.",
+        "--zone \"3km +1.50 min 15\" means: from 3 km away, delivery costs 1.50",
+        "pounds more, and the minimum order is 15 pounds. Give all zones at once."
+      })
+  static void terms(
+      @Option(
+              names = "--minimum-pence",
+              paramLabel = "PENCE",
+              description = "Minimum order for delivery.")
+          Long minimumPence,
+      @Option(
+              names = "--fee",
+              paramLabel = "FROM:FEE",
+              description = "Delivery fee for orders from this amount; repeatable.")
+          List<String> fees,
+      @Option(
+              names = "--zone",
+              paramLabel = "ZONE",
+              description = "Other terms from a distance on; repeatable; none to remove all.")
+          List<String> zones,
+      @Mixin RestaurantSetting setting) {
+    setting.showOrChange(
+        "terms",
+        now -> {
+          if (minimumPence == null && fees == null && zones == null) {
+            return Optional.empty();
+          }
+          if ((minimumPence == null) != (fees == null)) {
+            throw new UsageException("give both --minimum-pence and --fee");
+          }
+          List<Zone> given = zones == null ? null : zones(zones);
+          Terms kept = fees == null ? now.get().as(Terms.class) : null;
+          Terms terms =
+              kept == null
+                  ? new Terms(
+                      minimumPence, fees.stream().map(TermsCommand::band).toList(), given, null)
+                  : new Terms(kept.minimumOrderPence(), kept.bands(), given, null);
+          return Optional.of(Codec.write(terms));
+        },
+        (screen, answer) -> KitchenText.terms(screen, answer.as(Terms.class)));
   }
 
-  @Override
-  Optional<String> body(Supplier<Answer> now) {
-    if (minimumPence == null && fees == null && zones == null) {
-      return Optional.empty();
-    }
-    if ((minimumPence == null) != (fees == null)) {
-      throw new UsageException("give both --minimum-pence and --fee");
-    }
-    List<Zone> given = zones == null ? null : zones();
-    Terms kept = fees == null ? now.get().as(Terms.class) : null;
-    Terms terms =
-        kept == null
-            ? new Terms(minimumPence, fees.stream().map(this::band).toList(), given, null)
-            : new Terms(kept.minimumOrderPence(), kept.bands(), given, null);
-    return Optional.of(Codec.write(terms));
-  }
-
-  private Band band(String text) {
+  private static Band band(String text) {
     Matcher fee = FEE.matcher(text);
     if (!fee.matches()) {
       throw new UsageException("--fee must be FROM:FEE in pence, such as 0:299");
@@ -80,11 +78,13 @@ final class TermsCommand extends SettingCommand {
     return new Band(Long.parseLong(fee.group(1)), Long.parseLong(fee.group(2)));
   }
 
-  private List<Zone> zones() {
-    return zones.equals(List.of("none")) ? List.of() : zones.stream().map(this::zone).toList();
+  private static List<Zone> zones(List<String> zones) {
+    return zones.equals(List.of("none"))
+        ? List.of()
+        : zones.stream().map(TermsCommand::zone).toList();
   }
 
-  private Zone zone(String text) {
+  private static Zone zone(String text) {
     Matcher zone = ZONE.matcher(text.strip());
     if (!zone.matches()) {
       throw wrongZone(text);
@@ -95,13 +95,8 @@ final class TermsCommand extends SettingCommand {
         AmountParser.pounds(zone.group(3)).orElseThrow(() -> wrongZone(text)));
   }
 
-  private UsageException wrongZone(String text) {
+  private static UsageException wrongZone(String text) {
     return new UsageException(
         "--zone '" + text + "' is not clear: write it like \"3km +1.50 min 15\"");
-  }
-
-  @Override
-  List<String> show(Screen screen, Answer answer) {
-    return KitchenText.terms(screen, answer.as(Terms.class));
   }
 }

@@ -16,6 +16,10 @@ public record ExerciseResult(boolean isSolved, String text) {
   /** A replica manager is silent if it has not reported for so long. */
   private static final long SILENT_MILLIS = 2_000;
 
+  public String line(Screen screen) {
+    return isSolved ? screen.good("Solved. " + text) : "Not yet. " + text;
+  }
+
   /** 1: an order outlives one of the replica managers that took it. */
   public static ExerciseResult survives(Answer answer) {
     record Place(String name, boolean answered, boolean received) {}

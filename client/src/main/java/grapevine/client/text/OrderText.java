@@ -208,6 +208,17 @@ public final class OrderText {
     return lines;
   }
 
+  public static List<String> answered(Screen screen, Answer answer) {
+    return lines(screen, answer.as(Order.class));
+  }
+
+  /** Even an empty page may have a next one, so its cursor is shown. */
+  public static List<String> page(Screen screen, Answer answer, String ifEmpty) {
+    Page<Order> orders = answer.asPageOf(Order.class);
+    return PageText.withCursor(
+        orders.items().isEmpty() ? List.of(ifEmpty) : list(screen, orders), orders.nextCursor());
+  }
+
   public static List<String> list(Screen screen, Page<Order> orders) {
     if (orders.items().isEmpty()) {
       return List.of("No orders.");

@@ -2,6 +2,7 @@ package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
 import grapevine.client.admin.ReplicaAdmin;
+import grapevine.client.json.Answer;
 import grapevine.client.json.Members;
 import grapevine.common.HostPort;
 import grapevine.common.tls.ClusterTls;
@@ -9,11 +10,24 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of operator commands: the replica manager to call and the cluster's key. */
-final class ReplicaOptions {
+@Command(
+    sortOptions = false,
+    exitCodeListHeading = "Exit codes:%n",
+    exitCodeList = {
+      "0:done",
+      "2:wrong arguments",
+      "3:there is no member with that name",
+      "4:this is not the cluster's key",
+      "5:not possible now; the message says what to do first",
+      "6:no answer, no majority, or not finished in time: try again"
+    })
+final class MemberCall extends AnswerPrinter {
   /** Longer than a replica manager itself takes before it gives up. */
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
@@ -34,8 +48,9 @@ final class ReplicaOptions {
                     "'" + url + "' is not a valid URL: give one such as http://127.0.0.1:8180"));
   }
 
-  ReplicaAdmin admin() {
-    return new ReplicaAdmin(ClusterTls.ofOperator(clusterKey.read()), TIMEOUT);
+  void run(Function<ReplicaAdmin, Answer> ask, Text text) {
+    ReplicaAdmin admin = new ReplicaAdmin(ClusterTls.ofOperator(clusterKey.read()), TIMEOUT);
+    print(() -> ask.apply(admin), text);
   }
 
   /** The address of the named member, according to the replica manager that is called. */

@@ -1,0 +1,32 @@
+package grapevine.client.command;
+
+import grapevine.client.text.Screen;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/**
+ * What every command has: help, and the user's terminal. A method takes it, or a subclass, as its
+ * last mixin.
+ */
+@Command(mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n")
+class Invocation {
+  @Spec private CommandSpec spec;
+
+  final String commandName() {
+    return spec.commandLine().getCommandName();
+  }
+
+  final CommandSpec root() {
+    // The spec of a mixin has no parent.
+    return spec.commandLine().getCommandSpec().root();
+  }
+
+  final UserTerminal terminal() {
+    return ((RootCommand) root().userObject()).terminal();
+  }
+
+  final Screen screen() {
+    return terminal().screen();
+  }
+}

@@ -53,6 +53,10 @@ final class Cluster {
     // A checkout keeps its archives beside its jars. A package may be read-only.
     Path archives = installation.isPackage() ? data : installation.root().resolve("target");
     archivers = new Processes(archives, PROC, installation::complain);
+    readSettings();
+  }
+
+  void readSettings() {
     settings = new Settings(Processes.read(data.resolve("cluster.conf")));
   }
 
@@ -90,12 +94,23 @@ final class Cluster {
     }
   }
 
-  /** Prevents two launchers from starting the same processes, until this one ends. */
+  /** Prevents two launchers from starting the same processes, until {@link #unlock} or the end. */
   void lock() throws IOException {
-    lock = FileChannel.open(data.resolve("run/lock"), CREATE, WRITE);
-    if (lock.tryLock() == null) {
+    if (!tryLock()) {
       throw new Failure("another " + installation.name() + " is starting the cluster in " + data);
     }
+  }
+
+  boolean tryLock() throws IOException {
+    lock = FileChannel.open(data.resolve("run/lock"), CREATE, WRITE);
+    if (lock.tryLock() == null) {
+      lock.close();
+    }
+    return lock.isOpen();
+  }
+
+  void unlock() throws IOException {
+    lock.close();
   }
 
   void refuseBusyPort(String name) throws IOException {

@@ -106,13 +106,8 @@ final class Settings {
 
   /** What cannot change while the cluster runs. */
   String shape() {
-    return number("port")
-        + " "
-        + frontEnds().size()
-        + " "
-        + number("replicas")
-        + " "
-        + number("fan_out");
+    return "%s %s %s %s"
+        .formatted(number("port"), frontEnds().size(), number("replicas"), number("fan_out"));
   }
 
   boolean isPlayground() {

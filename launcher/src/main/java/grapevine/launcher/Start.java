@@ -62,6 +62,8 @@ final class Start {
     }
     announce();
     cluster.startArchiver();
+    // Another launcher may now restart, add or replace processes, while this one stays.
+    cluster.unlock();
     if (isForeground) {
       return serveThisTerminal();
     }
@@ -192,13 +194,24 @@ final class Start {
               name, cluster.processes.log(name), cluster.command("--detach"));
         } else if (cluster.settings.isPlayground()
             && stopped.get(name).seconds() >= PLAYGROUND_SECONDS) {
-          System.err.println(name + " has stopped and starts again");
           stopped.remove(name);
-          cluster.start(name);
+          startAgain(name);
         }
       }
       Signals.pause();
     }
     return 0;
+  }
+
+  /** Another launcher may be replacing the process, or may have removed it for good. */
+  private void startAgain(String name) throws IOException {
+    if (cluster.tryLock()) {
+      cluster.readSettings();
+      if (cluster.settings.processes().contains(name) && !cluster.processes.isRunning(name)) {
+        System.err.println(name + " has stopped and starts again");
+        cluster.start(name);
+      }
+      cluster.unlock();
+    }
   }
 }

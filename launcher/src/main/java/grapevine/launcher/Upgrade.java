@@ -273,12 +273,8 @@ final class Upgrade {
       }
       if (sinceReport.seconds() >= Readiness.REPORT_SECONDS) {
         sinceReport.restart();
-        System.err.println(
-            "Waiting for "
-                + name
-                + " (does not know the leader yet), "
-                + waited.seconds()
-                + " s so far");
+        System.err.printf(
+            "Waiting for %s (does not know the leader yet), %s s so far%n", name, waited.seconds());
       }
     }
     return true;

@@ -96,6 +96,8 @@ class LauncherTest {
       skipTo("Ctrl-C", lines);
       processes.stop(List.of("rm1"));
       skipTo("rm1 has stopped", lines);
+      // The hint suggests this command.
+      assertThat(launch(0, "--detach")).contains("Starting rm1 ...");
       launcher.toHandle().destroy();
       skipTo("Stopping rm1 fe1 ...", lines);
       assertThat(launcher.waitFor()).isZero();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.admin.ReplicaAdmin;
 import grapevine.client.json.Answer;
-import grapevine.client.text.ProvidersText;
+import grapevine.client.text.ClusterText;
 import grapevine.client.text.Screen;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ClusterTls;
@@ -61,13 +61,14 @@ class OpenDataCommandsTest {
     ClusterKey key = ClusterKey.of("00112233445566778899aabbccddeeff");
     client.first.enqueue(json(200, PROVIDERS).build());
     URI url = URI.create(ClientFixture.url(client.first));
-    Answer answer = new ReplicaAdmin(ClusterTls.plain(key), Duration.ofSeconds(10)).providers(url);
+    Answer answer =
+        new ReplicaAdmin(ClusterTls.plain(key), Duration.ofSeconds(10)).get(url, "/providers");
     var request = client.first.takeRequest();
     assertThat(request.getTarget()).isEqualTo("/providers");
     assertThat(request.getHeaders().get("Authorization")).isEqualTo(key.linkAuthorization());
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
     Screen screen = new Screen(nowhere, nowhere, 100, false, "\u00a3");
-    assertThat(String.join("\n", ProvidersText.lines(screen, answer)))
+    assertThat(String.join("\n", ClusterText.providers(screen, answer)))
         .contains("TIMEOUT at 2026-11-22T12:00:00.000Z", "OPEN", "1200", "Food Standards Agency");
   }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import okhttp3.ConnectionPool;
+import okhttp3.EventListener;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -105,16 +106,8 @@ final class FrontEndConnection {
     try (Response response = client.newCall(request(frontEnd, call, shown, sends)).execute()) {
       long millis = (System.nanoTime() - startNanos) / 1_000_000;
       verbose.accept(
-          frontEnd
-              + " "
-              + call.method()
-              + " "
-              + call.relative()
-              + " -> "
-              + response.code()
-              + " in "
-              + millis
-              + " ms");
+          "%s %s %s -> %s in %s ms"
+              .formatted(frontEnd, call.method(), call.relative(), response.code(), millis));
       rememberSession(shown, response);
       Attempt attempt = judge(frontEnd, call, response);
       if (attempt instanceof Attempt.Answered answered) {
@@ -139,12 +132,7 @@ final class FrontEndConnection {
    * first one may have been carried out, so only a success is certain.
    */
   private static Attempt afterLostSend(Attempt attempt) {
-    if (attempt instanceof Attempt.NotTaken notTaken) {
-      return new Attempt.Lost(notTaken.problem());
-    }
-    return attempt instanceof Attempt.Refused refused
-        ? new Attempt.Lost(refused.problem())
-        : attempt;
+    return attempt instanceof Attempt.Failed failed ? new Attempt.Lost(failed.problem()) : attempt;
   }
 
   /**
@@ -307,5 +295,19 @@ final class FrontEndConnection {
       return "its certificate is not trusted here; see docs/operations/https.md";
     }
     return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+  }
+
+  /**
+   * Counts how often a request was sent. Only a request that was never sent has certainly changed
+   * nothing. The count is a tag of the request, because one HTTP client handles many calls.
+   */
+  private static final class SendCounter extends EventListener {
+    @Override
+    public void requestHeadersStart(okhttp3.Call call) {
+      AtomicInteger sends = call.request().tag(AtomicInteger.class);
+      if (sends != null) {
+        sends.incrementAndGet();
+      }
+    }
   }
 }

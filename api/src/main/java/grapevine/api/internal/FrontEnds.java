@@ -150,13 +150,11 @@ public final class FrontEnds implements AutoCloseable {
         if (attempt instanceof Attempt.Refused refused) {
           throw failure(refused.problem(), call, lost);
         }
-        if (attempt instanceof Attempt.NotTaken notTaken) {
-          last = notTaken.problem();
-          retryAfter = notTaken.retryAfter() == null ? retryAfter : notTaken.retryAfter();
-        } else if (attempt instanceof Attempt.Lost lostAttempt) {
-          last = lostAttempt.problem();
-          lost = true;
+        if (attempt instanceof Attempt.NotTaken notTaken && notTaken.retryAfter() != null) {
+          retryAfter = notTaken.retryAfter();
         }
+        lost |= attempt instanceof Attempt.Lost;
+        last = ((Attempt.Failed) attempt).problem();
         goToNext(at, last, i + 1 < urls.size());
       }
       if (round < ROUNDS_MAX && !waitForAnotherRound(retryAfter, lost, call)) {

@@ -2,7 +2,6 @@ package grapevine.client.admin;
 
 import grapevine.api.GrapevineException;
 import grapevine.client.json.Answer;
-import grapevine.client.json.Codec;
 import grapevine.common.Json;
 import grapevine.common.JsonRefused;
 import grapevine.common.tls.ClusterTls;
@@ -52,30 +51,13 @@ public final class ReplicaAdmin {
         .map(HttpUrl::uri);
   }
 
-  public Answer members(URI replicaManager) {
-    return send(request(replicaManager, "/members").build());
+  public Answer get(URI replicaManager, String path) {
+    return send(request(replicaManager, path).build());
   }
 
-  /** The state of the external APIs. */
-  public Answer providers(URI replicaManager) {
-    return send(request(replicaManager, "/providers").build());
-  }
-
-  /** Retires a replica manager, or shuts out a front end that was invited. */
-  public Answer retire(URI replicaManager, String name, boolean isFrontEnd) {
-    record Retire(String name, Boolean frontEnd) {}
-    String json = Codec.write(new Retire(name, isFrontEnd ? true : null));
-    return send(request(replicaManager, "/admin/retire").post(body(json)).build());
-  }
-
-  public Answer leave(URI replicaManager) {
-    return send(request(replicaManager, "/admin/leave").post(body("")).build());
-  }
-
-  /** Sets the status OFFLINE, or AUTO to let the replica manager set its own. */
-  public Answer status(URI replicaManager, String status) {
-    return send(
-        request(replicaManager, "/admin/status").put(body(Codec.write("status", status))).build());
+  public Answer send(URI replicaManager, String method, String path, String json) {
+    RequestBody body = RequestBody.create(json.getBytes(StandardCharsets.UTF_8), JSON);
+    return send(request(replicaManager, path).method(method, body).build());
   }
 
   private Request.Builder request(URI replicaManager, String path) {
@@ -83,10 +65,6 @@ public final class ReplicaAdmin {
     HttpUrl target = HttpUrl.get(connections.encrypted(plain.uri()));
     Request.Builder request = new Request.Builder().url(target);
     return target.isHttps() ? request : request.header("Authorization", tls.authorization());
-  }
-
-  private static RequestBody body(String json) {
-    return RequestBody.create(json.getBytes(StandardCharsets.UTF_8), JSON);
   }
 
   private Answer send(Request request) {

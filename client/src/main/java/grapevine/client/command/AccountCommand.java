@@ -28,7 +28,7 @@ final class AccountCommand {
         "  grapevine login ann"
       })
   static void account(@Mixin Invocation user) {
-    throw new UsageException(
+    user.askForSubcommand(
         "choose create, list, delete or own, as in: grapevine account create ann");
   }
 

@@ -1,14 +1,20 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
+import grapevine.client.command.JsonOption.Text;
 import grapevine.client.json.Answer;
 import grapevine.client.request.Connection;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 
 /** The options of a command that calls a front end and prints the answer, and the call itself. */
-class ApiCall extends AnswerPrinter {
+class ApiCall extends Invocation {
   @Mixin private ConnectionOptions connection;
+  @Mixin private JsonOption json;
+
+  final boolean isJson() {
+    return json.isOn();
+  }
 
   final void read(Request request, Text text) {
     run(api -> api.send(request), text);
@@ -16,12 +22,13 @@ class ApiCall extends AnswerPrinter {
 
   /** For a command that needs more than one request, or may be refused while it makes one. */
   final Answer run(Function<Connection, Answer> ask, Text text) {
-    return connected(api -> print(() -> ask.apply(api), text));
+    return runAndAskMore(ask, api -> text);
   }
 
-  final Answer connected(Function<Connection, Answer> work) {
+  /** The same for a text that needs further requests. With --json they are not sent. */
+  final Answer runAndAskMore(Function<Connection, Answer> ask, Function<Connection, Text> text) {
     try (Connection api = connection.connect(terminal())) {
-      return work.apply(api);
+      return json.print(screen(), () -> ask.apply(api), text.apply(api));
     }
   }
 }

@@ -1,6 +1,7 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
+import grapevine.client.command.JsonOption.Text;
 import grapevine.client.json.Answer;
 import java.util.List;
 import java.util.function.Function;

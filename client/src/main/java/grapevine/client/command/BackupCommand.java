@@ -34,6 +34,9 @@ import picocli.CommandLine.Parameters;
 final class BackupCommand extends Invocation implements Callable<Integer> {
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final double MEGABYTE = 1e6;
+
+  private record Backup(String file, String replicaManager, long bytes) {}
+
   @Mixin private ConnectionOptions connection;
 
   @Parameters(paramLabel = "FILE", description = "File to write the backup to.")
@@ -71,7 +74,10 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
         long bytes =
             new BackupFile(file, isForced)
                 .fetch(replica, tls, (done, total) -> showProgress(screen, done, total));
-        screen.line(json ? document(replica, bytes) : text(replica, bytes));
+        screen.line(
+            json
+                ? Codec.write(new Backup(file.toString(), replica.toString(), bytes))
+                : "Backed up %s from %s (%,d bytes)".formatted(file, replica, bytes));
         return ExitCode.DONE.number();
       } catch (IOException e) {
         screen.notice("No backup from " + replica + ": " + e.getMessage());
@@ -83,15 +89,6 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
             ? "The front end knows no replica manager: give one with --replica"
             : "No replica manager sent a backup, so no file was written");
     return ExitCode.UNREACHABLE.number();
-  }
-
-  private String text(URI replica, long bytes) {
-    return "Backed up %s from %s (%,d bytes)".formatted(file, replica, bytes);
-  }
-
-  private String document(URI replica, long bytes) {
-    record Backup(String file, String replicaManager, long bytes) {}
-    return Codec.write(new Backup(file.toString(), replica.toString(), bytes));
   }
 
   private List<URI> candidates() {

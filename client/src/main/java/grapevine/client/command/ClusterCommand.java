@@ -1,11 +1,8 @@
 package grapevine.client.command;
 
 import grapevine.api.Request;
-import grapevine.client.json.Cluster;
-import grapevine.client.json.Members;
+import grapevine.client.json.Codec;
 import grapevine.client.text.ClusterText;
-import grapevine.client.text.MembersText;
-import grapevine.client.text.ProvidersText;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,9 +29,7 @@ final class ClusterCommand {
         "To add a replica manager, start it with: grapevine replica --join URL"
       })
   static void cluster(@Mixin ApiCall call) {
-    call.read(
-        Request.get("/v1/cluster"),
-        (screen, answer) -> ClusterText.lines(screen, answer.as(Cluster.class)));
+    call.read(Request.get("/v1/cluster"), ClusterText::lines);
   }
 
   @Command(
@@ -44,9 +39,7 @@ final class ClusterCommand {
       footer =
           "  grapevine cluster members --url http://127.0.0.1:8180 --cluster-key data/cluster.key")
   static void members(@Mixin MemberCall call) {
-    call.run(
-        admin -> admin.members(call.url()),
-        (screen, answer) -> MembersText.lines(screen, answer.as(Members.class)));
+    call.run(admin -> admin.get(call.url(), "/members"), ClusterText::members);
   }
 
   @Command(
@@ -55,7 +48,7 @@ final class ClusterCommand {
       footerHeading = "%nExample:%n",
       footer = "  grapevine providers --url http://127.0.0.1:8180 --cluster-key data/cluster.key")
   static void providers(@Mixin MemberCall call) {
-    call.run(admin -> admin.providers(call.url()), ProvidersText::lines);
+    call.run(admin -> admin.get(call.url(), "/providers"), ClusterText::providers);
   }
 
   @Command(
@@ -74,13 +67,12 @@ final class ClusterCommand {
   static void retire(
       @Mixin MemberCall call,
       @Parameters(paramLabel = "NAME", description = "The replica manager to remove.") String name,
-      @Option(
-              names = "--front-end",
-              order = 2,
-              description = "NAME is a front end that was invited.")
+      @Option(names = "--front-end", description = "NAME is a front end that was invited.")
           boolean isFrontEnd) {
+    record Retire(String name, Boolean frontEnd) {}
+    String json = Codec.write(new Retire(name, isFrontEnd ? true : null));
     call.run(
-        admin -> admin.retire(call.url(), name, isFrontEnd),
+        admin -> admin.send(call.url(), "POST", "/admin/retire", json),
         (screen, answer) -> {
           if (isFrontEnd) {
             return List.of(
@@ -109,7 +101,7 @@ final class ClusterCommand {
       @Parameters(paramLabel = "NAME", description = "The replica manager to remove.")
           String name) {
     call.run(
-        admin -> admin.leave(call.urlOf(admin, name)),
+        admin -> admin.send(call.urlOf(admin, name), "POST", "/admin/leave", ""),
         (screen, answer) -> List.of(name + " has handed over all its data and is stopping"));
   }
 
@@ -124,10 +116,11 @@ final class ClusterCommand {
   static void drain(
       @Mixin MemberCall call,
       @Parameters(paramLabel = "NAME", description = "The replica manager to drain.") String name) {
-    call.run(
-        admin -> admin.status(call.urlOf(admin, name), "OFFLINE"),
-        (screen, answer) ->
-            List.of(name + " takes no more calls; to undo this: grapevine cluster resume " + name));
+    setStatus(
+        call,
+        name,
+        "OFFLINE",
+        "takes no more calls; to undo this: grapevine cluster resume " + name);
   }
 
   @Command(
@@ -141,8 +134,14 @@ final class ClusterCommand {
   static void resume(
       @Mixin MemberCall call,
       @Parameters(paramLabel = "NAME", description = "The drained replica manager.") String name) {
+    setStatus(call, name, "AUTO", "takes calls again");
+  }
+
+  /** With AUTO, the replica manager sets its own. */
+  private static void setStatus(MemberCall call, String name, String status, String result) {
+    String json = Codec.write("status", status);
     call.run(
-        admin -> admin.status(call.urlOf(admin, name), "AUTO"),
-        (screen, answer) -> List.of(name + " takes calls again"));
+        admin -> admin.send(call.urlOf(admin, name), "PUT", "/admin/status", json),
+        (screen, answer) -> List.of(name + " " + result));
   }
 }

@@ -34,7 +34,6 @@ final class ClusterKeyCommands {
       footerHeading = "%nExample:%n",
       footer = "  grapevine cluster invite fe3 --cluster-key data/cluster.key")
   static void invite(
-      @Parameters(paramLabel = "NAME", description = "The name of the new process.") String name,
       @Option(
               names = "--replica-manager",
               description = "It is a replica manager, not a front end.")
@@ -52,6 +51,7 @@ final class ClusterKeyCommands {
               description = "The cluster's key.")
           Path clusterKey,
       @Option(names = "--json", description = "Print it as {\"code\": ...}.") boolean json,
+      @Parameters(paramLabel = "NAME", description = "The name of the new process.") String name,
       @Mixin Invocation user) {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,31}")) {
       throw new UsageException("a name has 1 to 32 letters, digits, '-' and '_'");
@@ -69,8 +69,7 @@ final class ClusterKeyCommands {
               process,
               Duration.ofMinutes(minutes),
               System.currentTimeMillis());
-      String document = Codec.write("code", code);
-      user.screen().line(json ? document : code);
+      user.screen().line(json ? Codec.write("code", code) : code);
     } catch (IOException | IllegalArgumentException e) {
       throw new UsageException("cannot use " + clusterKey + ": " + e.getMessage());
     }

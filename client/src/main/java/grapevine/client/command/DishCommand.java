@@ -29,7 +29,7 @@ final class DishCommand {
         "  grapevine dish import RESTAURANT menu.csv --dry-run"
       })
   static void dish(@Mixin Invocation user) {
-    throw new UsageException("choose add, edit, on, off, list, import or export");
+    user.askForSubcommand("choose add, edit, on, off, list, import or export");
   }
 
   /** The options that describe a dish, for add and edit. */

@@ -18,7 +18,7 @@ final class FavouriteCommand {
       description = "Keep a list of your favourite restaurants.",
       footer = {"  grapevine favourite add RESTAURANT", "  grapevine favourite list"})
   static void favourite(@Mixin Invocation user) {
-    throw new UsageException("choose add, remove or list");
+    user.askForSubcommand("choose add, remove or list");
   }
 
   @Command(

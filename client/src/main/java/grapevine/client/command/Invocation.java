@@ -29,4 +29,9 @@ class Invocation {
   final Screen screen() {
     return terminal().screen();
   }
+
+  /** All that a group of commands does by itself. */
+  void askForSubcommand(String advice) {
+    throw new UsageException(advice);
+  }
 }

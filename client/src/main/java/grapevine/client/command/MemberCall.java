@@ -2,6 +2,7 @@ package grapevine.client.command;
 
 import grapevine.api.GrapevineException;
 import grapevine.client.admin.ReplicaAdmin;
+import grapevine.client.command.JsonOption.Text;
 import grapevine.client.json.Answer;
 import grapevine.client.json.Members;
 import grapevine.common.HostPort;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
       "5:not possible now; the message says what to do first",
       "6:no answer, no majority, or not finished in time: try again"
     })
-final class MemberCall extends AnswerPrinter {
+final class MemberCall extends Invocation {
   /** Longer than a replica manager itself takes before it gives up. */
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
@@ -39,6 +40,7 @@ final class MemberCall extends AnswerPrinter {
   private String url;
 
   @Mixin private ClusterKeyOption clusterKey;
+  @Mixin private JsonOption json;
 
   URI url() {
     return ReplicaAdmin.url(url)
@@ -50,12 +52,12 @@ final class MemberCall extends AnswerPrinter {
 
   void run(Function<ReplicaAdmin, Answer> ask, Text text) {
     ReplicaAdmin admin = new ReplicaAdmin(ClusterTls.ofOperator(clusterKey.read()), TIMEOUT);
-    print(() -> ask.apply(admin), text);
+    json.print(screen(), () -> ask.apply(admin), text);
   }
 
   /** The address of the named member, according to the replica manager that is called. */
   URI urlOf(ReplicaAdmin admin, String name) {
-    Members members = admin.members(url()).as(Members.class);
+    Members members = admin.get(url(), "/members").as(Members.class);
     List<String> names = new ArrayList<>();
     for (Members.Member member : members.members()) {
       String state = member.state();

@@ -26,7 +26,7 @@ final class MessageCommand {
         "  grapevine message list --unread"
       })
   static void message(@Mixin Invocation user) {
-    throw new UsageException("choose send, list or read");
+    user.askForSubcommand("choose send, list or read");
   }
 
   @Command(

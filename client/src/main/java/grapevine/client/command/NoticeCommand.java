@@ -17,7 +17,7 @@ final class NoticeCommand {
       description = "Post to the notice board, or read it.",
       footer = {"  grapevine notice post \"Closed on Monday\"", "  grapevine notice list"})
   static void notice(@Mixin Invocation user) {
-    throw new UsageException("choose post or list");
+    user.askForSubcommand("choose post or list");
   }
 
   @Command(
@@ -40,8 +40,6 @@ final class NoticeCommand {
       description = "Show the latest notices in the order they were posted.",
       footer = {"  grapevine notice list", "  grapevine notice list --limit 5 --json"})
   static void list(@Mixin PageOptions part, @Mixin ApiCall call) {
-    call.read(
-        part.of(Request.get("/v1/notices")),
-        (screen, answer) -> MessageText.notices(screen, answer.asPageOf(MessageText.Notice.class)));
+    call.read(part.of(Request.get("/v1/notices")), MessageText::notices);
   }
 }

@@ -54,7 +54,7 @@ final class ReorderCommand extends ApiWrite implements Runnable {
 
   private Answer ask(Connection api) {
     Reorder basket = api.send(Request.get("/v1/orders/{id}/basket", order.id())).as(Reorder.class);
-    printMissing(basket.missing());
+    basket.missing().forEach(this::printMissing);
     to.fillFrom(api.send(Requests.order(order.id())).as(Order.class));
     printDetails();
     if (!place) {
@@ -94,15 +94,9 @@ final class ReorderCommand extends ApiWrite implements Runnable {
     }
   }
 
-  private void printMissing(List<Reorder.Missing> missing) {
-    for (Reorder.Missing each : missing) {
-      String choice = each.choice();
-      screen()
-          .notice(
-              "No longer on the menu: "
-                  + each.name()
-                  + (choice.isEmpty() ? "" : " with " + choice));
-    }
+  private void printMissing(Reorder.Missing dish) {
+    String choice = dish.choice().isEmpty() ? "" : " with " + dish.choice();
+    screen().notice("No longer on the menu: " + dish.name() + choice);
   }
 
   private List<String> show(Screen screen, Answer answer) {

@@ -40,7 +40,7 @@ final class RestaurantCommand {
         "  grapevine restaurant hide RESTAURANT"
       })
   static void restaurant(@Mixin Invocation user) {
-    throw new UsageException("choose add, edit, list, show, hide or unhide");
+    user.askForSubcommand("choose add, edit, list, show, hide or unhide");
   }
 
   private static Restaurant read(Connection api, String id) {
@@ -117,11 +117,9 @@ final class RestaurantCommand {
       description = "List your restaurants.",
       footer = {"  grapevine restaurant list", "  grapevine restaurant list --json"})
   static void list(@Mixin ApiCall call) {
-    call.connected(
-        api ->
-            call.print(
-                () -> api.send(Request.get("/v1/sessions")),
-                (screen, answer) -> own(api, screen, answer.as(Caller.class))));
+    call.runAndAskMore(
+        api -> api.send(Request.get("/v1/sessions")),
+        api -> (screen, answer) -> own(api, screen, answer.as(Caller.class)));
   }
 
   @Command(
@@ -129,12 +127,10 @@ final class RestaurantCommand {
       description = "Show what a restaurant says of itself, and where it delivers.",
       footer = "  grapevine restaurant show RESTAURANT")
   static void show(@Mixin RestaurantArgument restaurant, @Mixin ApiCall call) {
-    call.connected(
+    call.runAndAskMore(
+        api -> api.send(Requests.setting(restaurant.id(), "profile")),
         api ->
-            call.print(
-                () -> api.send(Requests.setting(restaurant.id(), "profile")),
-                (screen, answer) ->
-                    described(api, screen, restaurant.id(), answer.as(Profile.class))));
+            (screen, answer) -> described(api, screen, restaurant.id(), answer.as(Profile.class)));
   }
 
   @Command(

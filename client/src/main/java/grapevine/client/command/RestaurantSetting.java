@@ -1,5 +1,6 @@
 package grapevine.client.command;
 
+import grapevine.client.command.JsonOption.Text;
 import grapevine.client.json.Answer;
 import grapevine.client.request.Requests;
 import java.util.Optional;

@@ -4,7 +4,9 @@ import grapevine.api.GrapevineException;
 import grapevine.client.dialogue.Interrupted;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.ProblemText;
+import java.io.PrintWriter;
 import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -119,8 +121,8 @@ public final class RootCommand implements Runnable {
   public static int run(UserTerminal terminal, String... args) {
     RootCommand main = new RootCommand(terminal);
     CommandLine line = commandLine(main, args);
-    line.setOut(terminal.screen().outWriter());
-    line.setErr(terminal.screen().errWriter());
+    line.setOut(new PrintWriter(terminal.screen().out(), true, StandardCharsets.UTF_8));
+    line.setErr(new PrintWriter(terminal.screen().err(), true, StandardCharsets.UTF_8));
     line.setColorScheme(
         CommandLine.Help.defaultColorScheme(terminal.screen().colour() ? Ansi.ON : Ansi.OFF));
     line.setUsageHelpWidth(Math.min(80, Math.max(60, terminal.screen().width())));

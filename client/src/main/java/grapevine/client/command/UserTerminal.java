@@ -93,12 +93,9 @@ public record UserTerminal(
   /** For systems without /proc. It is slower, because it starts a process. */
   private static boolean isTerminalByShell(int descriptor) {
     try {
-      return new ProcessBuilder("sh", "-c", "test -t " + descriptor).inheritIO().start().waitFor()
-          == 0;
+      Process test = new ProcessBuilder("sh", "-c", "test -t " + descriptor).inheritIO().start();
+      return test.onExit().join().exitValue() == 0;
     } catch (IOException e) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
       return false;
     }
   }

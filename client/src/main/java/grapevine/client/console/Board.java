@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The orders of several lists, each with a short number that it keeps even if it moves to another
@@ -125,10 +126,8 @@ final class Board {
         each.setValue(entry.at(Place.GONE));
         if (!claimed.contains(each.getKey())) {
           String name = entry.order().restaurantName();
-          news.add(
-              entry.number()
-                  + " is no longer here: "
-                  + (name.isEmpty() ? OrderText.number(entry.order()) : name));
+          String which = name.isEmpty() ? OrderText.number(entry.order()) : name;
+          news.add(entry.number() + " is no longer here: " + which);
         }
       }
     }
@@ -220,12 +219,8 @@ final class Board {
     if (!isKitchen || courier.equals(OrderText.courier(known.order()))) {
       return Optional.empty();
     }
-    return Optional.of(
-        number
-            + ": "
-            + OrderText.number(order)
-            + ". "
-            + (courier.isEmpty() ? "The courier has given it back." : courier));
+    String what = courier.isEmpty() ? "The courier has given it back." : courier;
+    return Optional.of(number + ": " + OrderText.number(order) + ". " + what);
   }
 
   private static String told(Screen screen, Order order) {
@@ -244,13 +239,9 @@ final class Board {
   private void forget() {
     int tooMany = entries.size() - here().size() - REMEMBERED_MAX;
     if (tooMany > 0) {
-      List<String> ids =
-          entries.entrySet().stream()
-              .filter(each -> each.getValue().place() != Place.HERE)
-              .limit(tooMany)
-              .map(Map.Entry::getKey)
-              .toList();
-      entries.keySet().removeAll(ids);
+      Stream<Entry> away =
+          List.copyOf(entries.values()).stream().filter(entry -> entry.place() != Place.HERE);
+      away.limit(tooMany).forEach(entry -> entries.remove(entry.order().id()));
       claimed.retainAll(entries.keySet());
     }
   }

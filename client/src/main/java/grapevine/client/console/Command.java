@@ -7,6 +7,19 @@ import java.util.List;
  * is the kind of the first one.
  */
 record Command(String name, String usage, String description, Argument argument, Action action) {
+  /** A command whose arguments Tab does not complete. */
+  static Command of(String name, String usage, String description, Action action) {
+    return new Command(name, usage, description, Argument.NONE, action);
+  }
+
+  static Command ofOrder(String name, String usage, String description, Action action) {
+    return new Command(name, usage, description, Argument.ORDER, action);
+  }
+
+  static Command ofDish(String name, String usage, String description, Action action) {
+    return new Command(name, usage, description, Argument.DISH, action);
+  }
+
   enum Argument {
     NONE,
     ORDER,

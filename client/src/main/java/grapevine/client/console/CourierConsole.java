@@ -22,18 +22,13 @@ public final class CourierConsole extends OrderConsole {
    * @param area empty for the offers of all places
    */
   public CourierConsole(Connection api, Prompt prompt, Screen screen, Optional<Area> area) {
-    super(api, prompt, screen, new Board());
+    super("courier", api, prompt, screen, new Board());
     this.area = area;
-    add(moves().claim());
-    add(moves().plain("release", "give a claimed delivery back"));
-    add(moves().plain("pick-up", "mark it as on its way"));
-    add(moves().plain("deliver", "mark it as delivered"));
-    add(moves().withReason("fail", "mark a delivery as failed"));
-  }
-
-  @Override
-  String name() {
-    return "courier";
+    add(Command.ofOrder("claim", "N", "claim a delivery", moves::claim));
+    add(moves.plain("release", "give a claimed delivery back"));
+    add(moves.plain("pick-up", "mark it as on its way"));
+    add(moves.plain("deliver", "mark it as delivered"));
+    add(moves.withReason("fail", "mark a delivery as failed"));
   }
 
   @Override
@@ -45,15 +40,14 @@ public final class CourierConsole extends OrderConsole {
   @Override
   void open() {
     Answer offers =
-        area.map(near -> near.offers(api(), OFFERS_MAX, null))
-            .orElseGet(
-                () -> api().send(Requests.page(Requests.deliveries(false), OFFERS_MAX, null)));
+        area.map(near -> near.offers(api, OFFERS_MAX, null))
+            .orElseGet(() -> api.send(Requests.page(Requests.deliveries(false), OFFERS_MAX, null)));
     into("offered").accept(offers.asPageOf(Order.class));
     into(Board.YOURS).accept(whole(Requests.deliveries(true)));
   }
 
   @Override
   Subscription follow() {
-    return api().followDeliveries(area, into("offered"), into(Board.YOURS), this::ended);
+    return api.followDeliveries(area, into("offered"), into(Board.YOURS), this::ended);
   }
 }

@@ -5,6 +5,7 @@ import grapevine.api.Request;
 import grapevine.api.Subscription;
 import grapevine.client.dialogue.Prompt;
 import grapevine.client.dialogue.Selection;
+import grapevine.client.json.Answer;
 import grapevine.client.json.Codec;
 import grapevine.client.json.Dish;
 import grapevine.client.json.Message;
@@ -44,61 +45,43 @@ public final class KitchenConsole extends OrderConsole {
       Screen screen,
       String restaurant,
       Optional<TicketDispatcher> printing) {
-    super(api, prompt, screen, Board.ofKitchen());
+    super("kitchen", api, prompt, screen, Board.ofKitchen());
     this.restaurant = restaurant;
     this.printing = printing;
     this.orders = new KitchenOrders(this::see);
 
     this.messages =
         new OrderMessages(
-            board(),
+            board,
             id -> api.send(firstPage(Requests.orderMessages(id))).asPageOf(Message.class),
             this::print);
-    printing.ifPresent(tickets -> add(moves().print(tickets)));
-    add(moves().withTime("accept", "accept an order, with the time until it is ready", false));
-    add(moves().withReason("reject", "reject an order"));
-    add(moves().plain("prepare", "mark it as being prepared"));
-    add(moves().withTime("delay", "change the time until it is ready", true));
-    add(moves().plain("ready", "mark it as ready to be picked up"));
-    add(moves().less());
+    printing.ifPresent(tickets -> add(moves.print(tickets)));
+    add(moves.withTime("accept", "accept an order, with the time until it is ready", false));
+    add(moves.withReason("reject", "reject an order"));
+    add(moves.plain("prepare", "mark it as being prepared"));
+    add(moves.withTime("delay", "change the time until it is ready", true));
+    add(moves.plain("ready", "mark it as ready to be picked up"));
     add(
-        new Command(
-            "later",
-            "",
-            "list the orders for later",
-            Command.Argument.NONE,
-            none ->
-                OrderText.list(
-                    screen(),
-                    api()
-                        .send(firstPage(Requests.inbox(restaurant, "later")))
-                        .asPageOf(Order.class))));
-    add(moves().plain("collect", "mark it as collected by the customer"));
-    add(dish("stock", "DISH 10|unlimited", "set how many portions are left", this::stock));
-    add(dish("off", "DISH", "mark a dish as out of stock", dish -> turn(dish, false)));
-    add(dish("on", "DISH", "mark it as in stock again", dish -> turn(dish, true)));
+        Command.ofOrder(
+            "less",
+            "N LINE LEFT",
+            "take a dish off: less 3 2 0 leaves none of line 2",
+            moves::less));
+    add(Command.of("later", "", "list the orders for later", none -> listLater()));
+
+    add(moves.plain("collect", "mark it as collected by the customer"));
     add(
-        new Command(
-            "pause",
-            "45m|tomorrow",
-            "take no orders for a while",
-            Command.Argument.NONE,
-            this::pause));
-    add(new Command("resume", "", "take orders again", Command.Argument.NONE, none -> until(null)));
+        Command.ofDish(
+            "stock", "DISH 10|unlimited", "set how many portions are left", this::stock));
+    add(Command.ofDish("off", "DISH", "mark a dish as out of stock", dish -> turn(dish, false)));
+    add(Command.ofDish("on", "DISH", "mark it as in stock again", dish -> turn(dish, true)));
+    add(Command.of("pause", "45m|tomorrow", "take no orders for a while", this::pause));
+
+    add(Command.of("resume", "", "take orders again", none -> until(null)));
   }
 
   private static Request firstPage(Request list) {
     return Requests.page(list, Requests.PAGE_MAX, null);
-  }
-
-  private static Command dish(
-      String name, String usage, String description, Command.Action action) {
-    return new Command(name, usage, description, Command.Argument.DISH, action);
-  }
-
-  @Override
-  String name() {
-    return "kitchen";
   }
 
   @Override
@@ -109,7 +92,7 @@ public final class KitchenConsole extends OrderConsole {
   @Override
   void open() {
     orders.both(list("open"), later());
-    dishes.addAll(api().send(Requests.dishes(restaurant)).asPageOf(Dish.class).items());
+    dishes.addAll(api.send(Requests.dishes(restaurant)).asPageOf(Dish.class).items());
     printing.ifPresent(tickets -> tickets.learnMenu(dishes));
   }
 
@@ -129,6 +112,11 @@ public final class KitchenConsole extends OrderConsole {
     }
   }
 
+  private List<String> listLater() {
+    Answer page = api.send(firstPage(Requests.inbox(restaurant, "later")));
+    return OrderText.list(screen, page.asPageOf(Order.class));
+  }
+
   private void see(Page<Order> page) {
     into("orders").accept(page);
     printing.ifPresent(tickets -> tickets.see(page));
@@ -140,12 +128,12 @@ public final class KitchenConsole extends OrderConsole {
    * later page overtakes the answer. After a failure it asks again with the next page.
    */
   private void askWhyGone() {
-    for (Order left : board().unexplained()) {
+    for (Order left : board.unexplained()) {
       Order order = left;
       try {
-        order = api().send(Requests.order(left.id())).as(Order.class);
+        order = api.send(Requests.order(left.id())).as(Order.class);
         if (order.isForLater() && !order.isFinal()) {
-          board().expect(left); // it is due now, and on its way from one list to the other
+          board.expect(left); // it is due now, and on its way from one list to the other
           continue;
         }
       } catch (GrapevineException failure) {
@@ -157,7 +145,7 @@ public final class KitchenConsole extends OrderConsole {
           return;
         }
       }
-      board().explain(screen(), order).ifPresent(this::print);
+      board.explain(screen, order).ifPresent(this::print);
       if (printing.isPresent()) {
         printing.get().ended(order);
       }
@@ -166,7 +154,7 @@ public final class KitchenConsole extends OrderConsole {
 
   @Override
   Subscription follow() {
-    Subscription stream = api().followKitchen(restaurant, orders::open, orders::later, this::ended);
+    Subscription stream = api.followKitchen(restaurant, orders::open, orders::later, this::ended);
     messages.start();
     return stream;
   }
@@ -207,18 +195,16 @@ public final class KitchenConsole extends OrderConsole {
     }
     String id = dishId(arguments.substring(0, space));
 
-    return moves()
-        .write(
-            Requests.stock(restaurant, id, count),
-            answer -> List.of(KitchenText.stock(screen(), answer)));
+    return moves.write(
+        Requests.stock(restaurant, id, count),
+        answer -> List.of(KitchenText.stock(screen, answer)));
   }
 
   private List<String> turn(String dish, boolean inStock) {
     String id = dishId(dish);
-    return moves()
-        .write(
-            Requests.availability(restaurant, id, inStock, null),
-            answer -> KitchenText.dish(screen(), answer.as(Dish.class)));
+    return moves.write(
+        Requests.availability(restaurant, id, inStock, null),
+        answer -> KitchenText.dish(screen, answer.as(Dish.class)));
   }
 
   private List<String> pause(String time) {
@@ -233,10 +219,8 @@ public final class KitchenConsole extends OrderConsole {
    */
   private List<String> until(String instant) {
 
-    return moves()
-        .write(
-            Requests.changeSetting(restaurant, "pause", Codec.write("until", instant)),
-            answer ->
-                AffectedOrdersText.below(KitchenText.pause(screen(), answer), screen(), answer));
+    return moves.write(
+        Requests.changeSetting(restaurant, "pause", Codec.write("until", instant)),
+        answer -> AffectedOrdersText.below(KitchenText.pause(screen, answer), screen, answer));
   }
 }

@@ -2,11 +2,11 @@ package grapevine.client.console;
 
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes one page of what a kitchen works on: its open orders, and the orders for later that it has
@@ -34,15 +34,11 @@ final class KitchenOrders {
   synchronized void both(Page<Order> openPage, Page<Order> laterPage) {
     open = openPage;
     later = laterPage;
-    Set<String> ids = new HashSet<>();
-    open.items().forEach(order -> ids.add(order.id()));
-    List<Order> items = new ArrayList<>();
-    for (Order order : later.items()) {
-      if (order.isForLater() && STARTED.contains(order.status()) && !ids.contains(order.id())) {
-        items.add(order);
-      }
-    }
-    items.addAll(open.items());
-    watcher.accept(Page.of(items, open.isCut()));
+    Set<String> ids = open.items().stream().map(Order::id).collect(Collectors.toSet());
+    Stream<Order> started =
+        later.items().stream()
+            .filter(order -> order.isForLater() && STARTED.contains(order.status()))
+            .filter(order -> !ids.contains(order.id()));
+    watcher.accept(Page.of(Stream.concat(started, open.items().stream()).toList(), open.isCut()));
   }
 }

@@ -44,28 +44,14 @@ final class OrderActions {
 
   /** A command that only needs the number of an order. */
   Command plain(String name, String description) {
-    return new Command(
-        name,
-        "N",
-        description,
-        Command.Argument.ORDER,
-        number -> move(name, id(number), Move.PLAIN));
+    return Command.ofOrder(name, "N", description, number -> move(name, id(number), Move.PLAIN));
   }
 
-  Command claim() {
-    return new Command(
-        "claim",
-        "N",
-        "claim a delivery",
-        Command.Argument.ORDER,
-        number -> {
-          String id = id(number);
-          return write(
-              new Write(
-                  Requests.move(id, "claim", Move.PLAIN),
-                  request -> claim(id, request),
-                  this::moved));
-        });
+  List<String> claim(String number) {
+    String id = id(number);
+    return write(
+        new Write(
+            Requests.move(id, "claim", Move.PLAIN), request -> claim(id, request), this::moved));
   }
 
   private Answer claim(String id, Request request) {
@@ -79,26 +65,21 @@ final class OrderActions {
   }
 
   Command withReason(String name, String description) {
-    return new Command(
-        name,
-        "N REASON",
-        description,
-        Command.Argument.ORDER,
-        arguments -> {
-          String reason = rest(arguments);
-          if (reason.isEmpty()) {
-            throw new Command.UsageError("Give a reason; the customer sees it.");
-          }
-          return move(name, id(first(arguments)), new Move(null, reason));
-        });
+    return Command.ofOrder(name, "N REASON", description, typed -> moveWithReason(name, typed));
+  }
+
+  private List<String> moveWithReason(String name, String arguments) {
+    if (rest(arguments).isEmpty()) {
+      throw new Command.UsageError("Give a reason; the customer sees it.");
+    }
+    return move(name, id(first(arguments)), new Move(null, rest(arguments)));
   }
 
   Command withTime(String name, String description, boolean isNeeded) {
-    return new Command(
+    return Command.ofOrder(
         name,
         isNeeded ? "N 25m" : "N [25m]",
         description,
-        Command.Argument.ORDER,
         arguments -> {
           String time = rest(arguments);
           String readyAt = isNeeded || !time.isEmpty() ? time(time, LONGEST).toString() : null;
@@ -107,22 +88,14 @@ final class OrderActions {
   }
 
   /** Takes a dish off an order. */
-  Command less() {
-    return new Command(
-        "less",
-        "N LINE LEFT",
-        "take a dish off: less 3 2 0 leaves none of line 2",
-        Command.Argument.ORDER,
-        arguments -> {
-          String line = rest(arguments);
-          if (!line.matches("[1-9][0-9]? +[0-9]{1,2}")) {
-            throw new Command.UsageError("Give a line of the order and how many are left of it.");
-          }
-          String[] numbers = line.split(" +", -1);
-          Map<Integer, Integer> left =
-              Map.of(Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1]));
-          return write(Requests.shorten(id(first(arguments)), left, null), this::moved);
-        });
+  List<String> less(String arguments) {
+    String line = rest(arguments);
+    if (!line.matches("[1-9][0-9]? +[0-9]{1,2}")) {
+      throw new Command.UsageError("Give a line of the order and how many are left of it.");
+    }
+    String[] numbers = line.split(" +", -1);
+    Map<Integer, Integer> left = Map.of(Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1]));
+    return write(Requests.shorten(id(first(arguments)), left, null), this::moved);
   }
 
   static Instant time(String text, Duration longest) {
@@ -184,14 +157,13 @@ final class OrderActions {
   }
 
   List<String> unknownOutcome() {
-    return unknown
-        .map(
-            attempt ->
-                List.of(
-                    "We do not know whether this was done.",
-                    "Type again to repeat it with its key:",
-                    "  " + attempt.request().key().orElseThrow()))
-        .orElse(List.of());
+    if (unknown.isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        "We do not know whether this was done.",
+        "Type again to repeat it with its key:",
+        "  " + unknown.get().request().key().orElseThrow());
   }
 
   private Order fetch(String number) {
@@ -207,11 +179,10 @@ final class OrderActions {
 
   /** Prints an order again, as the kitchen needs it, or for the bag. */
   Command print(TicketDispatcher printing) {
-    return new Command(
+    return Command.ofOrder(
         "print",
         "N [bag]",
         "print an order again, for the kitchen or for the bag",
-        Command.Argument.ORDER,
         arguments -> {
           Order order = fetch(first(arguments));
           boolean isForBag = rest(arguments).equals("bag");

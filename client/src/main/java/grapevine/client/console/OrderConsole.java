@@ -26,25 +26,28 @@ public abstract class OrderConsole {
   /** A stream sends 1,000 orders of a list at most, and a page has 100. */
   private static final int PAGES_MAX = 10;
 
-  private final Connection api;
+  final Connection api;
+
+  final Screen screen;
+  final Board board;
+  final OrderActions moves;
   private final Prompt prompt;
-  private final Screen screen;
-  private final Board board;
-  private final OrderActions moves;
+
+  /** The text of the prompt. */
+  private final String name;
+
   private final List<Command> commands = new ArrayList<>();
   private boolean isOver;
 
-  OrderConsole(Connection api, Prompt prompt, Screen screen, Board board) {
+  OrderConsole(String name, Connection api, Prompt prompt, Screen screen, Board board) {
+    this.name = name;
     this.api = api;
     this.board = board;
     this.prompt = prompt;
     this.screen = screen;
     this.moves = new OrderActions(api, board, screen);
-    commands.add(
-        new Command(
-            "list", "", "list the orders", Command.Argument.NONE, a -> board.lines(screen)));
-    commands.add(
-        new Command("show", "N", "show all of an order", Command.Argument.ORDER, moves::show));
+    commands.add(Command.of("list", "", "list the orders", a -> board.lines(screen)));
+    commands.add(Command.ofOrder("show", "N", "show all of an order", moves::show));
   }
 
   /** The heading. */
@@ -62,22 +65,6 @@ public abstract class OrderConsole {
   /** The names of dishes, to complete arguments. */
   List<String> dishes() {
     return List.of();
-  }
-
-  final Connection api() {
-    return api;
-  }
-
-  final Screen screen() {
-    return screen;
-  }
-
-  final Board board() {
-    return board;
-  }
-
-  final OrderActions moves() {
-    return moves;
   }
 
   final void add(Command command) {
@@ -121,9 +108,7 @@ public abstract class OrderConsole {
   }
 
   public final ExitCode run() {
-    commands.add(
-        new Command(
-            "again", "", "repeat an unanswered command", Command.Argument.NONE, moves::again));
+    commands.add(Command.of("again", "", "repeat an unanswered command", moves::again));
     open();
     screen.line(screen.bold(title()));
     screen.paragraph("New orders appear by themselves. Type ? for help, q to quit. Tab completes.");
@@ -140,7 +125,7 @@ public abstract class OrderConsole {
   }
 
   private ExitCode talk() {
-    Question question = new Question(name(), help(), this::completions, true);
+    Question question = new Question(name, help(), this::completions, true);
     while (true) {
       Reply reply = prompt.ask(question);
       if (reply.isBack()) {
@@ -155,9 +140,6 @@ public abstract class OrderConsole {
       }
     }
   }
-
-  /** The text of the prompt. */
-  abstract String name();
 
   private ExitCode end(ExitCode otherwise) {
     if (moves.isUnknown()) {

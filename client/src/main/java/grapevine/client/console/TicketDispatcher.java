@@ -6,7 +6,7 @@ import grapevine.client.json.Page;
 import grapevine.client.text.OrderText;
 import grapevine.client.ticket.Ticket;
 import grapevine.client.ticket.TicketPrinter;
-import java.util.LinkedHashMap;
+import grapevine.common.LastUsed;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -26,15 +26,7 @@ public final class TicketDispatcher {
   private boolean isOpen;
 
   /** The orders as they were printed, by id. The one that was not seen for longest goes first. */
-  private final Map<String, Order> printed =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Order> eldest) {
-          return size() > REMEMBERED_MAX;
-        }
-      };
+  private final Map<String, Order> printed = LastUsed.map(REMEMBERED_MAX);
 
   /**
    * @param news is told which dishes the numbers on a ticket stand for
@@ -53,9 +45,9 @@ public final class TicketDispatcher {
   synchronized void see(Page<Order> page) {
     for (Order order : page.items()) {
       if (order.isToBeCooked()) {
-        see(order, order.id());
+        see(order);
       } else if (order.status().equals("READY")) {
-        seeReady(order, order.id());
+        seeReady(order);
       }
     }
     isOpen = true;
@@ -70,17 +62,17 @@ public final class TicketDispatcher {
   }
 
   /** Nothing is left to cook, but its bag must stay in the house if it is called off. */
-  private void seeReady(Order order, String id) {
-    Order before = printed.putIfAbsent(id, order);
+  private void seeReady(Order order) {
+    Order before = printed.putIfAbsent(order.id(), order);
     if (before != null && before.isCalledOff()) {
       print(order);
     }
   }
 
-  private void see(Order order, String id) {
-    Order before = printed.get(id);
+  private void see(Order order) {
+    Order before = printed.get(order.id());
     if (!isOpen) {
-      printed.put(id, order);
+      printed.put(order.id(), order);
     } else if (before == null || isChanged(order, before) || before.isCalledOff()) {
       // A merge can undo a cancellation.
       print(order);

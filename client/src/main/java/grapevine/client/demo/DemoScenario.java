@@ -24,7 +24,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -91,15 +93,11 @@ public final class DemoScenario {
 
   private void beforeTheEvening() {
     narrator.act("Before the evening");
-    Duration took = awaitConverged();
+    long tookMillis = awaitConverged();
     narrator.tells(
         "cluster",
-        cluster().replicaManagers().size()
-            + " replica managers and "
-            + stage.frontEnds().size()
-            + " front ends are running; all have the same data ("
-            + took.toMillis()
-            + " ms).");
+        "%s replica managers and %s front ends are running; all have the same data (%s ms)."
+            .formatted(cluster().replicaManagers().size(), stage.frontEnds().size(), tookMillis));
     Request search =
         Requests.restaurants(POSTCODE)
             .withParameter("cuisine", OPEN_24_HOURS)
@@ -110,9 +108,9 @@ public final class DemoScenario {
             .orElseThrow(() -> new DemoFailed("No restaurant is open near " + POSTCODE));
     signUp(bella, "RESTAURANT");
     bella.send(
-        Requests.changeSetting(id(), "owner", Codec.write("account", bella.name()))
+        Requests.changeSetting(restaurant.id(), "owner", Codec.write("account", bella.name()))
             .withCredential(stage.credential()));
-    narrator.tells("Bella", "gets an account and runs " + restaurantName() + ".");
+    narrator.tells("Bella", "gets an account and runs " + restaurant.name() + ".");
     signUp(rita, "COURIER");
     signUp(tom, "COURIER");
     narrator.tells("Rita, Tom", "sign up as couriers, each at a different front end.");
@@ -126,7 +124,7 @@ public final class DemoScenario {
 
   private void annOrders() {
     narrator.act("Ann is hungry");
-    Dish dish = plainDish(ann.send(Requests.menu(id())).as(Menu.class));
+    Dish dish = plainDish(ann.send(Requests.menu(restaurant.id())).as(Menu.class));
     long price = dish.pricePence();
     int quantity = (int) (restaurant.minimumOrderPence() / price) + 1;
     OrderRequest basket = basket(dish.id(), quantity);
@@ -147,14 +145,14 @@ public final class DemoScenario {
   /** Sends the same order many times with one key. Returns the id of the only order. */
   private String postedAtOnce(OrderRequest basket) {
     Request place = Requests.place(basket, "demo-" + UUID.randomUUID());
-    List<Callable<Order>> posts = new ArrayList<>();
+    List<Supplier<Order>> posts = new ArrayList<>();
     for (int i = 0; i < POSTS; i++) {
       // All tabs share one session, so she is one guest.
       Person tab = person(ann.name(), 1 + i % 2, ANNS_DEVICE);
       posts.add(() -> tab.send(place).as(Order.class));
     }
     long start = System.nanoTime();
-    List<Order> answers = Concurrently.all(posts);
+    List<Order> answers = atOnce(posts);
     Set<String> ids = new HashSet<>();
     answers.forEach(answer -> ids.add(answer.id()));
     DemoFailed.unless(ids.size() == 1, POSTS + " posts made the orders " + ids);
@@ -170,7 +168,7 @@ public final class DemoScenario {
 
   private void theKitchenAnswers(OrderScreen screen) {
     narrator.act("In the kitchen");
-    List<String> inbox = ids(bella.send(Requests.inbox(id(), "open")));
+    List<String> inbox = ids(bella.send(Requests.inbox(restaurant.id(), "open")));
     DemoFailed.unless(inbox.equals(List.of(orderId)), "The inbox has " + inbox);
     narrator.tells("Bella", "finds the order in her inbox at front end 2.");
     ann.send(Requests.text("No onions, please", "/v1/orders/{id}/messages", orderId));
@@ -208,9 +206,9 @@ public final class DemoScenario {
   private void twoCouriers(OrderScreen screen) {
     narrator.act("Two couriers, one delivery");
     List<Person> couriers = List.of(rita, tom);
-    List<Callable<Boolean>> claims = new ArrayList<>();
+    List<Supplier<Boolean>> claims = new ArrayList<>();
     couriers.forEach(courier -> claims.add(() -> isClaimedBy(courier)));
-    List<Boolean> won = Concurrently.all(claims);
+    List<Boolean> won = atOnce(claims);
     DemoFailed.unless(!won.get(0).equals(won.get(1)), "The claims were answered " + won);
     Person winner = couriers.get(won.indexOf(true));
     Person loser = couriers.get(won.indexOf(false));
@@ -245,19 +243,20 @@ public final class DemoScenario {
     narrator.act("Ann writes a review");
     record Reviews(int reviewCount) {}
     ann.send(Requests.review(orderId, 5, "Warm, and no onions"));
-    Reviews reviews = ann.send(Request.get("/v1/restaurants/{id}/reviews", id())).as(Reviews.class);
+    Reviews reviews =
+        ann.send(Request.get("/v1/restaurants/{id}/reviews", restaurant.id())).as(Reviews.class);
     DemoFailed.unless(reviews.reviewCount() == 1, "Reviews: " + reviews);
-    narrator.tells("Ann", "gives five stars; " + restaurantName() + " has its first review.");
+    narrator.tells("Ann", "gives five stars; " + restaurant.name() + " has its first review.");
   }
 
   private void theReplicaManagerRestarts() {
     narrator.act("The replica manager restarts");
     stage.bringBack(VICTIM);
-    Duration took = awaitConverged();
+    long tookMillis = awaitConverged();
     narrator.tells(
         VICTIM,
         "restarts with its old disk and catches up: %d ms later, it has the same data as the others."
-            .formatted(took.toMillis()));
+            .formatted(tookMillis));
   }
 
   private void aMessageWaits() {
@@ -290,17 +289,9 @@ public final class DemoScenario {
     person.send(Requests.move(orderId, word, Requests.Move.PLAIN));
   }
 
-  private String id() {
-    return restaurant.id();
-  }
-
-  private String restaurantName() {
-    return restaurant.name();
-  }
-
   private OrderRequest basket(String dishId, int quantity) {
     return new OrderRequest(
-        id(),
+        restaurant.id(),
         Service.DELIVERY,
         POSTCODE,
         List.of(new BasketLine(dishId, quantity, List.of())),
@@ -334,10 +325,11 @@ public final class DemoScenario {
     return items.get().stream().map(Written::text).toList();
   }
 
-  private Duration awaitConverged() {
+  /** Returns how many milliseconds that took. */
+  private long awaitConverged() {
     long start = System.nanoTime();
     await(this::isConverged, "The replica managers never agreed");
-    return Duration.ofMillis(millisSince(start));
+    return millisSince(start);
   }
 
   private Cluster cluster() {
@@ -346,13 +338,10 @@ public final class DemoScenario {
 
   private boolean isConverged() {
     Cluster cluster = cluster();
-    Set<String> digests = new HashSet<>();
-    boolean areAllThere = true;
-    for (Cluster.Replica replica : cluster.replicaManagers()) {
-      digests.add(replica.stateDigest());
-      areAllThere &= replica.status().equals("ACTIVE");
-    }
-    return areAllThere && cluster.converged() && digests.size() == 1;
+    List<Cluster.Replica> replicas = cluster.replicaManagers();
+    return cluster.converged()
+        && replicas.stream().allMatch(replica -> replica.status().equals("ACTIVE"))
+        && replicas.stream().map(Cluster.Replica::stateDigest).distinct().count() == 1;
   }
 
   private static void await(BooleanSupplier holds, String otherwise) {
@@ -369,5 +358,17 @@ public final class DemoScenario {
 
   private static long millisSince(long startNanos) {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+  }
+
+  /** Runs the actions at the same time, and returns their results in the order of the list. */
+  private static <T> List<T> atOnce(List<Supplier<T>> actions) {
+    Executor threads = action -> new Thread(action).start();
+    var results =
+        actions.stream().map(action -> CompletableFuture.supplyAsync(action, threads)).toList();
+    try {
+      return results.stream().map(CompletableFuture::join).toList();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException failure ? failure : e;
+    }
   }
 }

@@ -21,7 +21,7 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
 
   private final Path launcher;
   private final Path data;
-  private final String[] size;
+  private final String port;
   private final List<String> frontEnds = new ArrayList<>();
 
   /**
@@ -32,12 +32,12 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
   public LaunchedCluster(Path launcher, Path data, int port) {
     this.launcher = launcher;
     this.data = data;
-    this.size = new String[] {"--port", Integer.toString(port), "2", "3", "0"};
+    this.port = Integer.toString(port);
   }
 
   /** Starts the cluster and waits until all processes are ready. */
   public void start() {
-    launch("--fresh");
+    run("--detach", "--fresh", "--port", port, "2", "3", "0");
     for (Launched process : processes()) {
       if (process.kind().equals("frontend")) {
         frontEnds.add(process.url());
@@ -91,25 +91,18 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
   @Override
   public void bringBack(String replicaManager) {
     // launch.sh only starts the missing processes.
-    launch();
+    run("--detach");
   }
 
   @Override
   public void close() {
     if (Files.exists(data.resolve("cluster.conf"))) {
-      run(List.of("--stop", "--data", data.toString()));
+      run("--stop");
     }
   }
 
-  private void launch(String... more) {
-    List<String> arguments = new ArrayList<>(List.of("--detach", "--data", data.toString()));
-    arguments.addAll(List.of(more));
-    arguments.addAll(List.of(size));
-    run(arguments);
-  }
-
   private Launched[] processes() {
-    String status = run(List.of("--status", "--json", "--data", data.toString()));
+    String status = run("--status", "--json");
     try {
       return Codec.read(status, Launched[].class);
     } catch (GrapevineException e) {
@@ -117,9 +110,9 @@ public final class LaunchedCluster implements DemoCluster, AutoCloseable {
     }
   }
 
-  private String run(List<String> arguments) {
-    List<String> command = new ArrayList<>(List.of(launcher.toString()));
-    command.addAll(arguments);
+  private String run(String... arguments) {
+    List<String> command = new ArrayList<>(List.of(launcher.toString(), "--data", data.toString()));
+    command.addAll(List.of(arguments));
     try {
       Process process =
           new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();

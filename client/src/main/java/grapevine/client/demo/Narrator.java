@@ -30,7 +30,7 @@ final class Narrator {
   }
 
   synchronized void says(String who, String what) {
-    String time = String.format(Locale.ROOT, "%6.1f s ", seconds());
+    String time = String.format(Locale.ROOT, "%6.1f s ", (System.nanoTime() - startNanos) / 1e9);
     String name = String.format(Locale.ROOT, "%-" + NAME_CHARS + "s ", Printable.clean(who));
     Screen column =
         new Screen(screen.out(), screen.err(), screen.width() - INDENT.length(), false, "");
@@ -51,9 +51,5 @@ final class Narrator {
 
   Screen screen() {
     return screen;
-  }
-
-  private double seconds() {
-    return (System.nanoTime() - startNanos) / 1e9;
   }
 }

@@ -15,16 +15,9 @@ record BasketEntry(Dish item, int quantity, List<Dish.Choice> choices, String no
     choices = List.copyOf(choices);
   }
 
-  BasketEntry(Dish item, int quantity, List<Dish.Choice> choices) {
-    this(item, quantity, choices, null);
-  }
-
   long previewPence() {
-    long each = item.pricePence();
-    for (Dish.Choice choice : choices) {
-      each += choice.pricePence();
-    }
-    return each * quantity;
+    return quantity
+        * (item.pricePence() + choices.stream().mapToLong(Dish.Choice::pricePence).sum());
   }
 
   BasketEntry times(int number) {

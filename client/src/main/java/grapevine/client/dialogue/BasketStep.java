@@ -65,18 +65,16 @@ record BasketStep(Conversation conversation) {
   /** Carries out what was typed. Returns a reply only if the user quits while choosing options. */
   private Optional<Reply> act(String text) {
     String[] words = text.split(" +", -1);
+    BasketLines lines = new BasketLines(conversation);
     String second = words.length > 1 ? words[1] : "";
     switch (words[0].toLowerCase(Locale.ROOT)) {
       case "m", "menu" -> showMenu();
-      case "v", "basket" -> new BasketLines(conversation).show();
-      case "r", "remove" -> new BasketLines(conversation).remove(second);
-      case "n", "change" ->
-          new BasketLines(conversation).change(second, words.length == 3 ? words[2] : "");
-      case "note" ->
-          new BasketLines(conversation)
-              .note(second, words.length < 3 ? "" : text.split(" +", 3)[2]);
+      case "v", "basket" -> lines.show();
+      case "r", "remove" -> lines.remove(second);
+      case "n", "change" -> lines.change(second, words.length == 3 ? words[2] : "");
+      case "note" -> lines.note(second, words.length < 3 ? "" : text.split(" +", 3)[2]);
       case "o", "options" -> {
-        return new BasketLines(conversation).chooseAgain(second);
+        return lines.chooseAgain(second);
       }
       default -> {
         return add(text);
@@ -123,9 +121,7 @@ record BasketStep(Conversation conversation) {
 
   private void showMenu() {
     Screen screen = conversation.screen();
-    screen
-        .wrap(conversation.draft().restaurant.name())
-        .forEach(line -> screen.line(screen.bold(line)));
+    screen.heading(conversation.draft().restaurant.name());
     RestaurantsText.opening(conversation.draft().restaurant, Instant.now()).ifPresent(screen::line);
     MenuText.lines(screen, conversation.draft().menu, false).forEach(screen::line);
   }

@@ -36,7 +36,7 @@ record DishQuestions(Conversation conversation, Dish item) {
     if (other.isPresent()) {
       return unlessBack(other.get(), "Not added.");
     }
-    BasketEntry entry = new BasketEntry(item, quantity.getAsInt(), chosen);
+    BasketEntry entry = new BasketEntry(item, quantity.getAsInt(), chosen, null);
     conversation.draft().basket.add(entry);
     conversation.say("Added " + entry.label().strip() + ".");
     return Optional.empty();
@@ -50,7 +50,7 @@ record DishQuestions(Conversation conversation, Dish item) {
       return unlessBack(other.get(), "Not changed.");
     }
     List<BasketEntry> basket = conversation.draft().basket;
-    basket.set(line, new BasketEntry(item, basket.get(line).quantity(), chosen));
+    basket.set(line, new BasketEntry(item, basket.get(line).quantity(), chosen, null));
     new BasketLines(conversation).show();
     return Optional.empty();
   }

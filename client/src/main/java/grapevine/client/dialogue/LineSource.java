@@ -8,7 +8,7 @@ import java.util.Optional;
 public interface LineSource {
 
   static LineSource of(InputStream input) {
-    return PipedInput.of(input);
+    return new PipedInput(input);
   }
 
   /** Waits for a line without reading it. True at the end of the input, never for a terminal. */

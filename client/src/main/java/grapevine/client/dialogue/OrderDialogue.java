@@ -21,20 +21,16 @@ public final class OrderDialogue {
     Step step = Step.POSTCODE;
     try {
       while (step != Step.LEAVE) {
-        step = takeOrRecover(step);
+        try {
+          step = take(step);
+        } catch (GrapevineException failure) {
+          step = recover(step, failure);
+        }
       }
     } catch (Interrupted e) {
       conversation.interrupted();
     }
     return conversation.draft().exitCode;
-  }
-
-  private Step takeOrRecover(Step step) {
-    try {
-      return take(step);
-    } catch (GrapevineException failure) {
-      return recover(step, failure);
-    }
   }
 
   private Step take(Step step) {

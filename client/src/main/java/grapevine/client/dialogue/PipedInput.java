@@ -21,14 +21,10 @@ final class PipedInput implements LineSource {
   private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>(LINES_AHEAD_MAX);
   private Optional<String> head;
 
-  private PipedInput() {}
-
-  static PipedInput of(InputStream input) {
-    PipedInput source = new PipedInput();
-    Thread thread = new Thread(() -> source.readAll(input), "input");
+  PipedInput(InputStream input) {
+    Thread thread = new Thread(() -> readAll(input), "input");
     thread.setDaemon(true);
     thread.start();
-    return source;
   }
 
   @Override
@@ -66,14 +62,7 @@ final class PipedInput implements LineSource {
 
   @Override
   public Typed typedWithin(Duration duration) {
-    if (head == null) {
-      try {
-        head = lines.poll(duration.toMillis(), TimeUnit.MILLISECONDS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        head = Optional.empty();
-      }
-    }
+    awaitLine(duration.toMillis());
     if (head == null) {
       return Typed.NOTHING;
     }
@@ -85,15 +74,17 @@ final class PipedInput implements LineSource {
   }
 
   private Optional<String> peek() {
-    if (head == null) {
-      try {
-        head = lines.take();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        head = Optional.empty();
-      }
-    }
+    awaitLine(Long.MAX_VALUE);
     return head;
+  }
+
+  private void awaitLine(long millis) {
+    try {
+      head = head != null ? head : lines.poll(millis, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      head = Optional.empty();
+    }
   }
 
   private void readAll(InputStream input) {

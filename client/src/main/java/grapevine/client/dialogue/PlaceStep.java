@@ -1,6 +1,7 @@
 package grapevine.client.dialogue;
 
 import grapevine.api.GrapevineException;
+import grapevine.api.Request;
 import grapevine.client.json.Order;
 import grapevine.client.request.ExitCode;
 import grapevine.client.request.Requests;
@@ -41,11 +42,8 @@ record PlaceStep(Conversation conversation) {
     screen.paragraph("Placing your order ...");
     while (true) {
       try {
-        return placed(
-            conversation
-                .api()
-                .send(Requests.place(draft.request(), draft.idempotencyKey()))
-                .as(Order.class));
+        Request request = Requests.place(draft.request(), draft.idempotencyKey());
+        return placed(conversation.api().send(request).as(Order.class));
       } catch (GrapevineException failure) {
         ProblemText.lines(screen, failure).forEach(screen::line);
         draft.outcomeUnknown |= failure.code().equals("OUTCOME_UNKNOWN");

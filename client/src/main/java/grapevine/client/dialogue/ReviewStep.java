@@ -79,9 +79,7 @@ record ReviewStep(Conversation conversation) {
     Screen screen = conversation.screen();
     OrderDraft draft = conversation.draft();
     String service = draft.collection ? "Collection from " : "Delivery by ";
-    screen
-        .wrap("Review: " + service + draft.restaurant.name())
-        .forEach(line -> screen.line(screen.bold(line)));
+    screen.heading("Review: " + service + draft.restaurant.name());
     QuoteText.lines(screen, draft.quote).forEach(screen::line);
     QuoteText.arrival(draft.quote).ifPresent(screen::line);
     QuoteText.issues(screen, draft.quote).forEach(screen::line);

@@ -166,4 +166,27 @@ public final class LineEditor implements LineSource {
     reader.printAbove(line);
     return true;
   }
+
+  /** Treats the line as one word for completion, because names of dishes contain spaces. */
+  private record WholeLine(String line, int cursor) implements ParsedLine {
+    @Override
+    public String word() {
+      return line;
+    }
+
+    @Override
+    public int wordCursor() {
+      return cursor;
+    }
+
+    @Override
+    public int wordIndex() {
+      return 0;
+    }
+
+    @Override
+    public List<String> words() {
+      return List.of(line);
+    }
+  }
 }

@@ -1,6 +1,8 @@
 package grapevine.client.text;
 
+import grapevine.client.json.Answer;
 import grapevine.client.json.Cluster;
+import grapevine.client.json.Members;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,11 +11,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Formats the cluster as a front end sees it. */
+/** Formats the cluster as a front end or a replica manager sees it. */
 public final class ClusterText {
+  private record Providers(List<Provider> providers) {}
+
+  private record Provider(
+      String provider,
+      String state,
+      String callsToday,
+      Long sinceSuccessMillis,
+      String lastError,
+      String lastErrorAt,
+      String attribution) {}
+
   private ClusterText() {}
 
-  public static List<String> lines(Screen screen, Cluster cluster) {
+  public static List<String> lines(Screen screen, Answer answer) {
+    Cluster cluster = answer.as(Cluster.class);
     List<String> lines = new ArrayList<>();
     boolean isConverged = cluster.converged();
     String headline =
@@ -90,5 +104,67 @@ public final class ClusterText {
     List<String> parts = new ArrayList<>();
     timestamp.forEach((origin, count) -> parts.add(origin + ":" + count));
     return String.join(" ", parts);
+  }
+
+  /** The members as one replica manager knows them. */
+  public static List<String> members(Screen screen, Answer answer) {
+    Members page = answer.as(Members.class);
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        page.majority()
+            ? screen.good("A majority is there" + ledBy(page) + ": members can be changed")
+            : screen.bad("No majority: members cannot be changed, but orders are still taken"));
+    lines.add("");
+    Table table =
+        new Table(
+            Column.left("Name"),
+            Column.left("State"),
+            Column.flexible("Address"),
+            Column.left("Incarnation"),
+            Column.right("Cut"),
+            Column.right("Heard ms"));
+    for (Members.Member member : page.members()) {
+      boolean isAsked = member.name().equals(page.name());
+      table.row(
+          member.name(),
+          member.state(),
+          member.address(),
+          member.incarnation(),
+          Objects.toString(member.cut(), "-"),
+          isAsked ? "asked" : Objects.toString(member.lastHeardMillis(), "-"));
+    }
+    lines.addAll(table.lines(screen));
+    return lines;
+  }
+
+  private static String ledBy(Members page) {
+    String leader = page.leader();
+    return leader.isEmpty() ? "" : ", led by " + leader;
+  }
+
+  /** The state of the external APIs, and the credits that they ask for. */
+  public static List<String> providers(Screen screen, Answer answer) {
+    Table table =
+        new Table(
+            Column.left("Provider"),
+            Column.left("State"),
+            Column.right("Calls today"),
+            Column.right("Success ms ago"),
+            Column.flexible("Last error"));
+    List<String> attributions = new ArrayList<>();
+    for (Provider each : answer.as(Providers.class).providers()) {
+
+      table.row(
+          each.provider(),
+          each.state(),
+          each.callsToday(),
+          Objects.toString(each.sinceSuccessMillis(), "-"),
+          !each.lastError().isEmpty() ? each.lastError() + " at " + each.lastErrorAt() : "-");
+      attributions.add(each.attribution());
+    }
+    List<String> lines = table.lines(screen);
+    lines.add("");
+    lines.addAll(attributions);
+    return lines;
   }
 }

@@ -28,7 +28,7 @@ final class DietText {
 
   /** What a choice changes; empty if it changes nothing, or states nothing, as most sizes do. */
   static String ofChoice(Dish dish, Dish.Choice choice) {
-    if (statesNothing(choice)) {
+    if (choice.diet() == null && choice.allergens() == null) {
       return "";
     }
     List<String> notes = choice.diet() != null ? changedDiets(dish, choice) : List.of();
@@ -50,10 +50,6 @@ final class DietText {
       }
     }
     return "";
-  }
-
-  private static boolean statesNothing(Dish.Choice choice) {
-    return choice.diet() == null && choice.allergens() == null;
   }
 
   /** Empty if the dish keeps its diets. No choice gives a dish a diet that it does not have. */

@@ -8,10 +8,11 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** Says when something will be, in the time of the restaurants, which all are in the UK. */
-final class LondonTime {
-  private static final ZoneId LONDON = ZoneId.of("Europe/London");
+public final class LondonTime {
+  static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final DateTimeFormatter TODAY = format("HH:mm");
   private static final DateTimeFormatter TOMORROW = format("'tomorrow' HH:mm");
   private static final DateTimeFormatter THIS_WEEK = format("EEE HH:mm");
@@ -21,36 +22,31 @@ final class LondonTime {
 
   /** As in "17:00", "tomorrow 12:00", "Fri 17:00" or "Fri 25 Dec 12:00". */
   static String of(String instant, Instant now) {
-    ZonedDateTime at;
-    try {
-      at = Instant.parse(instant).atZone(LONDON);
-    } catch (DateTimeException e) {
-      return instant;
-    }
     LocalDate today = now.atZone(LONDON).toLocalDate();
-    long days = ChronoUnit.DAYS.between(today, at.toLocalDate());
-    if (days == 0) {
-      return TODAY.format(at);
-    }
-    if (days == 1) {
-      return TOMORROW.format(at);
-    }
-    return (days > 1 && days < 7 ? THIS_WEEK : LATER).format(at);
+    return written(instant, at -> formatAfter(ChronoUnit.DAYS.between(today, at)).format(at));
   }
 
-  /** With the date, for paper: nobody knows when it is read. */
-  static String dated(String instant) {
-    try {
-      return LATER.format(Instant.parse(instant).atZone(LONDON));
-    } catch (DateTimeException e) {
-      return instant;
-    }
+  /** As in "Fri 25 Dec 12:00", for paper: nobody knows when it is read. */
+  public static String dated(String instant) {
+    return written(instant, LATER::format);
   }
 
   /** Only hours and minutes. */
-  static String clock(String instant) {
+  public static String clock(String instant) {
+    return written(instant, TODAY::format);
+  }
+
+  private static DateTimeFormatter formatAfter(long days) {
+    if (days < 0 || days >= 7) {
+      return LATER;
+    }
+    return days == 0 ? TODAY : days == 1 ? TOMORROW : THIS_WEEK;
+  }
+
+  /** A text that is not an RFC 3339 instant stays as it is. */
+  private static String written(String instant, Function<ZonedDateTime, String> writer) {
     try {
-      return TODAY.format(Instant.parse(instant).atZone(LONDON));
+      return writer.apply(Instant.parse(instant).atZone(LONDON));
     } catch (DateTimeException e) {
       return instant;
     }

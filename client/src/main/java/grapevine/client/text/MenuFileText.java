@@ -6,9 +6,11 @@ import grapevine.client.json.Dish;
 import grapevine.client.json.FileDish;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Says how a file with a menu was understood, and what was left out. */
 public final class MenuFileText {
@@ -44,7 +46,7 @@ public final class MenuFileText {
   /** The answer to a dry run or an import. Each has only some of the fields. */
   private record MenuFile(
       String refused,
-      FileReadingText.Reading reading,
+      Reading reading,
       List<FileDish> dishes,
       List<LeftOut> left,
       int added,
@@ -53,6 +55,32 @@ public final class MenuFileText {
       int unchanged) {}
 
   private record LeftOut(Integer row, String name, String reason, String currency) {}
+
+  private static final Map<String, String> KINDS =
+      Map.of(
+          "SHEET",
+          "Sheets",
+          "COLUMN",
+          "Columns",
+          "EMPTY_COLUMN",
+          "Empty columns",
+          "OPTION",
+          "Modifier sets and choices",
+          "PART",
+          "Parts");
+
+  /** How a file was read. */
+  record Reading(
+      String form,
+      String sheet,
+      List<String> sheets,
+      List<FileColumn> columns,
+      List<Unused> unused,
+      int moreUnused) {}
+
+  record FileColumn(String letter, String name, String example, String use, boolean guessed) {}
+
+  record Unused(String kind, String name, Integer row) {}
 
   private MenuFileText() {}
 
@@ -77,7 +105,7 @@ public final class MenuFileText {
       List<String> lines =
           new ArrayList<>(
               screen.wrap(why + " (" + refused + ")").stream().map(screen::bad).toList());
-      lines.addAll(FileReadingText.choices(screen, file.reading()));
+      lines.addAll(alternatives(screen, file.reading()));
       return lines;
     }
     Table table =
@@ -97,7 +125,7 @@ public final class MenuFileText {
     }
     List<String> lines = table.lines(screen);
     addLeft(lines, screen, file);
-    lines.addAll(FileReadingText.of(screen, file.reading()));
+    lines.addAll(reading(screen, file.reading()));
     lines.add("");
     lines.add("Dishes: " + file.dishes().size() + ". Nothing was changed.");
     return lines;
@@ -112,7 +140,7 @@ public final class MenuFileText {
                 .formatted(
                     answer.added(), answer.changed(), answer.removed(), answer.unchanged())));
     addLeft(lines, screen, answer);
-    lines.addAll(FileReadingText.of(screen, answer.reading()));
+    lines.addAll(reading(screen, answer.reading()));
     return lines;
   }
 
@@ -142,17 +170,92 @@ public final class MenuFileText {
     lines.add("");
     lines.add(screen.bold("Left out:"));
     for (LeftOut left : answer.left()) {
-      String name = left.name();
-      String reason = left.reason();
       String row = left.row() != null ? "Row " + left.row() + ", " : "";
-      lines.addAll(
-          screen.wrap(
-              row
-                  + (name.isEmpty() ? "no name" : name)
-                  + ": "
-                  + (!left.currency().isEmpty()
-                      ? "the price is in " + left.currency() + ", not in pounds"
-                      : REASONS.getOrDefault(reason, reason))));
+      String name = left.name().isEmpty() ? "no name" : left.name();
+      String reason =
+          left.currency().isEmpty()
+              ? REASONS.getOrDefault(left.reason(), left.reason())
+              : "the price is in " + left.currency() + ", not in pounds";
+      lines.addAll(screen.wrap(row + name + ": " + reason));
+    }
+  }
+
+  /** Nothing for the answer of an earlier release, which has no reading. */
+  private static List<String> reading(Screen screen, Reading reading) {
+    List<String> lines = new ArrayList<>();
+    if (reading == null) {
+      return lines;
+    }
+    if (!reading.form().isEmpty() || !reading.sheet().isEmpty()) {
+      String sheet = reading.sheet().isEmpty() ? "" : " the sheet " + reading.sheet();
+      String form = reading.form().isEmpty() ? "" : " in the form of " + reading.form();
+      lines.add("");
+      lines.addAll(screen.wrap("Read" + sheet + form + "."));
+    }
+    addColumns(lines, screen, reading, column -> !column.use().isEmpty());
+    addUnused(lines, screen, reading);
+    return lines;
+  }
+
+  /** All that the owner of a refused file can choose from. */
+  private static List<String> alternatives(Screen screen, Reading reading) {
+    List<String> lines = new ArrayList<>();
+    if (reading == null) {
+      return lines;
+    }
+    addColumns(lines, screen, reading, column -> true);
+    if (!reading.sheets().isEmpty()) {
+      lines.add("");
+      lines.addAll(screen.wrap("Sheets for --sheet: " + String.join(", ", reading.sheets())));
+    }
+    return lines;
+  }
+
+  private static void addColumns(
+      List<String> lines, Screen screen, Reading reading, Predicate<FileColumn> isShown) {
+    Table table =
+        new Table(
+            Column.flexible("Column"),
+            Column.flexible("Taken for"),
+            Column.flexible("Example").optional());
+    List<FileColumn> shown = reading.columns().stream().filter(isShown).toList();
+    for (FileColumn column : shown) {
+      table.row(
+          (column.letter() + " " + column.name()).strip(),
+          column.use() + (column.guessed() ? " (a guess)" : ""),
+          column.example());
+    }
+    if (!shown.isEmpty()) {
+      lines.add("");
+      lines.addAll(table.lines(screen));
+    }
+    if (shown.stream().anyMatch(FileColumn::guessed)) {
+      lines.addAll(screen.wrap("Check the guesses. Correct one like this: --column name=B"));
+    }
+  }
+
+  private static void addUnused(List<String> lines, Screen screen, Reading reading) {
+    if (reading.unused().isEmpty()) {
+      return;
+    }
+    Map<String, List<String>> byKind = new LinkedHashMap<>();
+    List<String> single = new ArrayList<>();
+    for (Unused unused : reading.unused()) {
+      String kind = KINDS.get(unused.kind());
+      String name = unused.name();
+      if (kind != null) {
+        byKind.computeIfAbsent(kind, any -> new ArrayList<>()).add(name);
+      } else {
+        single.add(unused.row() != null ? "Row " + unused.row() + ", " + name : name);
+      }
+    }
+    lines.add("");
+    lines.add(screen.bold("Not used:"));
+    byKind.forEach(
+        (kind, names) -> lines.addAll(screen.wrap(kind + ": " + String.join("; ", names))));
+    single.forEach(one -> lines.addAll(screen.wrap(one)));
+    if (reading.moreUnused() > 0) {
+      lines.add("And " + reading.moreUnused() + " more.");
     }
   }
 }

@@ -17,7 +17,8 @@ public final class MessageText {
 
   private MessageText() {}
 
-  public static List<String> notices(Screen screen, Page<Notice> page) {
+  public static List<String> notices(Screen screen, Answer answer) {
+    Page<Notice> page = answer.asPageOf(Notice.class);
     List<String> lines = new ArrayList<>();
     page.items().forEach(notice -> lines.addAll(notice(screen, notice)));
     return ended(lines, "There are no notices.", page.nextCursor());

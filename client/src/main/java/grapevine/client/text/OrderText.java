@@ -41,7 +41,7 @@ public final class OrderText {
     }
     String name = order.courierName().isEmpty() ? "A courier" : order.courierName();
     return order.status().equals("OUT_FOR_DELIVERY")
-        ? name + " left with it at " + clock(order.lastEvent().at()) + "."
+        ? name + " left with it at " + LondonTime.clock(order.lastEvent().at()) + "."
         : name + " comes for it.";
   }
 
@@ -108,16 +108,6 @@ public final class OrderText {
             dishes(order));
   }
 
-  /** The hours and minutes of an RFC 3339 instant, in London. */
-  public static String clock(String instant) {
-    return LondonTime.clock(instant);
-  }
-
-  /** An RFC 3339 instant with its date in London, as in "Fri 25 Dec 12:00". */
-  public static String dated(String instant) {
-    return LondonTime.dated(instant);
-  }
-
   /** The short number, like KD 471, or the id if there is none. */
   public static String number(Order order) {
     String number = order.number();
@@ -151,7 +141,7 @@ public final class OrderText {
   public static String when(Order order) {
     String wanted = order.wantedAt();
     return wanted.isEmpty()
-        ? clock(order.placedAt())
+        ? LondonTime.clock(order.placedAt())
         : "for " + LondonTime.of(wanted, Instant.now());
   }
 
@@ -167,7 +157,7 @@ public final class OrderText {
       return status;
     }
     String word = order.status();
-    return word + ", ready at " + clock(ready) + status.substring(word.length());
+    return word + ", ready at " + LondonTime.clock(ready) + status.substring(word.length());
   }
 
   /** When the food is promised; empty once it is ready, or will never be. */
@@ -186,7 +176,7 @@ public final class OrderText {
     lines.addAll(screen.wrap(statusLine(order)));
     String readyAt = dueAt(order);
     if (!readyAt.isEmpty()) {
-      lines.add("To be ready by " + dated(readyAt));
+      lines.add("To be ready by " + LondonTime.dated(readyAt));
     }
     if (!courier(order).isEmpty()) {
       lines.addAll(screen.wrap(courier(order)));
@@ -198,7 +188,9 @@ public final class OrderText {
       lines.add("");
       for (Order.Event event : order.events()) {
         lines.addAll(
-            screen.wrap("%s  %s by %s".formatted(dated(event.at()), event.status(), event.by())));
+            screen.wrap(
+                "%s  %s by %s"
+                    .formatted(LondonTime.dated(event.at()), event.status(), event.by())));
         String reason = String.join("\n", event.reason().lines());
         if (!reason.isEmpty()) {
           ("\"" + reason + "\"").lines().forEach(line -> lines.addAll(screen.wrap(line)));
@@ -248,6 +240,6 @@ public final class OrderText {
 
   /** An instant as in "25 Dec 12:00": no weekday, to leave room for the ids. */
   private static String minute(String instant) {
-    return dated(instant).replaceFirst("^[A-Za-z]{3} ", "");
+    return LondonTime.dated(instant).replaceFirst("^[A-Za-z]{3} ", "");
   }
 }

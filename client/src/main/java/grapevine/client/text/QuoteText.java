@@ -57,11 +57,8 @@ public final class QuoteText {
       return Optional.empty();
     }
     String to = LondonTime.of(arrival.to(), Instant.now());
-    return Optional.of(
-        "Expected "
-            + LondonTime.of(arrival.from(), Instant.now())
-            + " to "
-            + to.substring(to.lastIndexOf(' ') + 1));
+    String from = LondonTime.of(arrival.from(), Instant.now());
+    return Optional.of("Expected " + from + " to " + to.substring(to.lastIndexOf(' ') + 1));
   }
 
   /** The problems that prevent an order, one on each line; empty if there are none. */

@@ -27,32 +27,36 @@ public final class RestaurantsText {
   public static List<String> lines(
       Screen screen, List<Restaurant> items, boolean withIds, Set<String> hidden) {
     int longestId = items.stream().mapToInt(item -> item.id().length()).max().orElse(0);
-    boolean wide = screen.width() >= WIDTH_FOR_RATING;
+
     // An id is never cut: commands need all of it. In a narrow window it stands below its row.
     boolean isIdBelow = withIds && longestId + WIDTH_WITHOUT_ID > screen.width();
     boolean hasIds = withIds && !isIdBelow;
-    List<Column> columns =
-        new ArrayList<>(
-            List.of(
-                Column.right("#"),
-                Column.flexible("Restaurant"),
-                hasIds ? Column.left("Id") : Column.flexible("Cuisine").optional(),
-                Column.left("Now"),
-                Column.right("Away").optional(),
-                Column.right("Fee"),
-                Column.right("Minimum").optional(),
-                Column.right("Minutes").optional()));
-    if (wide) {
-      columns.add(Column.right("Rating").optional());
+    Table table =
+        new Table(
+            Column.right("#"),
+            Column.flexible("Restaurant"),
+            hasIds ? Column.left("Id") : Column.flexible("Cuisine").optional(),
+            Column.left("Now"),
+            Column.right("Away").optional(),
+            Column.right("Fee"),
+            Column.right("Minimum").optional(),
+            Column.right("Minutes").optional(),
+            Column.right("Rating").optional());
+    if (screen.width() < WIDTH_FOR_RATING) {
+      table.omit("Rating");
     }
-    Table table = new Table(columns.toArray(Column[]::new));
     int number = 0;
     for (Restaurant item : items) {
-      List<String> cells = cells(screen, item, ++number, hasIds, hidden);
-      if (wide) {
-        cells.add(item.rating().isEmpty() ? "-" : item.rating());
-      }
-      table.row(cells.toArray(String[]::new));
+      table.row(
+          Integer.toString(++number),
+          item.name(),
+          hasIds ? item.id() : cuisines(item.cuisines()),
+          hidden.contains(item.id()) ? "hidden" : item.openNow() ? "open" : "closed",
+          distance(item.distanceMetres()),
+          screen.money(item.deliveryFeePence()),
+          screen.money(item.minimumOrderPence()),
+          minutes(item.etaMinutes()),
+          item.rating().isEmpty() ? "-" : item.rating());
     }
     List<String> rows = table.lines(screen);
     List<String> lines = new ArrayList<>();
@@ -75,20 +79,6 @@ public final class RestaurantsText {
     return opensAt.isEmpty() || restaurant.openNow()
         ? Optional.empty()
         : Optional.of("Opens " + LondonTime.of(opensAt, now));
-  }
-
-  private static List<String> cells(
-      Screen screen, Restaurant item, int number, boolean withIds, Set<String> hidden) {
-    return new ArrayList<>(
-        List.of(
-            Integer.toString(number),
-            item.name(),
-            withIds ? item.id() : cuisines(item.cuisines()),
-            hidden.contains(item.id()) ? "hidden" : item.openNow() ? "open" : "closed",
-            distance(item.distanceMetres()),
-            screen.money(item.deliveryFeePence()),
-            screen.money(item.minimumOrderPence()),
-            minutes(item.etaMinutes())));
   }
 
   /** As in "pies, fish and chips". The API joins the words of a cuisine by _ or -. */

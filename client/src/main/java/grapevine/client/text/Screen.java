@@ -1,10 +1,7 @@
 package grapevine.client.text;
 
 import grapevine.client.json.Printable;
-import java.io.OutputStreamWriter;
 import java.io.PrintStream;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,15 +11,6 @@ import java.util.List;
  */
 public record Screen(
     PrintStream out, PrintStream err, int width, boolean colour, String poundSign) {
-
-  /** A writer for picocli, with the encoding of the streams. */
-  public PrintWriter outWriter() {
-    return writer(out);
-  }
-
-  public PrintWriter errWriter() {
-    return writer(err);
-  }
 
   public void line(String text) {
     out.println(text);
@@ -45,7 +33,7 @@ public record Screen(
         : wrap(text, width - margin).stream().map(" ".repeat(margin)::concat).toList();
   }
 
-  private static List<String> wrap(String text, int width) {
+  public static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
     for (String word : text.split(" ", -1)) {
@@ -61,6 +49,11 @@ public record Screen(
 
   public void paragraph(String text) {
     wrap(text).forEach(out::println);
+  }
+
+  /** A paragraph in bold. */
+  public void heading(String text) {
+    wrap(text).forEach(line -> line(bold(line)));
   }
 
   /** One line of a bill: a label on the left and an amount on the right. */
@@ -84,6 +77,10 @@ public record Screen(
   }
 
   public String money(long pence) {
+    return money(pence, poundSign);
+  }
+
+  public static String money(long pence, String poundSign) {
     String sign = pence < 0 ? "-" : "";
     return "%s%s%d.%02d".formatted(sign, poundSign, Math.abs(pence) / 100, Math.abs(pence) % 100);
   }
@@ -98,10 +95,6 @@ public record Screen(
 
   public String bad(String text) {
     return styled("31", text);
-  }
-
-  private static PrintWriter writer(PrintStream stream) {
-    return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
   }
 
   private String styled(String code, String text) {

@@ -2,8 +2,11 @@ package grapevine.client.text;
 
 import grapevine.client.json.Printable;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /**
  * Fits rows to a width by cutting the widest flexible columns first. Text that was cut ends in
@@ -38,21 +41,29 @@ public final class Table {
   }
 
   private final List<Column> columns;
+
+  /** The headings come first. */
   private final List<List<String>> rows = new ArrayList<>();
+
   private final List<Integer> omitted = new ArrayList<>();
 
   public Table(Column... columns) {
     this.columns = List.of(columns);
+    rows.add(this.columns.stream().map(Column::heading).toList());
   }
 
   public void row(String... cells) {
     rows.add(List.of(cells));
   }
 
+  void omit(String heading) {
+    omitted.add(rows.get(0).indexOf(heading));
+  }
+
   /** Leaves out the column with this heading if no row has anything in it. */
   public void omitIfEmpty(String heading) {
-    int column = columns.stream().map(Column::heading).toList().indexOf(heading);
-    if (rows.stream().allMatch(row -> row.get(column).isEmpty())) {
+    int column = rows.get(0).indexOf(heading);
+    if (rows.stream().skip(1).allMatch(row -> row.get(column).isEmpty())) {
       omitted.add(column);
     }
   }
@@ -61,21 +72,15 @@ public final class Table {
    * Returns the heading and the rows, cut to {@code width} as far as the flexible columns allow.
    */
   public List<String> lines(int width) {
-    List<Integer> shown = new ArrayList<>();
-    for (int c = 0; c < columns.size(); c++) {
-      shown.add(c);
+    int[] widths = IntStream.range(0, columns.size()).map(this::naturalWidth).toArray();
+    List<Integer> shown = shown(widths, width);
+    for (int excess = excess(shown, c -> widths[c], width); excess > 0; excess--) {
+      shown.stream()
+          .filter(c -> columns.get(c).flexible() && widths[c] > FLEXIBLE_MIN)
+          .max(Comparator.comparingInt(c -> widths[c]))
+          .ifPresent(widest -> widths[widest]--);
     }
-    shown.removeAll(omitted);
-    int last = columns.size() - 1;
-    while (last >= 0 && excess(narrowest(shown), width) > 0) {
-      if (columns.get(last).isOptional()) {
-        shown.remove(Integer.valueOf(last));
-      }
-      last--;
-    }
-    int[] widths = fitted(shown, width);
     List<String> lines = new ArrayList<>();
-    lines.add(line(columns.stream().map(Column::heading).toList(), shown, widths));
     rows.forEach(row -> lines.add(line(row, shown, widths)));
     return lines;
   }
@@ -87,61 +92,33 @@ public final class Table {
     return lines;
   }
 
-  private int[] narrowest(List<Integer> shown) {
-    int[] widths = natural(shown);
-    for (int i = 0; i < widths.length; i++) {
-      boolean gives = columns.get(shown.get(i)).flexible();
-      widths[i] = gives ? Math.min(widths[i], READABLE_MIN) : widths[i];
-    }
-    return widths;
+  private int naturalWidth(int column) {
+    return rows.stream().mapToInt(row -> length(row.get(column))).max().orElseThrow();
   }
 
-  private static int excess(int[] widths, int width) {
-    return Arrays.stream(widths).sum() + GAP.length() * (widths.length - 1) - width;
-  }
-
-  private int[] natural(List<Integer> shown) {
-    int[] widths = new int[shown.size()];
-    for (int i = 0; i < widths.length; i++) {
-      int column = shown.get(i);
-      widths[i] = length(columns.get(column).heading());
-      for (List<String> row : rows) {
-        widths[i] = Math.max(widths[i], length(row.get(column)));
+  private List<Integer> shown(int[] widths, int width) {
+    List<Integer> shown = new ArrayList<>(IntStream.range(0, columns.size()).boxed().toList());
+    shown.removeAll(omitted);
+    ToIntFunction<Integer> narrowest =
+        c -> columns.get(c).flexible() ? Math.min(widths[c], READABLE_MIN) : widths[c];
+    for (int last = columns.size() - 1; last >= 0 && excess(shown, narrowest, width) > 0; last--) {
+      if (columns.get(last).isOptional()) {
+        shown.remove(Integer.valueOf(last));
       }
     }
-    return widths;
+    return shown;
   }
 
-  private int[] fitted(List<Integer> shown, int width) {
-    int[] widths = natural(shown);
-    for (int excess = excess(widths, width); excess > 0; excess--) {
-      int widest = widestFlexible(shown, widths);
-      if (widest < 0) {
-        break;
-      }
-      widths[widest]--;
-    }
-    return widths;
-  }
-
-  private int widestFlexible(List<Integer> shown, int[] widths) {
-    int widest = -1;
-    for (int c = 0; c < widths.length; c++) {
-      boolean gives = columns.get(shown.get(c)).flexible() && widths[c] > FLEXIBLE_MIN;
-      if (gives && (widest < 0 || widths[c] > widths[widest])) {
-        widest = c;
-      }
-    }
-    return widest;
+  private static int excess(List<Integer> shown, ToIntFunction<Integer> widthOf, int width) {
+    return shown.stream().mapToInt(widthOf).sum() + GAP.length() * (shown.size() - 1) - width;
   }
 
   private String line(List<String> cells, List<Integer> shown, int[] widths) {
-    StringBuilder line = new StringBuilder();
-    for (int c = 0; c < widths.length; c++) {
-      String cell = cut(cells.get(shown.get(c)), widths[c]);
+    StringJoiner line = new StringJoiner(GAP);
+    for (int c : shown) {
+      String cell = cut(cells.get(c), widths[c]);
       String padding = " ".repeat(Math.max(0, widths[c] - length(cell)));
-      line.append(c == 0 ? "" : GAP);
-      line.append(columns.get(shown.get(c)).right() ? padding + cell : cell + padding);
+      line.add(columns.get(c).right() ? padding + cell : cell + padding);
     }
     return line.toString().stripTrailing();
   }

@@ -1,11 +1,12 @@
 package grapevine.client.text;
 
+import static grapevine.client.text.LondonTime.LONDON;
+
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.TextStyle;
 import java.time.temporal.TemporalAdjusters;
@@ -19,7 +20,6 @@ import java.util.Optional;
 public final class WantedTime {
   public static final String EXAMPLES = "18:30, tomorrow 18:30, fri 18:30 or 2026-12-24 18:30";
 
-  private static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("H:mm", Locale.UK);
 
   private WantedTime() {}

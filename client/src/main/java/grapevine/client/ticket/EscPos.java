@@ -1,7 +1,7 @@
 package grapevine.client.ticket;
 
+import grapevine.client.text.Screen;
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Writes text with the commands that nearly all thermal printers know (ESC/POS). */
@@ -72,22 +72,8 @@ final class EscPos {
     return hasLostLetters;
   }
 
+  /** A word that is longer than a line goes on in the next one. */
   private static List<String> wrapped(String text, int width) {
-    List<String> lines = new ArrayList<>();
-    StringBuilder line = new StringBuilder();
-    for (String word : text.split(" ", -1)) {
-      String rest = word;
-      if (!line.isEmpty() && line.length() + 1 + rest.length() > width) {
-        lines.add(line.toString());
-        line.setLength(0);
-      }
-      while (rest.length() > width) {
-        lines.add(rest.substring(0, width));
-        rest = rest.substring(width);
-      }
-      line.append(line.isEmpty() ? "" : " ").append(rest);
-    }
-    lines.add(line.toString());
-    return lines;
+    return Screen.wrap(text.replaceAll("([^ ]{" + width + "})(?=[^ ])", "$1 "), width);
   }
 }

@@ -3,9 +3,10 @@ package grapevine.client.ticket;
 import grapevine.client.json.Bill;
 import grapevine.client.json.Dish;
 import grapevine.client.json.Order;
+import grapevine.client.text.LondonTime;
 import grapevine.client.text.OrderText;
+import grapevine.client.text.Screen;
 import grapevine.client.ticket.EscPos.Size;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +31,7 @@ public final class Ticket {
   /** The dishes that the order's ticket has by number, with the letters that a screen can show. */
   public List<String> numbered(Order order) {
     labels.learnOrder(order);
-    List<String> numbered = new ArrayList<>();
-    for (Bill.Line line : order.lines()) {
-      if (labels.isNumbered(line)) {
-        numbered.add(labels.of(line));
-      }
-    }
-    return numbered;
+    return order.lines().stream().filter(labels::isNumbered).map(labels::of).toList();
   }
 
   /**
@@ -70,7 +65,7 @@ public final class Ticket {
         (dish, quantity) ->
             dish(paper, dish, now.getOrDefault(dish, 0), now.containsKey(dish) ? -1 : quantity));
     paper.rule();
-    paper.line(Size.NORMAL, "Placed " + OrderText.clock(order.placedAt()));
+    paper.line(Size.NORMAL, "Placed " + LondonTime.clock(order.placedAt()));
     return end(paper, order);
   }
 
@@ -86,7 +81,7 @@ public final class Ticket {
     }
     paper.rule();
     for (Bill.Line line : order.lines()) {
-      paper.line(Size.NORMAL, bill(label(line), line.linePence()));
+      paper.line(Size.NORMAL, bill(line.quantity() + " x " + labels.of(line), line.linePence()));
     }
     paper.rule();
     amount(paper, "Voucher", -order.discountPence());
@@ -131,10 +126,10 @@ public final class Ticket {
     paper.line(
         Size.TALL,
         (order.isDelivery() ? "Delivery" : "Collection")
-            + (ready.isEmpty() ? "" : ", ready at " + OrderText.clock(ready)));
+            + (ready.isEmpty() ? "" : ", ready at " + LondonTime.clock(ready)));
     String wanted = order.wantedAt();
     if (!wanted.isEmpty()) {
-      paper.line(Size.TALL, true, "For " + OrderText.dated(wanted));
+      paper.line(Size.TALL, true, "For " + LondonTime.dated(wanted));
     }
   }
 
@@ -176,10 +171,6 @@ public final class Ticket {
     return dishes;
   }
 
-  private String label(Bill.Line line) {
-    return line.quantity() + " x " + labels.of(line);
-  }
-
   private static void amount(EscPos paper, String label, long pence) {
     if (pence != 0) {
       paper.line(Size.NORMAL, bill(label, pence));
@@ -187,9 +178,6 @@ public final class Ticket {
   }
 
   private static String bill(String label, long pence) {
-    String money =
-        "%s\u00a3%d.%02d"
-            .formatted(pence < 0 ? "-" : "", Math.abs(pence) / 100, Math.abs(pence) % 100);
-    return label + ": " + money;
+    return label + ": " + Screen.money(pence, "\u00a3");
   }
 }

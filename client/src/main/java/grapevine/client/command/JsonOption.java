@@ -7,29 +7,29 @@ import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** Prints the answer of a command as text or, with --json, unchanged. */
-abstract class AnswerPrinter extends Invocation {
+/** The option --json, which prints the answer's JSON for scripts instead of text. */
+final class JsonOption {
   /** The lines of an answer, for people. */
   interface Text {
     List<String> of(Screen screen, Answer answer);
   }
 
-  @Option(
-      names = "--json",
-      order = 1,
-      description = "Print the answer as unchanged JSON, even an error.")
+  @Option(names = "--json", description = "Print the answer as unchanged JSON, even an error.")
   private boolean json;
 
-  final boolean isJson() {
+  boolean isOn() {
     return json;
   }
 
-  /** A failure is thrown again, so that the caller can explain it on stderr. */
-  final Answer print(Supplier<Answer> ask, Text text) {
-    Screen screen = screen();
+  /** Prints the answer. A failure is thrown again, so that the caller can explain it on stderr. */
+  Answer print(Screen screen, Supplier<Answer> ask, Text text) {
     try {
       Answer answer = ask.get();
-      (json ? List.of(answer.json()) : text.of(screen, answer)).forEach(screen::line);
+      if (json) {
+        screen.line(answer.json());
+      } else {
+        text.of(screen, answer).forEach(screen::line);
+      }
       return answer;
     } catch (GrapevineException e) {
       if (json) {

@@ -189,6 +189,10 @@ final class FakeFrontEnd implements AutoCloseable {
 
   private void cancel(HttpExchange exchange, String id) throws IOException {
     ObjectNode order = orders.get(id);
+    if (order == null) {
+      respond(exchange, 404, object().put("code", "ORDER_UNKNOWN"));
+      return;
+    }
     ObjectNode after = order.deepCopy();
     after.put("status", "CANCELLED");
     ((ArrayNode) after.path("events")).addObject().put("status", "CANCELLED");

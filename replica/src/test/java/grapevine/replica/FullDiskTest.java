@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.PendingWrite;
-import grapevine.protocol.ReplicaCall;
+import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReply.QueryReply;
 import grapevine.protocol.ReplicaReply.UpdateReply;
 import grapevine.protocol.ReplicaStatus;
@@ -32,12 +32,7 @@ class FullDiskTest {
       Token seen = tokenOf(BEFORE, before);
       assertThat(TestFrontEnd.isFound(link.read(BEFORE, seen))).isTrue();
 
-      cluster.replica("rm1").pretendFull(true);
-      ReplicaCall caught = TestFrontEnd.placing(900, CAUGHT, Token.EMPTY);
-      link.send(caught);
-      await().until(() -> isShort(cluster));
-
-      assertThat(link.place(REFUSED, Token.EMPTY).outcome()).isEqualTo(Outcome.DISK_FULL);
+      fillDiskUnderAnUpdate(cluster, link);
       link.awaitStatus(ReplicaStatus.OVERLOADED);
       QueryReply read = link.read(BEFORE, seen);
       assertThat(read.outcome()).isEqualTo(Outcome.DONE);
@@ -71,6 +66,27 @@ class FullDiskTest {
       QueryReply read = rm2.read(BEFORE, tokenOf(BEFORE, placed));
       assertThat(TestFrontEnd.isFound(read)).isTrue();
     }
+  }
+
+  /**
+   * Afterwards call 900 waits in the commit that has found the disk full. The replica manager also
+   * commits for itself, such as its first level. If that comes first, the call is refused instead.
+   */
+  private static void fillDiskUnderAnUpdate(TestCluster cluster, TestFrontEnd link) {
+    do {
+      cluster.replica("rm1").pretendFull(false);
+      await().until(() -> !isShort(cluster));
+      cluster.replica("rm1").pretendFull(true);
+      link.send(TestFrontEnd.placing(900, CAUGHT, Token.EMPTY));
+      await().until(() -> isShort(cluster));
+      // Refusals leave in order, so one of call 900 has arrived before this one.
+      assertThat(link.place(REFUSED, Token.EMPTY).outcome()).isEqualTo(Outcome.DISK_FULL);
+    } while (isRefused(link.replies().remove(900L)));
+  }
+
+  private static boolean isRefused(ReplicaReply reply) {
+    assertThat(reply == null || reply.outcome() == Outcome.DISK_FULL).as("%s", reply).isTrue();
+    return reply != null;
   }
 
   private static boolean isShort(TestCluster cluster) {

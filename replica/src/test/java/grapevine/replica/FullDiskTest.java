@@ -11,6 +11,7 @@ import grapevine.protocol.ReplicaReply.QueryReply;
 import grapevine.protocol.ReplicaReply.UpdateReply;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.Token;
+import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ class FullDiskTest {
   private static final CallId BEFORE = new CallId(11, 12);
   private static final CallId CAUGHT = new CallId(13, 14);
   private static final CallId REFUSED = new CallId(15, 16);
+  private static final Token AHEAD = new Token(VectorTimestamp.ZERO.withForced(99), List.of(), 0);
 
   @TempDir private Path directory;
 
@@ -33,6 +35,8 @@ class FullDiskTest {
       assertThat(TestFrontEnd.isFound(link.read(BEFORE, seen))).isTrue();
 
       fillDiskUnderAnUpdate(cluster, link);
+
+      assertThat(link.place(REFUSED, Token.EMPTY).outcome()).isEqualTo(Outcome.DISK_FULL);
       link.awaitStatus(ReplicaStatus.OVERLOADED);
       QueryReply read = link.read(BEFORE, seen);
       assertThat(read.outcome()).isEqualTo(Outcome.DONE);
@@ -79,8 +83,8 @@ class FullDiskTest {
       cluster.replica("rm1").pretendFull(true);
       link.send(TestFrontEnd.placing(900, CAUGHT, Token.EMPTY));
       await().until(() -> isShort(cluster));
-      // Refusals leave in order, so one of call 900 has arrived before this one.
-      assertThat(link.place(REFUSED, Token.EMPTY).outcome()).isEqualTo(Outcome.DISK_FULL);
+      // This waits in the same queue, so a refusal of call 900 has arrived before its own.
+      assertThat(link.read(BEFORE, AHEAD).outcome()).isEqualTo(Outcome.BUSY);
     } while (isRefused(link.replies().remove(900L)));
   }
 

@@ -7,7 +7,7 @@
   <name>Grapevine simulator</name>
   <description>Runs the real cores and the real database under one seed</description>
   <!-- A simulated crash cuts no power, so syncs would only cost time. -->
-  <properties><test.jvms>2</test.jvms><argLine>-Xmn300m -Dgrapevine.unsafe.synchronous=OFF</argLine></properties>
+  <properties><argLine>-Xmn300m -Dgrapevine.unsafe.synchronous=OFF</argLine></properties>
 
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>protocol</artifactId></dependency>

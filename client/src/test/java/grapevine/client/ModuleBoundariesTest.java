@@ -9,7 +9,10 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
-/** The allowed dependencies between modules. It is here because the client is built last. */
+/**
+ * The allowed dependencies between modules. It is here because the client is built last. The
+ * simulator has its own, so that its tests can run beside these.
+ */
 class ModuleBoundariesTest {
   private static final JavaClasses GRAPEVINE =
       new ClassFileImporter()
@@ -34,12 +37,6 @@ class ModuleBoundariesTest {
   @Test
   void the_database_does_not_know_the_processes() {
     isIgnorantOf("database", "frontend", "replica", "client", "menus");
-  }
-
-  /** It runs the same protocol code as the processes, in virtual time. */
-  @Test
-  void the_simulator_does_not_know_the_processes() {
-    isIgnorantOf("simulator", "frontend", "replica", "client");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package grapevine.simulator;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -13,7 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 
-/** Forbids everything that could make two runs of one seed differ. */
+/** Forbids everything that could make two runs of one seed differ, and says what may use what. */
 class ArchitectureTest {
   private static final JavaClasses SIMULATOR =
       new ClassFileImporter()
@@ -59,5 +60,20 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .belongToAnyOf(HashMap.class, HashSet.class, IdentityHashMap.class)
         .check(SIMULATOR);
+  }
+
+  /** It runs the same protocol code as the processes, in virtual time. */
+  @Test
+  void the_simulator_does_not_know_the_processes() {
+    noClasses()
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("grapevine.frontend..", "grapevine.replica..", "grapevine.client..")
+        .check(SIMULATOR);
+  }
+
+  @Test
+  void no_two_packages_know_each_other() {
+    slices().matching("grapevine.(**)").should().beFreeOfCycles().check(SIMULATOR);
   }
 }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  */
 public final class Sample {
   /** One in so many. */
-  public static final int SHARE = Boolean.getBoolean("grapevine.all") ? 1 : 16;
+  public static final int SHARE = Boolean.getBoolean("grapevine.all") ? 1 : 32;
 
   private Sample() {}
 

@@ -30,7 +30,7 @@ class SimulationTest {
       assertThat(result.marks()).containsOnlyKeys(Mark.values()).doesNotContainValue(0L);
     }
     assertThat(result.seeds()).isEqualTo(seeds);
-    assertThat(result.sqliteSeeds()).isEqualTo(seeds / 20);
+    assertThat(result.sqliteSeeds()).isEqualTo((first + seeds - 1) / 20 - (first - 1) / 20);
   }
 
   @ParameterizedTest

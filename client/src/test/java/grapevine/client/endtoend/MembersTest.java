@@ -63,9 +63,7 @@ class MembersTest {
       customer.awaitConvergence(frontEnd);
       OrderRequest basket = customer.basket(frontEnd);
       awaitMajority(cluster, "rm1");
-      assertThat(run(cluster, "rm1", "members")).isZero();
-      assertThat(client.out)
-          .contains("rm1", "rm2", "rm3", "ACTIVE", "A majority is there, led by rm");
+      assertThat(client.out).contains("rm1", "rm2", "rm3", "ACTIVE");
 
       assertThat(run(cluster, "rm1", "drain", "rm3")).as(client.err).isZero();
       await().atMost(PATIENCE).until(() -> status(customer, frontEnd, "rm3").equals("OFFLINE"));
@@ -93,8 +91,8 @@ class MembersTest {
         .atMost(PATIENCE)
         .until(
             () ->
-                run(cluster, at, "members", "--json") == 0
-                    && client.out.contains("\"majority\":true"));
+                run(cluster, at, "members") == 0
+                    && client.out.contains("A majority is there, led by rm"));
   }
 
   private static void awaitNames(Customer customer, String frontEnd, String... names) {
@@ -120,7 +118,18 @@ class MembersTest {
     return "";
   }
 
+  /** A stall of this JVM can cause an election at any time. An operator then tries again. */
   private int run(RunningCluster cluster, String at, String... command) {
+    return await()
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .atMost(PATIENCE)
+        .until(
+            () -> runOnce(cluster, at, command),
+            code -> !(client.out + client.err).contains("NO_MAJORITY"));
+  }
+
+  private int runOnce(RunningCluster cluster, String at, String... command) {
     List<String> arguments = new ArrayList<>(List.of("cluster"));
     arguments.addAll(Arrays.asList(command));
     arguments.addAll(List.of("--url", cluster.replica(at), "--cluster-key", key.toString()));

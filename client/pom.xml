@@ -33,7 +33,7 @@
         <executions>
           <!-- The tests in a browser run against the same clusters. -->
           <execution><id>running-cluster</id><goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>grapevine/client/endtoend/*Cluster*</include></includes></configuration></execution>
+            <configuration><includes><include>grapevine/client/endtoend/*</include></includes></configuration></execution>
         </executions></plugin>
     </plugins>
   </build>

@@ -14,13 +14,19 @@ public final class ProblemText {
   private static final Map<String, String> ADVICE =
       Map.ofEntries(
           Map.entry("POSTCODE_INVALID", "Give a full UK postcode, such as DH1 3LE."),
-          Map.entry("POSTCODE_UNKNOWN", "Check the postcode, or try a neighbouring one."),
+          Map.entry(
+              "POSTCODE_UNKNOWN",
+              "Check the postcode. Without --live, a cluster knows only some towns."),
           Map.entry(
               "RESTAURANT_UNKNOWN", "List restaurants with: grapevine restaurants --postcode P"),
-          Map.entry("ORDER_UNKNOWN", "List your own orders with: grapevine orders"),
+          Map.entry(
+              "ORDER_UNKNOWN",
+              "Give the id (o-...) that grapevine orders or grapevine inbox lists."),
           Map.entry("PARAMETER_INVALID", "Correct the value; --help lists what is allowed."),
           Map.entry("PRICE_CHANGED", "Check the new price, and order again if you agree."),
-          Map.entry("NOT_ORDERABLE", "Change the basket as listed, then order again."),
+          Map.entry(
+              "NOT_ORDERABLE",
+              "Change the basket as listed. For the ids of dishes: grapevine menu ID"),
           Map.entry("IDEMPOTENCY_KEY_REUSED", "This key belongs to another order; use a new one."),
           Map.entry(
               "INSUFFICIENT_STORAGE",

@@ -53,11 +53,11 @@ class AccountQueriesTest {
     assertThat(find("Ann")).isNull();
     create("a-1", "Ann", "g-1");
     assertThat(find(" ANN "))
-        .isEqualTo(new Account("a-1", "Ann", Role.CUSTOMER, HASH, "g-1", 5, false));
+        .isEqualTo(new Account("a-1", "Ann", Role.CUSTOMER, HASH, "g-1", 5, false, null));
     assertThat(find("a/b")).isNull();
     decide(new DeleteAccount("a-1", 9));
     assertThat(find("ann"))
-        .isEqualTo(new Account("a-1", "Ann", Role.CUSTOMER, null, "g-1", 5, true));
+        .isEqualTo(new Account("a-1", "Ann", Role.CUSTOMER, null, "g-1", 5, true, null));
   }
 
   @Test
@@ -70,14 +70,14 @@ class AccountQueriesTest {
 
   @Test
   void a_session_stands_until_it_is_ended_or_its_account_is_deleted() {
-    assertThat(session("s-1")).isEqualTo(new AccountQuery.FoundSession(false, null));
+    assertThat(session("s-1")).isEqualTo(new AccountQuery.FoundSession(false, null, null));
     create("a-1", "Ann", null);
-    assertThat(session("s-1")).isEqualTo(new AccountQuery.FoundSession(false, Role.CUSTOMER));
+    assertThat(session("s-1")).isEqualTo(new AccountQuery.FoundSession(false, Role.CUSTOMER, null));
     end("s-1");
-    assertThat(session("s-1")).isEqualTo(new AccountQuery.FoundSession(true, Role.CUSTOMER));
-    assertThat(session("s-2")).isEqualTo(new AccountQuery.FoundSession(false, Role.CUSTOMER));
+    assertThat(session("s-1")).isEqualTo(new AccountQuery.FoundSession(true, Role.CUSTOMER, null));
+    assertThat(session("s-2")).isEqualTo(new AccountQuery.FoundSession(false, Role.CUSTOMER, null));
     decide(new DeleteAccount("a-1", 9));
-    assertThat(session("s-2")).isEqualTo(new AccountQuery.FoundSession(false, null));
+    assertThat(session("s-2")).isEqualTo(new AccountQuery.FoundSession(false, null, null));
   }
 
   @Test
@@ -152,7 +152,7 @@ class AccountQueriesTest {
   }
 
   private Answer session(String id) {
-    return data.answer(new AccountQuery.GetSession(id, "a-1"));
+    return data.answer(new AccountQuery.GetSession(id, "a-1", null));
   }
 
   private void create(String id, String name, String guestId) {

@@ -132,7 +132,7 @@ final class Looks {
       all.add(new MessageQuery.ListConversation(account, other, LIMIT, null));
     }
     for (String session : Universe.SESSIONS) {
-      all.add(new AccountQuery.GetSession(session, account));
+      all.add(new AccountQuery.GetSession(session, account, null));
     }
   }
 }

@@ -43,6 +43,12 @@ public final class Bounds {
   /** Restaurants of one account. All are in one fact. */
   public static final int OWNED_RESTAURANTS = 500;
 
+  /** Managers, cooks and drivers of one restaurant. All are in one fact. */
+  public static final int STAFF = 200;
+
+  /** Restaurants at which one account works. All go with each of its queries. */
+  public static final int JOBS = 50;
+
   /** Processes shut out in the last weeks. All are in one fact. */
   public static final int RETIRED_PROCESSES = 1_000;
 

@@ -34,4 +34,13 @@ public sealed interface ForcedResult {
 
   /** The account does not exist, or was deleted. */
   record AccountGone() implements ForcedResult {}
+
+  /** The link is unknown, used or expired, or not for this. */
+  record LinkGone() implements ForcedResult {}
+
+  /** The restaurant has as many people as it may have, or the account as many jobs. */
+  record StaffFull() implements ForcedResult {}
+
+  /** The password that the caller knew is no longer the account's. */
+  record PasswordChanged() implements ForcedResult {}
 }

@@ -3,6 +3,7 @@ package grapevine.ordering;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.DeclaredIn;
 import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.orders.OrderQuery;
@@ -31,6 +32,7 @@ import grapevine.ordering.vouchers.GetVoucher;
   ListReviews.class,
   GetVoucher.class,
   GetTakings.class,
+  Settings.GetSettings.class,
   ReadWatched.class
 })
 public interface Query<A extends Answer> {

@@ -35,6 +35,11 @@ public final class Subjects {
     return of("courier/" + accountId);
   }
 
+  /** The key of the events by which a courier has finished deliveries. */
+  public static long ofDelivered(String accountId) {
+    return of("delivered/" + accountId);
+  }
+
   /** The key of the accepted deliveries, for all couriers. */
   public static long ofDeliveries() {
     return of("deliveries");

@@ -1,11 +1,14 @@
 package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderRights;
+import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.places.Position;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One watched thing as it is now.
@@ -28,15 +31,23 @@ public record WatchResult(
   }
 
   /**
-   * Who has a part in an order or a restaurant. Those that there are not are null.
+   * Who may watch an order, or a restaurant's orders.
    *
-   * @param owner the account that owns the restaurant
+   * @param owner the account that owns the restaurant; null if nobody does
+   * @param order null for a list
    */
-  public record Parties(String restaurantId, String owner, String customerId, String courier) {
-    public boolean admit(Viewer viewer) {
-      return customerId == null
-          ? viewer.runs(owner)
-          : OrderRights.isSeenBy(viewer, OrderRights.of(viewer, customerId, owner, courier));
+  public record Parties(String restaurantId, String owner, OrderRights order) {
+    public static Parties of(OrderRights order) {
+      return new Parties(order.restaurantId(), order.owner(), order);
+    }
+
+    /**
+     * @param view how the viewer is shown the order
+     */
+    public boolean admit(Viewer viewer, OrderView view) {
+      return order == null
+          ? viewer.may(Permission.COOK, restaurantId, owner)
+          : order.view(viewer).equals(Optional.of(view));
     }
   }
 

@@ -3,9 +3,11 @@ package grapevine.ordering;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.accounts.Rights;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.places.OfferCell;
 import java.util.List;
 
@@ -22,7 +24,16 @@ public sealed interface Watched {
   /** The {@link Subjects} under which replica managers announce its changes. */
   List<Long> keys();
 
-  record OneOrder(String orderId) implements Watched {
+  /** How its orders are shown. */
+  default OrderView view() {
+    return OrderView.OFFER;
+  }
+
+  record OneOrder(String orderId, OrderView view) implements Watched {
+    public OneOrder(String orderId) {
+      this(orderId, OrderView.ALL);
+    }
+
     @Override
     public List<Long> keys() {
       Hash128 id = CanonicalHash.parseOrderId(orderId).orElseThrow();
@@ -42,6 +53,11 @@ public sealed interface Watched {
     @Override
     public List<Long> keys() {
       return List.of(Subjects.ofRestaurant(restaurantId));
+    }
+
+    @Override
+    public OrderView view() {
+      return OrderView.KITCHEN;
     }
 
     /** The query for one page of it. A cluster of a lower feature level has no orders for later. */
@@ -72,7 +88,24 @@ public sealed interface Watched {
     }
   }
 
-  record Claimed(String courier, int limit) implements Watched {
+  /** What a restaurant offers to its own drivers. */
+  record OffersOf(String restaurantId, int limit) implements Watched {
+    @Override
+    public List<Long> keys() {
+      return List.of(
+          Subjects.ofOffers(restaurantId), Subjects.forLater(Subjects.ofOffers(restaurantId)));
+    }
+  }
+
+  /**
+   * @param rights as in {@link Viewer}
+   */
+  record Claimed(String courier, int limit, Rights rights) implements Watched {
+    @Override
+    public OrderView view() {
+      return OrderView.COURIER;
+    }
+
     @Override
     public List<Long> keys() {
       return List.of(Subjects.ofCourier(courier));

@@ -26,7 +26,8 @@ class ArchitectureTest {
   /** A feature uses only those in the rows above its own. */
   private static final List<List<String>> FEATURES =
       List.of(
-          List.of("accounts", "cluster", "places"),
+          List.of("cluster"),
+          List.of("accounts", "places"),
           List.of("reviews", "vouchers"),
           List.of("restaurants"),
           List.of("orders"),

@@ -272,8 +272,8 @@ class VocabularyJsonTest {
             new RestaurantQuery.FoundRestaurant(restaurant(), KitchenJsonTest.PROFILE),
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(QUOTE),
-            new OrderQuery.Prepared(order(), HASH, QUOTE, "R", false, null, null, null),
-            new OrderQuery.Prepared(null, null, QUOTE, "R", false, null, null, null),
+            new OrderQuery.Prepared(order(), HASH, QUOTE, "R", false, null, null, null, null),
+            new OrderQuery.Prepared(null, null, QUOTE, "R", false, null, null, null, null),
             new OrderQuery.FoundOrder(
                 order(), OrderStatus.PLACED, "c", List.of(Actor.CUSTOMER, Actor.RESTAURANT)),
             new OrderQuery.FoundOrders(new OrderPage(List.of(order()), null)),
@@ -285,9 +285,10 @@ class VocabularyJsonTest {
                 true,
                 new VoucherUse(100, 1),
                 "LUCKY-7",
-                new Position(54.77, -1.57)),
+                new Position(54.77, -1.57),
+                null),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
-            new DeliveryQuery.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c"),
+            new DeliveryQuery.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c", null),
             new OrderQuery.FoundAdjustment(
                 new AdjustReservation(
                     "o-1", 1, Reserved.PORTIONS, new TreeMap<>(Map.of("pie", 1L)), false, 2),
@@ -357,6 +358,9 @@ class VocabularyJsonTest {
         at,
         null,
         List.of(new Order.Event("PLACED", at, "customer")),
+        null,
+        null,
+        null,
         null,
         null,
         null,

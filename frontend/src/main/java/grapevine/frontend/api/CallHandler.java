@@ -131,7 +131,7 @@ public final class CallHandler {
     Optional<Session> session = call.customer().session();
     return session.isEmpty()
         ? work.on(call)
-        : sessions.check(call, session.get()).thenCompose(valid -> work.on(call));
+        : sessions.check(call, session.get()).thenCompose(viewer -> work.on(call.admit(viewer)));
   }
 
   private static <T> CompletableFuture<T> begin(Supplier<CompletableFuture<T>> work) {

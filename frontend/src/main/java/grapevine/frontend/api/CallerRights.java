@@ -2,7 +2,11 @@ package grapevine.frontend.api;
 
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Checks that the caller has an account or a role. The answer is 401 if nobody is logged in, and
@@ -23,6 +27,31 @@ public final class CallerRights {
   /** Requires a courier's account and returns its id. */
   public static String requireCourier(ClusterCall call) {
     return require(call, Role.COURIER, "This is for couriers: log in with a courier's account.");
+  }
+
+  /** Requires a courier who may take the deliveries that are offered to all. */
+  public static void requireApprovedCourier(ClusterCall call) {
+    requireCourier(call);
+    if (!call.viewer().deliversForAll()) {
+      throw ProblemCode.NOT_APPROVED.refused();
+    }
+  }
+
+  /** Requires an account that has this permission at the restaurant. */
+  public static CompletableFuture<Void> require(
+      ClusterCall call, Permission permission, String restaurantId) {
+    requireAccount(call);
+    Viewer viewer = call.viewer();
+    if (viewer.may(permission, restaurantId, null)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return call.ask(new AccountQuery.GetOwner(restaurantId))
+        .thenAccept(
+            seen ->
+                require(
+                    call,
+                    viewer.may(permission, restaurantId, seen.answer().accountId()),
+                    permission.rule()));
   }
 
   /** Requires an account with this role and returns its id. */

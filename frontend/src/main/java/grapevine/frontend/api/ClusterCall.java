@@ -16,6 +16,7 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
@@ -48,6 +49,7 @@ public final class ClusterCall {
   private final LongAccumulator forcedSeen;
   private final CallTraces traces = new CallTraces();
   private Optional<Token> token;
+  private Viewer viewer;
 
   /**
    * @param forcedSeen the highest F that any client of this front end has seen
@@ -62,6 +64,7 @@ public final class ClusterCall {
     this.forcedSeen = forcedSeen;
     this.request = request;
     this.customer = customer;
+    this.viewer = customer.viewer();
     this.key = key;
     this.token = token;
     this.loop = loop;
@@ -79,7 +82,8 @@ public final class ClusterCall {
 
   /** A separate call for the same sender. Neither call depends on the other. */
   public ClusterCall aside() {
-    return new ClusterCall(request, customer, key, Optional.empty(), loop, forcedSeen);
+    return new ClusterCall(request, customer, key, Optional.empty(), loop, forcedSeen)
+        .admit(viewer);
   }
 
   public ApiRequest request() {
@@ -112,8 +116,19 @@ public final class ClusterCall {
     return CanonicalHash.requestHash(request.path(), Json.bytes(body));
   }
 
+  /** The sender, with the rights that the check of the session has found. */
   public Viewer viewer() {
-    return customer.viewer();
+    return viewer;
+  }
+
+  ClusterCall admit(Viewer checked) {
+    viewer = checked;
+    return this;
+  }
+
+  /** True for an account, and else null: queries say this only from feature level 6 on. */
+  public Boolean loggedIn() {
+    return viewer.accountId() != null && level() >= Standing.LEVEL ? true : null;
   }
 
   public <T> T body(Class<T> type) {

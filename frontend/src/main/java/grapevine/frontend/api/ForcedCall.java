@@ -48,6 +48,15 @@ public final class ForcedCall {
     if (result instanceof ForcedResult.AccountGone) {
       return Problem.of(ProblemCode.ACCOUNT_UNKNOWN);
     }
+    if (result instanceof ForcedResult.LinkGone) {
+      return Problem.of(ProblemCode.LINK_GONE);
+    }
+    if (result instanceof ForcedResult.StaffFull) {
+      return Problem.of(ProblemCode.STAFF_FULL);
+    }
+    if (result instanceof ForcedResult.PasswordChanged) {
+      return Problem.of(ProblemCode.CREDENTIALS_WRONG, "The password has just been changed.");
+    }
     // Not the client's fault: replica manager and front end run different releases.
     throw new IllegalStateException("a forced update was decided as " + result);
   }

@@ -2,7 +2,7 @@ package grapevine.frontend.api;
 
 import grapevine.common.security.ClusterKey;
 import grapevine.frontend.http.ProblemCode;
-import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,21 +30,12 @@ public final class OperatorRights {
             + ".");
   }
 
-  /** Requires an operator or the owner of the restaurant. */
-  public CompletableFuture<Void> requireToRun(ClusterCall call, String restaurantId) {
-    if (isOperator(call)) {
-      return CompletableFuture.completedFuture(null);
-    }
-    CallerRights.requireAccount(call);
-    return call.ask(new AccountQuery.GetOwner(restaurantId))
-        .thenAccept(
-            seen -> {
-              String owner = seen.answer().accountId();
-              CallerRights.require(
-                  call,
-                  call.viewer().runs(owner),
-                  "Only the restaurant's owner and operators can do this. Log in as one of them.");
-            });
+  /** Requires an operator, or somebody of the restaurant who has this permission. */
+  public CompletableFuture<Void> require(
+      ClusterCall call, Permission permission, String restaurantId) {
+    return hasCredential(call)
+        ? CompletableFuture.completedFuture(null)
+        : CallerRights.require(call, permission, restaurantId);
   }
 
   public boolean isOperator(ClusterCall call) {

@@ -3,13 +3,14 @@ package grapevine.frontend.api;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.Viewer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
  * Checks that a signed session is still valid: its user may have logged out, or the account may be
- * deleted. The cluster is asked again after a few seconds. Sessions that ended at this front end
- * are refused here at once. Thread-safe.
+ * deleted. Finds out the account's present rights too. The cluster is asked again after a few
+ * seconds. What was changed at this front end counts here at once. Thread-safe.
  */
 public final class SessionChecks {
   static final long AGE_MILLIS_MAX = 5_000;
@@ -17,8 +18,18 @@ public final class SessionChecks {
 
   private final LongSupplier nowMillis;
 
+  /**
+   * @param changes the count of changes when the cluster was asked
+   */
+  private record Check(long atMillis, long changes, Viewer viewer) {}
+
   /** When each session was last found valid, by its id. */
-  private final BoundedTable<Long> validAt = new BoundedTable<>(ENTRIES_MAX);
+  private final BoundedTable<Check> valid = new BoundedTable<>(ENTRIES_MAX);
+
+  /** The number of each account's last change at this front end. */
+  private final BoundedTable<Long> changed = new BoundedTable<>(ENTRIES_MAX);
+
+  private long changes;
 
   /** The ids of sessions and accounts that ended at this front end. */
   private final BoundedTable<Boolean> ended = new BoundedTable<>(ENTRIES_MAX);
@@ -27,36 +38,61 @@ public final class SessionChecks {
     this.nowMillis = nowMillis;
   }
 
-  /** Completes normally if the session is valid, and fails otherwise. */
-  CompletableFuture<Void> check(ClusterCall call, Session session) {
+  /** Gives who the session's user is now. Fails if the session is not valid. */
+  CompletableFuture<Viewer> check(ClusterCall call, Session session) {
     long now = nowMillis.getAsLong();
     synchronized (this) {
       if (ended.get(session.id()) != null || ended.get(session.accountId()) != null) {
         throw refusal();
       }
-      Long checked = validAt.get(session.id());
-      if (checked != null && now >= checked && now - checked < AGE_MILLIS_MAX) {
-        return CompletableFuture.completedFuture(null);
+      Check last = valid.get(session.id());
+      Long change = changed.get(session.accountId());
+      boolean isFresh =
+          last != null
+              && now >= last.atMillis
+              && now - last.atMillis < AGE_MILLIS_MAX
+              && (change == null || change <= last.changes);
+      if (isFresh) {
+        return CompletableFuture.completedFuture(last.viewer);
       }
     }
-    return call.ask(new AccountQuery.GetSession(session.id(), session.accountId()))
-        .thenAccept(seen -> store(seen.answer(), session, now));
+    return checkAgain(call, session);
   }
 
-  private synchronized void store(AccountQuery.FoundSession found, Session session, long now) {
+  /** The same, but always asks the cluster. */
+  public CompletableFuture<Viewer> checkAgain(ClusterCall call, Session session) {
+    long now = nowMillis.getAsLong();
+    long before = changes();
+    return call.ask(new AccountQuery.GetSession(session))
+        .thenApply(seen -> store(seen.answer(), session, now, before));
+  }
+
+  private synchronized long changes() {
+    return changes;
+  }
+
+  private synchronized Viewer store(
+      AccountQuery.FoundSession found, Session session, long now, long before) {
     if (found.ended() || found.role() != session.role()) {
-      validAt.remove(session.id());
+      valid.remove(session.id());
       throw refusal();
     }
-    validAt.put(session.id(), now);
+    Viewer viewer = session.viewer().with(found.rights());
+    valid.put(session.id(), new Check(now, before, viewer));
+    return viewer;
   }
 
   /**
    * @param id the id of a session or an account
    */
   public synchronized void ended(String id) {
-    validAt.remove(id);
+    valid.remove(id);
     ended.put(id, true);
+  }
+
+  /** The account's password or rights have changed, so its sessions are checked again. */
+  public synchronized void changed(String accountId) {
+    changed.put(accountId, ++changes);
   }
 
   private static RuntimeException refusal() {

@@ -25,7 +25,12 @@ final class CallerFilter extends Handler.Wrapper {
 
   /** Anybody can add to these, and could fill them. */
   private static final Set<List<String>> ENTRIES =
-      Set.of(List.of("v1", "accounts"), List.of("v1", "names"), List.of("v1", "notices"));
+      Set.of(
+          List.of("v1", "accounts"),
+          List.of("v1", "names"),
+          List.of("v1", "notices"),
+          List.of("v1", "links"),
+          List.of("v1", "links", "use"));
 
   private static final List<String> QUOTES = List.of("v1", "quotes");
 

@@ -52,6 +52,10 @@ public enum ProblemCode {
       403,
       "Your role does not allow this",
       "Only the restaurant, or the courier who has the delivery, can do this."),
+  NOT_APPROVED(
+      403,
+      "You are not approved as a courier",
+      "Ask the operator to approve you, or a restaurant to take you on as its driver."),
   CHAOS_OFF(
       403,
       "Fault injection is off",
@@ -102,6 +106,14 @@ public enum ProblemCode {
       409,
       "No more orders are taken for this time",
       "No order was placed. Order again for one of 'slots', with a new key."),
+  STAFF_FULL(
+      409,
+      "No more staff can be added",
+      "A restaurant has at most 200 people, and a person at most 50 jobs. Remove one first."),
+  LINK_GONE(
+      410,
+      "This link does not work",
+      "It was used, has expired, or was not copied whole. Ask for a new one."),
   CURSOR_EXPIRED(
       410, "The list has changed", "Read the list from the start again, without 'cursor'."),
   BODY_TOO_LARGE(413, "The body is too large", "Send at most 64 KiB, or 2 MiB for a menu file."),

@@ -14,6 +14,7 @@ import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderRights;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Completion;
 import grapevine.protocol.FrontEndEffect.Refusal;
@@ -116,8 +117,9 @@ final class Reads {
               if (answer instanceof OrderQuery.FoundOrder found) {
                 Order order = found.order();
                 OrderPage page = new OrderPage(List.of(order), null);
-                return parties(order.restaurantId(), found.customerId(), order.courier(), answered)
-                    .thenApply(parties -> seen(page, parties, answered));
+                return owner(order.restaurantId(), answered)
+                    .thenApply(owner -> OrderRights.of(order, owner, found.customerId(), false))
+                    .thenApply(rights -> seen(page, WatchResult.Parties.of(rights), answered));
               }
               if (answer instanceof OrderQuery.FoundOrders found
                   && thing instanceof Watched.Board of) {
@@ -127,7 +129,8 @@ final class Reads {
                     of.status() == Watched.Status.LATER
                         && level.getAsInt() < FeatureLevel.ABOVE_FIRST;
                 OrderPage page = isNone ? new OrderPage(List.of(), null) : found.page();
-                return parties(of.restaurantId(), null, null, answered)
+                return owner(of.restaurantId(), answered)
+                    .thenApply(owner -> new WatchResult.Parties(of.restaurantId(), owner, null))
                     .thenApply(parties -> seen(page, parties, answered));
               }
               return CompletableFuture.completedFuture(
@@ -156,11 +159,9 @@ final class Reads {
         : ((Watched.AnswerTo) thing).query();
   }
 
-  private CompletableFuture<WatchResult.Parties> parties(
-      String restaurantId, String customerId, String courier, Answered after) {
+  private CompletableFuture<String> owner(String restaurantId, Answered after) {
     return ask(new AccountQuery.GetOwner(restaurantId), Optional.of(after.token()))
-        .thenApply(answered -> ((AccountQuery.FoundOwner) answerIn(answered)).accountId())
-        .thenApply(owner -> new WatchResult.Parties(restaurantId, owner, customerId, courier));
+        .thenApply(answered -> ((AccountQuery.FoundOwner) answerIn(answered)).accountId());
   }
 
   private static Seen seen(OrderPage page, WatchResult.Parties parties, Answered answered) {

@@ -5,6 +5,7 @@ import grapevine.ordering.Subjects;
 import grapevine.ordering.WatchResult;
 import grapevine.ordering.Watched;
 import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.orders.OrderView;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ final class Rounds {
       boolean isApart,
       long beganNanos) {}
 
-  private record Rendered(long version, boolean isOffer) {}
+  private record Rendered(long version, OrderView view) {}
 
   Rounds(Subscriptions subscriptions, Reads reads, Renderer renderer, long nowNanos) {
     this.subscriptions = subscriptions;
@@ -168,10 +169,8 @@ final class Rounds {
         WatchResult.Body body = seen.bodies().get(version);
         byte[] json =
             rendered.computeIfAbsent(
-                new Rendered(version, subscription.isOffers()),
-                it ->
-                    renderer.render(
-                        it.isOffer ? body.order().withoutDoor() : body.order(), seen.durability()));
+                new Rendered(version, subscription.thing().view()),
+                it -> renderer.render(it.view.show(body.order()), seen.durability()));
         item = new Item(body, seen.durability(), json);
       }
       items.add(item);

@@ -6,6 +6,7 @@ import grapevine.ordering.Watched;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
+import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.deliveries.OfferArea;
 import java.util.List;
 
@@ -50,8 +51,9 @@ public record Watch(Form form, String name, List<Watched> things, OfferArea area
     List<Long> keys =
         List.of(
             Session.endCallId(session.id()).high(),
-            Subjects.ofFact(AccountFacts.accountKey(session.accountId())).high());
-    Query<?> query = new AccountQuery.GetSession(session.id(), session.accountId());
+            Subjects.ofFact(AccountFacts.accountKey(session.accountId())).high(),
+            Subjects.ofFact(SettingsFact.KEY).high());
+    Query<?> query = new AccountQuery.GetSession(session);
     return new Watch(Form.SESSION, "", List.of(new Watched.AnswerTo(query, keys)), null);
   }
 }

@@ -6,6 +6,7 @@ import grapevine.ordering.accounts.Viewer;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** One {@link Watch} of one stream: what its client has been sent, and what it still lacks. */
@@ -49,9 +50,13 @@ final class Watcher {
     }
     Snapshot now = first.snapshot();
     if (now.answer() instanceof AccountQuery.FoundSession session) {
-      return !session.ended() && session.role() == viewer.role();
+      return !session.ended()
+          && session.role() == viewer.role()
+          && Objects.equals(session.rights(), viewer.rights());
     }
-    return now.parties() == null ? !isOneOrder() : now.parties().admit(viewer);
+    return now.parties() == null
+        ? !isOneOrder()
+        : now.parties().admit(viewer, first.thing().view());
   }
 
   boolean sendsPages() {

@@ -29,7 +29,7 @@ class RoundsTest {
       Watch.changes("board", new Watched.Board("r1", Watched.Status.OPEN, Watched.LIST_MAX));
   private static final OfferArea AREA = new OfferArea(Town.MIDDLE, 3_000);
   private static final Watch NEAR = Watch.nearest("near", AREA);
-  private static final Watch CLAIMED = Watch.changes("own", new Watched.Claimed("bob", 100));
+  private static final Watch CLAIMED = Watch.changes("own", new Watched.Claimed("bob", 100, null));
 
   private static final List<OrderMove> MOVES = List.of(OrderMove.values());
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class SubscriptionsTest {
   private static final Watched SESSION =
-      new Watched.AnswerTo(new AccountQuery.GetSession("s1", "a1"), List.of(1L));
+      new Watched.AnswerTo(new AccountQuery.GetSession("s1", "a1", null), List.of(1L));
   private static final Watched BOARD = new Watched.Board("r1", Watched.Status.OPEN, 10);
 
   private final Subscriptions subscriptions = new Subscriptions();

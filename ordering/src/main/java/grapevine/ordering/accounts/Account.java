@@ -1,11 +1,14 @@
 package grapevine.ordering.accounts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+
 /**
  * An account as the cluster knows it.
  *
  * @param passwordHash only where it was asked for, and never of a deleted account; not for clients
  * @param customerId the customer id of the account's own orders: that of the guest who signed up,
  *     or the account's id
+ * @param standing null, and then not written, if nothing was decided about the account
  */
 public record Account(
     String id,
@@ -14,9 +17,15 @@ public record Account(
     PasswordHash passwordHash,
     String customerId,
     long createdAtMillis,
-    boolean deleted) {
+    boolean deleted,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Standing standing) {
+
+  public Standing standingOrFirst() {
+    return standing == null ? Standing.FIRST : standing;
+  }
+
   public Account withoutHash() {
-    return new Account(id, name, role, null, customerId, createdAtMillis, deleted);
+    return new Account(id, name, role, null, customerId, createdAtMillis, deleted, standing);
   }
 
   /** Whether somebody can log in. */

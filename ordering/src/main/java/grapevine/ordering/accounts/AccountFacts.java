@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
 import java.util.Optional;
@@ -32,13 +33,29 @@ public final class AccountFacts {
       PasswordHash passwordHash,
       String customerId,
       long createdAtMillis,
-      boolean deleted) {
+      boolean deleted,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Standing standing) {
     public Account toAccount(String id) {
-      return new Account(id, name, role, passwordHash, customerId, createdAtMillis, deleted);
+      return new Account(
+          id, name, role, passwordHash, customerId, createdAtMillis, deleted, standing);
     }
 
     AccountFact whenDeleted() {
-      return new AccountFact(name, role, null, customerId, createdAtMillis, true);
+      return new AccountFact(name, role, null, customerId, createdAtMillis, true, null);
+    }
+
+    Standing standingOrFirst() {
+      return standing == null ? Standing.FIRST : standing;
+    }
+
+    AccountFact with(Standing changed) {
+      return new AccountFact(
+          name, role, passwordHash, customerId, createdAtMillis, deleted, changed);
+    }
+
+    AccountFact withPassword(PasswordHash hash, String keptSession) {
+      Standing next = standingOrFirst().withNextPassword(keptSession);
+      return new AccountFact(name, role, hash, customerId, createdAtMillis, deleted, next);
     }
   }
 
@@ -71,6 +88,24 @@ public final class AccountFacts {
     }
   }
 
+  /** The accounts that have a job at a restaurant. Their {@link Standing} says which. */
+  record StaffFact(SortedSet<String> accountIds) {
+    static final StaffFact NONE = new StaffFact(new TreeSet<>());
+  }
+
+  /**
+   * @param used whether somebody has used the link
+   */
+  record LinkFact(Link link, boolean used) {}
+
+  static String staffKey(String restaurantId) {
+    return ForcedFacts.key("staff", restaurantId);
+  }
+
+  static String linkKey(String linkId) {
+    return ForcedFacts.key("link", linkId);
+  }
+
   public static String nameKey(NameKind kind, String key) {
     return ForcedFacts.key("name", kind.name(), key);
   }
@@ -100,5 +135,10 @@ public final class AccountFacts {
 
   static Optional<AccountFact> account(ForcedState state, String accountId) {
     return state.find(accountKey(accountId), AccountFact.class);
+  }
+
+  /** Empty also if the account was deleted. */
+  static Optional<AccountFact> living(ForcedState state, String accountId) {
+    return account(state, accountId).filter(account -> !account.deleted());
   }
 }

@@ -11,6 +11,11 @@ public final class AccountOperations {
           CreateAccount.TYPE,
           DeleteAccount.TYPE,
           GiveRestaurant.TYPE,
+          SetJob.TYPE,
+          ApproveCourier.TYPE,
+          ChangePassword.TYPE,
+          IssueLink.TYPE,
+          UseLink.TYPE,
           EndSession.TYPE);
 
   private AccountOperations() {}

@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
@@ -31,16 +32,30 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
   /** {@code account} is null if no account has this name. It can be a deleted account. */
   record FoundAccount(Account account) implements Answer {}
 
-  /** Whether a session was ended by logout, and the role of its account. */
-  record GetSession(String sessionId, String accountId) implements AccountQuery<FoundSession> {
+  /**
+   * Whether a session has ended, and what its account may do.
+   *
+   * @param passwordTurn as in {@link Session}
+   */
+  record GetSession(
+      String sessionId,
+      String accountId,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer passwordTurn)
+      implements AccountQuery<FoundSession> {
     public GetSession {
       Bounds.required("sessionId", sessionId, Bounds.ID_CHARS);
       Bounds.required("accountId", accountId, Bounds.ID_CHARS);
     }
+
+    public GetSession(Session session) {
+      this(session.id(), session.accountId(), session.passwordTurn());
+    }
   }
 
   /** {@code role} is the role of the account; null if the account does not exist or was deleted. */
-  record FoundSession(boolean ended, Role role) implements Answer {}
+  record FoundSession(
+      boolean ended, Role role, @JsonInclude(JsonInclude.Include.NON_NULL) Rights rights)
+      implements Answer {}
 
   /**
    * Accounts, the one that changed last first.
@@ -79,4 +94,33 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
       restaurantIds = List.copyOf(restaurantIds);
     }
   }
+
+  /** The managers, cooks and drivers of a restaurant. Needs {@link Standing#LEVEL}. */
+  record ListStaff(String restaurantId) implements AccountQuery<FoundStaff> {
+    public ListStaff {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    }
+  }
+
+  /**
+   * @param staff by name
+   */
+  record FoundStaff(List<Employee> staff) implements Answer {
+    public FoundStaff {
+      staff = List.copyOf(staff);
+    }
+  }
+
+  /** What a link allows. Needs {@link Standing#LEVEL}. */
+  record GetLink(String linkId, long atMillis) implements AccountQuery<FoundLink> {
+    public GetLink {
+      Bounds.required("linkId", linkId, Bounds.ID_CHARS);
+    }
+  }
+
+  /**
+   * @param link null if there never was one
+   * @param accountName whose password it resets; else null
+   */
+  record FoundLink(Link link, boolean usable, String accountName) implements Answer {}
 }

@@ -15,6 +15,7 @@ import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +44,12 @@ public record AccountReader(CommittedState committed, FactReader facts) {
       return new AccountQuery.FoundOwner(
           get.restaurantId(), facts.ownerOf(get.restaurantId()).orElse(null));
     }
+    if (query instanceof AccountQuery.ListStaff list) {
+      return staff(list.restaurantId());
+    }
+    if (query instanceof AccountQuery.GetLink get) {
+      return link(get);
+    }
     String accountId = ((AccountQuery.GetOwned) query).accountId();
     OwnedFact owned =
         facts.find(AccountFacts.ownedKey(accountId), OwnedFact.class).orElse(OwnedFact.NONE);
@@ -67,7 +74,42 @@ public record AccountReader(CommittedState committed, FactReader facts) {
 
   private Answer session(AccountQuery.GetSession get) throws CommittedState.Outdated {
     Optional<Account> account = facts.account(get.accountId()).filter(found -> !found.deleted());
-    return new AccountQuery.FoundSession(isEnded(get), account.map(Account::role).orElse(null));
+    Standing standing = account.map(Account::standingOrFirst).orElse(Standing.FIRST);
+    return new AccountQuery.FoundSession(
+        isEnded(get) || standing.hasEnded(get.sessionId(), get.passwordTurn()),
+        account.map(Account::role).orElse(null),
+        Rights.of(standing, facts.settings().openToCouriers()));
+  }
+
+  private Answer staff(String restaurantId) throws CommittedState.Outdated {
+    List<Employee> staff = new ArrayList<>();
+    AccountFacts.StaffFact fact =
+        facts
+            .find(AccountFacts.staffKey(restaurantId), AccountFacts.StaffFact.class)
+            .orElse(AccountFacts.StaffFact.NONE);
+    for (String id : fact.accountIds()) {
+      Account account = facts.account(id).orElseThrow();
+      staff.add(
+          new Employee(id, account.name(), account.standingOrFirst().jobs().get(restaurantId)));
+    }
+    staff.sort(Comparator.comparing(Employee::name, String.CASE_INSENSITIVE_ORDER));
+    return new AccountQuery.FoundStaff(staff);
+  }
+
+  private Answer link(AccountQuery.GetLink get) throws CommittedState.Outdated {
+    Link link =
+        facts
+            .find(AccountFacts.linkKey(get.linkId()), AccountFacts.LinkFact.class)
+            .map(AccountFacts.LinkFact::link)
+            .orElse(null);
+    Optional<Account> account =
+        link == null || link.accountId() == null
+            ? Optional.empty()
+            : facts.account(link.accountId());
+    return new AccountQuery.FoundLink(
+        link,
+        Link.<CommittedState.Outdated>usable(get.linkId(), get.atMillis(), facts::find).isPresent(),
+        account.map(Account::name).orElse(null));
   }
 
   private boolean isEnded(AccountQuery.GetSession get) throws CommittedState.Outdated {

@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
@@ -9,6 +10,8 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts.AccountFact;
 import grapevine.ordering.accounts.AccountFacts.GuestFact;
 import grapevine.ordering.accounts.AccountFacts.NameFact;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.cluster.SettingsFact;
 import java.util.Optional;
 
 /**
@@ -18,6 +21,7 @@ import java.util.Optional;
  * @param key as in {@link RegisterName}
  * @param guestId the guest whose orders the account takes over, unless another account already has
  *     them; null for none
+ * @param approved true for a courier whom an operator creates; else null, and not written
  */
 public record CreateAccount(
     String accountId,
@@ -26,7 +30,8 @@ public record CreateAccount(
     Role role,
     PasswordHash passwordHash,
     String guestId,
-    long createdAtMillis)
+    long createdAtMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean approved)
     implements ForcedOperation {
   static final OperationType TYPE = new OperationType("create-account", CreateAccount.class);
 
@@ -40,8 +45,23 @@ public record CreateAccount(
     Bounds.optional("guestId", guestId, Bounds.ID_CHARS);
   }
 
+  /** Anybody but a courier whom an operator creates. */
+  public CreateAccount(
+      String accountId,
+      String name,
+      String key,
+      Role role,
+      PasswordHash passwordHash,
+      String guestId,
+      long createdAtMillis) {
+    this(accountId, name, key, role, passwordHash, guestId, createdAtMillis, null);
+  }
+
   @Override
   public int level() {
+    if (approved != null) {
+      return Standing.LEVEL;
+    }
     return UniqueName.isKnownAtFirst(name, key) ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
   }
 
@@ -58,9 +78,15 @@ public record CreateAccount(
       return new ForcedResult.NotUnderstood();
     }
     state.keep(nameKey, new NameFact(name, accountId));
+    boolean waits = role == Role.COURIER && approved == null && state.level() >= Standing.LEVEL;
+    Standing standing = waits ? Standing.FIRST.with(Approval.WAITING) : null;
     state.keep(
         AccountFacts.accountKey(accountId),
-        new AccountFact(name, role, passwordHash, customerOf(state), createdAtMillis, false));
+        new AccountFact(
+            name, role, passwordHash, customerOf(state), createdAtMillis, false, standing));
+    if (role == Role.OPERATOR && state.level() >= Settings.LEVEL) {
+      state.keep(SettingsFact.KEY, SettingsFact.in(state).withOperator());
+    }
     return ForcedResult.DONE;
   }
 

@@ -24,6 +24,9 @@ public record DeleteAccount(String accountId, long atMillis) implements ForcedOp
       return new ForcedResult.AccountGone();
     }
     if (!account.get().deleted()) {
+      for (String restaurantId : account.get().standingOrFirst().jobs().keySet()) {
+        new SetJob(restaurantId, accountId, null).decide(state);
+      }
       state.keep(AccountFacts.accountKey(accountId), account.get().whenDeleted());
     }
     return ForcedResult.DONE;

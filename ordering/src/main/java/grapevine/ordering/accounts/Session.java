@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
 import java.nio.charset.StandardCharsets;
 
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
  *
  * @param id the id of the session, which ends at logout
  * @param customerId the customer id of the account's own orders
+ * @param passwordTurn that of the {@link Standing} at the login; null, and then not written, for 0
  */
 public record Session(
     String id,
@@ -16,7 +18,26 @@ public record Session(
     Role role,
     String customerId,
     long startedAtMillis,
-    long expiresAtMillis) {
+    long expiresAtMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer passwordTurn) {
+
+  /** A session of an account whose password has never changed. */
+  public Session(
+      String id,
+      String accountId,
+      String name,
+      Role role,
+      String customerId,
+      long startedAtMillis,
+      long expiresAtMillis) {
+    this(id, accountId, name, role, customerId, startedAtMillis, expiresAtMillis, null);
+  }
+
+  public Session until(long millis) {
+    return new Session(
+        id, accountId, name, role, customerId, startedAtMillis, millis, passwordTurn);
+  }
+
   public Viewer viewer() {
     return new Viewer(customerId, accountId, role);
   }

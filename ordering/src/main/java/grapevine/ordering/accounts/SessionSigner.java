@@ -1,14 +1,17 @@
 package grapevine.ordering.accounts;
 
+import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.JsonRefused;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.KeyPurpose;
 import grapevine.common.security.MacKey;
 import grapevine.common.security.TokenRefusal;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -21,6 +24,7 @@ public final class SessionSigner {
   public static final long LIFETIME_MILLIS = TimeUnit.HOURS.toMillis(12);
 
   private static final int MAC_BYTES = 32;
+  private static final int LINK_BYTES = 16;
 
   private final MacKey key;
 
@@ -40,6 +44,15 @@ public final class SessionSigner {
     byte[] signed = Arrays.copyOf(body, body.length + MAC_BYTES);
     System.arraycopy(macOf(body, body.length), 0, signed, body.length, MAC_BYTES);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
+  }
+
+  /**
+   * The secret of the link that this call makes. A retry gets the same one, and nobody can compute
+   * it without the key. It is never the MAC of a session, because sessions begin with a brace.
+   */
+  public String linkSecret(Hash128 callId) {
+    byte[] named = ("link/" + callId.hex()).getBytes(StandardCharsets.UTF_8);
+    return HexFormat.of().formatHex(macOf(named, named.length), 0, LINK_BYTES);
   }
 
   public Verdict verify(String text, long nowMillis) {

@@ -1,6 +1,8 @@
 package grapevine.ordering.accounts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
+import java.util.Map;
 
 /**
  * The person who asks. The front end has verified who it is.
@@ -8,14 +10,23 @@ import grapevine.ordering.Bounds;
  * @param customerId the customer id of the person's own orders
  * @param accountId null for a guest
  * @param role null for a guest
+ * @param rights null, and then not written, if the role says everything
  */
-public record Viewer(String customerId, String accountId, Role role) {
+public record Viewer(
+    String customerId,
+    String accountId,
+    Role role,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Rights rights) {
   public Viewer {
     Bounds.required("customerId", customerId, Bounds.ID_CHARS);
     Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
     if ((accountId == null) != (role == null)) {
       throw new IllegalArgumentException("accountId and role come together");
     }
+  }
+
+  public Viewer(String customerId, String accountId, Role role) {
+    this(customerId, accountId, role, null);
   }
 
   public static Viewer guest(String customerId) {
@@ -26,13 +37,34 @@ public record Viewer(String customerId, String accountId, Role role) {
     return role == asked;
   }
 
+  public Viewer with(Rights now) {
+    return new Viewer(customerId, accountId, role, now);
+  }
+
+  /** The viewer's jobs, by restaurant. */
+  public Map<String, Job> jobs() {
+    return rights == null ? Map.of() : rights.jobs();
+  }
+
+  /** Whether the viewer may take the deliveries that are offered to all. */
+  public boolean deliversForAll() {
+    return is(Role.COURIER) && (rights == null || !rights.barred());
+  }
+
+  public boolean drivesFor(String restaurantId) {
+    return jobs().get(restaurantId) == Job.DRIVER;
+  }
+
   /**
-   * Whether the viewer runs a restaurant: may see its orders, and decide what it sells, when and
-   * for how much.
-   *
-   * @param owner the account that owns it, null when nobody does
+   * @param owner the account that owns the restaurant, null when nobody does
    */
-  public boolean runs(String owner) {
-    return is(Role.OPERATOR) || (is(Role.RESTAURANT) && accountId.equals(owner));
+  public boolean may(Permission permission, String restaurantId, String owner) {
+    return is(Role.OPERATOR) || mayAsInsider(permission, restaurantId, owner);
+  }
+
+  /** The same, as the restaurant's owner or one of its staff. */
+  public boolean mayAsInsider(Permission permission, String restaurantId, String owner) {
+    return (is(Role.RESTAURANT) && accountId.equals(owner))
+        || permission.comesWith(jobs().get(restaurantId));
   }
 }

@@ -11,8 +11,11 @@ import grapevine.ordering.accounts.AccountFacts.NameFact;
 import grapevine.ordering.accounts.AccountFacts.OwnerFact;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.orders.Limits;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderFacts.ClaimFact;
@@ -42,7 +45,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Reads the facts that forced updates have left, from one committed state. */
-public record FactReader(CommittedState committed, FactMemory memory) {
+public record FactReader(CommittedState committed, FactMemory memory, boolean isDemo) {
   /** The longest preparation and way that an order can have. */
   private static final long TODAY_MILLIS_MAX = TimeUnit.HOURS.toMillis(8);
 
@@ -64,11 +67,6 @@ public record FactReader(CommittedState committed, FactMemory memory) {
     return exact.isPresent() || name.alike().equals(name.key())
         ? exact
         : find(AccountFacts.nameKey(kind, name.alike()), NameFact.class);
-  }
-
-  /** The courier who has claimed the delivery. Empty if nobody has. */
-  public Optional<String> courierOf(String orderId) throws CommittedState.Outdated {
-    return claimOf(orderId).map(Claim::courier);
   }
 
   /**
@@ -95,6 +93,11 @@ public record FactReader(CommittedState committed, FactMemory memory) {
   public Optional<Account> account(String accountId) throws CommittedState.Outdated {
     return remembered(AccountFacts.accountKey(accountId), AccountFact.class)
         .map(fact -> fact.toAccount(accountId));
+  }
+
+  public Settings settings() throws CommittedState.Outdated {
+    return Settings.of(
+        remembered(SettingsFact.KEY, SettingsFact.class).orElse(SettingsFact.NONE), isDemo);
   }
 
   private <T> Optional<T> remembered(String key, Class<T> type) throws CommittedState.Outdated {
@@ -147,7 +150,8 @@ public record FactReader(CommittedState committed, FactMemory memory) {
     // An order for now may count for a quarter of the next day.
     long from = basket.wantedAt() == null ? atMillis : basket.wantedAtMillis();
     Quarters quarters = quarters(basket.restaurantId(), from, from + TODAY_MILLIS_MAX);
-    return new Limits(stockOf(basket.restaurantId()), issued, isUsedUp, quarters);
+    return new Limits(
+        stockOf(basket.restaurantId()), issued, isUsedUp, quarters, settings().serviceFee());
   }
 
   /** The limit of a restaurant, and the orders for all days that begin between these times. */
@@ -209,7 +213,8 @@ public record FactReader(CommittedState committed, FactMemory memory) {
     return committed.timestamps().value().forced() > 0;
   }
 
-  public boolean isRunBy(Viewer viewer, String restaurantId) throws CommittedState.Outdated {
-    return viewer.runs(ownerOf(restaurantId).orElse(null));
+  public boolean permits(Viewer viewer, Permission permission, String restaurantId)
+      throws CommittedState.Outdated {
+    return viewer.may(permission, restaurantId, ownerOf(restaurantId).orElse(null));
   }
 }

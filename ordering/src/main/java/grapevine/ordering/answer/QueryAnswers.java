@@ -7,7 +7,9 @@ import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.AccountReader;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.deliveries.AreaAnswers;
 import grapevine.ordering.deliveries.DeliveryAnswers;
 import grapevine.ordering.deliveries.DeliveryQuery;
@@ -69,7 +71,7 @@ record QueryAnswers(
 
   private Answer ofFeature(Query<?> query) throws CommittedState.Outdated {
     OrderReader reader = new OrderReader(committed, safety);
-    FactReader facts = new FactReader(committed, memory.facts());
+    FactReader facts = new FactReader(committed, memory.facts(), catalogue.catalogue().isDemo());
     OrderAnswers orders = new OrderAnswers(committed, reader, facts, memory.orders());
     WorkLists lists = new WorkLists(committed);
     KitchenReader kitchens = new KitchenReader(committed, memory, catalogue.catalogue());
@@ -97,7 +99,7 @@ record QueryAnswers(
           .answer(asked);
     }
     if (query instanceof DeliveryQuery<?> asked) {
-      return new DeliveryAnswers(lists, reader, orders, areas, facts).answer(asked);
+      return new DeliveryAnswers(lists, orders, areas, facts).answer(asked);
     }
     if (query instanceof MessageQuery<?> asked) {
       return new MessageAnswers(committed, reader, orders, reviews).answer(asked);
@@ -111,9 +113,12 @@ record QueryAnswers(
     if (query instanceof GetVoucher asked) {
       return vouchers.answer(asked);
     }
+    if (query instanceof Settings.GetSettings) {
+      return new Settings.FoundSettings(facts.settings());
+    }
     GetTakings get = (GetTakings) query;
-    return facts.isRunBy(get.viewer(), get.restaurantId())
+    return facts.permits(get.viewer(), Permission.MANAGE, get.restaurantId())
         ? takings.answer(get)
-        : OrderAnswers.onlyForOwner();
+        : Permission.MANAGE.refusal();
   }
 }

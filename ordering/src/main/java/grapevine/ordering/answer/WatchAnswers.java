@@ -11,6 +11,7 @@ import grapevine.ordering.deliveries.AreaAnswers;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderAnswers;
 import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.orders.OrderRights;
 import grapevine.ordering.orders.WorkLists;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
@@ -73,7 +74,7 @@ final class WatchAnswers {
     if (thing instanceof Watched.Board board) {
       String id = board.restaurantId();
       WatchResult.Parties parties =
-          new WatchResult.Parties(id, facts.ownerOf(id).orElse(null), null, null);
+          new WatchResult.Parties(id, facts.ownerOf(id).orElse(null), null);
       int limit = board.limit();
       return list(asked, lists.board(id, board.status(), now, start, limit + 1), limit, parties);
     }
@@ -84,6 +85,10 @@ final class WatchAnswers {
     if (thing instanceof Watched.OffersIn in) {
       int limit = OfferCell.OFFERS_MAX;
       return list(asked, lists.offers(in.cell().key(), now, start, limit + 1), limit, null);
+    }
+    if (thing instanceof Watched.OffersOf own) {
+      long key = Subjects.ofOffers(own.restaurantId());
+      return list(asked, lists.offers(key, now, start, own.limit() + 1), own.limit(), null);
     }
     if (thing instanceof Watched.Claimed claimed) {
       int limit = claimed.limit();
@@ -104,9 +109,7 @@ final class WatchAnswers {
     }
     Order order = found.get().order();
     String owner = facts.ownerOf(order.restaurantId()).orElse(null);
-    WatchResult.Parties parties =
-        new WatchResult.Parties(
-            order.restaurantId(), owner, found.get().customerId(), order.courier());
+    WatchResult.Parties parties = WatchResult.Parties.of(found.get().rights(owner));
     return new WatchResult(List.of(found.get().version()), null, false, parties, null);
   }
 
@@ -157,12 +160,15 @@ final class WatchAnswers {
         .filter(version -> belongs(bodies.get(version).order(), list));
   }
 
-  /** Checked because two restaurants, or two couriers, can have the same fingerprint. */
+  /**
+   * Two restaurants, or two couriers, can have the same fingerprint. A courier can lose a right.
+   */
   private static boolean belongs(Order order, Watched list) {
     if (list instanceof Watched.Board board) {
       return board.restaurantId().equals(order.restaurantId());
     }
-    return !(list instanceof Watched.Claimed claimed) || claimed.courier().equals(order.courier());
+    return !(list instanceof Watched.Claimed claimed)
+        || OrderRights.isCarriedBy(order, claimed.courier(), claimed.rights());
   }
 
   private WatchResult.Body send(Found found) {

@@ -243,4 +243,8 @@ public final class Catalogue {
       throw new UncheckedIOException("cannot read " + name + " from the jar", e);
     }
   }
+
+  public boolean isDemo() {
+    return isDemo;
+  }
 }

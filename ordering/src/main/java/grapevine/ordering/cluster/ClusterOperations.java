@@ -5,7 +5,8 @@ import java.util.List;
 
 /** The operations of this feature. */
 public final class ClusterOperations {
-  public static final List<OperationType> TYPES = List.of(RaiseLevel.TYPE, RetireProcess.TYPE);
+  public static final List<OperationType> TYPES =
+      List.of(RaiseLevel.TYPE, RetireProcess.TYPE, ChangeSettings.TYPE);
 
   private ClusterOperations() {}
 }

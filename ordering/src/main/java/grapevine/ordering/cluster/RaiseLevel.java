@@ -1,5 +1,6 @@
 package grapevine.ordering.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -7,14 +8,28 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.cluster.ClusterFacts.LevelFact;
 import grapevine.protocol.Update;
 
-/** Forced: all processes know this feature level, and the cluster uses it from now on (R26). */
-public record RaiseLevel(int to) implements ClusterOperation {
+/**
+ * Forced: all processes know this feature level, and the cluster uses it from now on (R26).
+ *
+ * @param isNew true if the cluster has no data yet; else null, and not written
+ */
+public record RaiseLevel(int to, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean isNew)
+    implements ClusterOperation {
   static final OperationType TYPE = new OperationType("raise-level", RaiseLevel.class);
 
   public RaiseLevel {
     if (to <= FeatureLevel.FIRST) {
       throw new IllegalArgumentException("to must be above " + FeatureLevel.FIRST);
     }
+  }
+
+  public RaiseLevel(int to) {
+    this(to, null);
+  }
+
+  /** For a cluster without data. Its settings have other defaults than those of an upgraded one. */
+  public static RaiseLevel ofNewCluster(int to) {
+    return new RaiseLevel(to, to >= Settings.LEVEL ? true : null);
   }
 
   public Update toUpdate() {
@@ -30,6 +45,9 @@ public record RaiseLevel(int to) implements ClusterOperation {
   public ForcedResult decide(ForcedState state) {
     if (to > state.level()) {
       state.keep(ClusterFacts.levelKey(), new LevelFact(to));
+      if (isNew != null) {
+        state.keep(SettingsFact.KEY, new SettingsFact(SettingsFact.NONE.chosen(), true, false));
+      }
     }
     return ForcedResult.DONE;
   }

@@ -5,6 +5,7 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderAnswers;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.orders.WorkLists;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
@@ -33,7 +34,7 @@ public record AreaAnswers(WorkLists lists, OrderAnswers orders, KitchenReader ki
     for (Near offer : near.subList(0, Math.min(list.limit(), near.size()))) {
       Optional<Found> found = orders.find(offer.listing.orderId());
       if (found.isPresent()) {
-        page.add(found.get().order().withoutDoor());
+        page.add(OrderView.OFFER.show(found.get().order()));
         metres.add(offer.metres);
       }
     }

@@ -3,17 +3,28 @@ package grapevine.ordering.deliveries;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderAnswers;
-import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.orders.OrderRights;
+import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.orders.WorkLists;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Lists the work of couriers. A page reads only the orders that it shows. */
 public record DeliveryAnswers(
-    WorkLists lists, OrderReader reader, OrderAnswers orders, AreaAnswers areas, FactReader facts) {
+    WorkLists lists, OrderAnswers orders, AreaAnswers areas, FactReader facts) {
   public Answer answer(DeliveryQuery<?> query) throws CommittedState.Outdated {
     if (query instanceof DeliveryQuery.GetClaim get) {
       return claim(get);
@@ -24,19 +35,26 @@ public record DeliveryAnswers(
     if (query instanceof DeliveryQuery.ListOffersNear list) {
       return areas.answer(list);
     }
+    if (query instanceof DeliveryQuery.ListDelivered list) {
+      return delivered(list);
+    }
     return claimed((DeliveryQuery.ListClaimed) query);
   }
 
   private Answer claim(DeliveryQuery.GetClaim get) throws CommittedState.Outdated {
-    Optional<Found> order = reader.find(get.orderId());
-    if (order.isEmpty()) {
+    Optional<Found> found = orders.find(get.orderId());
+    if (found.isEmpty()) {
       return new Answer.NotFound("ORDER_UNKNOWN", "there is no order with this id");
     }
+    Order order = found.get().order();
+    String claimant = facts.claimOf(order.id()).map(FactReader.Claim::courier).orElse(null);
     return new DeliveryQuery.FoundClaim(
         get.orderId(),
-        order.get().order().service(),
-        order.get().exactStatus(),
-        facts.courierOf(get.orderId()).orElse(null));
+        order.service(),
+        found.get().exactStatus(),
+        order.courier(),
+        new ClaimTerms(
+            order.restaurantId(), order.publicAtMillis(), order.handedOver() != null, claimant));
   }
 
   private Answer offers(DeliveryQuery.ListOffers list) throws CommittedState.Outdated {
@@ -46,7 +64,10 @@ public record DeliveryAnswers(
     return orders.page(
         lists.offers(key, list.atMillis(), after, list.limit() + 1),
         list.limit(),
-        order -> Optional.of(order.withoutDoor()));
+        order ->
+            Optional.of(order)
+                .filter(offer -> list.own() != null || offer.publicAtMillis() <= list.atMillis())
+                .map(OrderView.OFFER::show));
   }
 
   private Answer claimed(DeliveryQuery.ListClaimed list) throws CommittedState.Outdated {
@@ -54,6 +75,36 @@ public record DeliveryAnswers(
     return orders.page(
         lists.claimed(list.courier(), after, list.limit() + 1),
         list.limit(),
-        order -> Optional.of(order).filter(own -> list.courier().equals(own.courier())));
+        order ->
+            Optional.of(order)
+                .filter(own -> OrderRights.isCarriedBy(own, list.courier(), list.rights()))
+                .map(OrderView.COURIER::show));
+  }
+
+  private Answer delivered(DeliveryQuery.ListDelivered list) throws CommittedState.Outdated {
+    List<OperationRow> rows =
+        facts
+            .committed()
+            .newest(
+                RowIndex.AUDIENCE,
+                Subjects.ofDelivered(list.courier()),
+                OperationKind.ORDER_EVENT,
+                ListCursor.decodeOrStart(list.cursor()),
+                list.limit() + 1);
+    // By id, because driver and kitchen can both end a delivery in the same moment.
+    Map<String, Order> page = new LinkedHashMap<>();
+    for (OperationRow row : rows.subList(0, Math.min(list.limit(), rows.size()))) {
+      Optional<OrderCommand> end =
+          row.as(OrderCommand.class).filter(it -> list.courier().equals(it.deliveredBy()));
+      if (end.isPresent()) {
+        orders
+            .find(end.get().orderId())
+            .map(Found::order)
+            .ifPresent(order -> page.put(order.id(), OrderView.OFFER.show(order)));
+      }
+    }
+    String next =
+        rows.size() > list.limit() ? ListCursor.at(rows.get(list.limit() - 1)).encode() : null;
+    return new OrderQuery.FoundOrders(new OrderPage(List.copyOf(page.values()), next));
   }
 }

@@ -1,9 +1,15 @@
 package grapevine.ordering.deliveries;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
 import grapevine.ordering.Service;
+import grapevine.ordering.accounts.Rights;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
@@ -17,9 +23,23 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
    */
   record GetClaim(String orderId) implements DeliveryQuery<FoundClaim> {}
 
-  /** {@code courier} is null while nobody has the delivery. */
-  record FoundClaim(String orderId, Service service, OrderStatus status, String courier)
-      implements Answer {}
+  /**
+   * @param courier null while nobody has the delivery
+   * @param terms null, and then not written, below feature level 6
+   */
+  record FoundClaim(
+      String orderId,
+      Service service,
+      OrderStatus status,
+      String courier,
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          ClaimTerms terms)
+      implements Answer {
+    @JsonIgnore
+    public boolean isHandedOver() {
+      return terms != null && terms.handedOver();
+    }
+  }
 
   /**
    * Deliveries that a courier can claim, from the last day. The list of all restaurants starts with
@@ -27,18 +47,40 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
    * placed last.
    *
    * @param restaurantId null for all restaurants
+   * @param own true for one of that restaurant's own drivers; else null, and not written
    */
-  record ListOffers(String restaurantId, int limit, String cursor, long atMillis)
+  record ListOffers(
+      String restaurantId,
+      int limit,
+      String cursor,
+      long atMillis,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean own)
       implements DeliveryQuery<OrderQuery.FoundOrders> {
+    public ListOffers(String restaurantId, int limit, String cursor, long atMillis) {
+      this(restaurantId, limit, cursor, atMillis, null);
+    }
+
     public ListOffers {
       Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
       Bounds.page(limit, cursor);
     }
   }
 
-  /** Deliveries that a courier has claimed and not finished, the newest claim first. */
-  record ListClaimed(String courier, int limit, String cursor)
+  /**
+   * Deliveries that a courier has and has not finished, the newest first.
+   *
+   * @param rights as in {@link Viewer}
+   */
+  record ListClaimed(
+      String courier,
+      int limit,
+      String cursor,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Rights rights)
       implements DeliveryQuery<OrderQuery.FoundOrders> {
+    public ListClaimed(String courier, int limit, String cursor) {
+      this(courier, limit, cursor, null);
+    }
+
     public ListClaimed {
       Bounds.required("courier", courier, Bounds.ID_CHARS);
       Bounds.page(limit, cursor);
@@ -61,6 +103,16 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
       Bounds.present("area", area);
       Bounds.number("limit", limit, 1, MAX_LIMIT);
       Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+    }
+  }
+
+  /** Deliveries that a courier has finished since feature level 6, the newest first. */
+  record ListDelivered(String courier, int limit, String cursor)
+      implements DeliveryQuery<OrderQuery.FoundOrders> {
+    public ListDelivered {
+      Bounds.required("courier", courier, Bounds.ID_CHARS);
+      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+      Bounds.limit(limit);
     }
   }
 }

@@ -2,7 +2,6 @@ package grapevine.ordering.messages;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.Subjects;
-import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.PageCursor;
 import grapevine.ordering.messages.MessageReader.Found;
@@ -93,7 +92,7 @@ record InboxReader(CommittedState committed, OrderReader orders) {
   private TreeSet<String> inboxesOf(Viewer viewer) throws CommittedState.Outdated {
     TreeSet<String> inboxes = new TreeSet<>();
     inboxes.add(Threads.inboxOf(viewer.accountId()));
-    if (viewer.is(Role.COURIER)) {
+    if (viewer.deliversForAll()) {
       inboxes.add(Threads.TO_COURIERS);
     }
     long customer = Subjects.of(viewer.customerId());

@@ -38,7 +38,7 @@ public final class MessageAnswers {
       return new MessageQuery.FoundNotices(notices.list(before, list.limit()));
     }
     if (query instanceof MessageQuery.ListOrderMessages list) {
-      return orderAnswers.part(list.orderId(), list.viewer()).isEmpty()
+      return orderAnswers.part(list.orderId(), list.viewer()).filter(Part::hasMessages).isEmpty()
           ? OrderAnswers.unknown()
           : thread(Threads.ofOrder(list.orderId()), list.cursor(), list.limit());
     }
@@ -76,7 +76,7 @@ public final class MessageAnswers {
   }
 
   private Answer part(MessageQuery.GetOrderPart get) throws CommittedState.Outdated {
-    Optional<Part> part = orderAnswers.part(get.orderId(), get.viewer());
+    Optional<Part> part = orderAnswers.part(get.orderId(), get.viewer()).filter(Part::hasMessages);
     if (part.isEmpty()) {
       return OrderAnswers.unknown();
     }

@@ -12,6 +12,7 @@ import grapevine.ordering.places.Place;
 import grapevine.ordering.places.PlaceReader;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.restaurants.KitchenReader;
 import grapevine.ordering.restaurants.KitchenReader.Run;
 import grapevine.ordering.restaurants.Restaurant;
@@ -72,7 +73,8 @@ public record BasketAnswers(
         mustBeForced,
         voucherUse.orElse(null),
         request.equals(prepare.request()) ? null : request.voucher(),
-        pickUp(request, restaurant));
+        pickUp(request, restaurant),
+        drivers(request));
   }
 
   /**
@@ -82,6 +84,15 @@ public record BasketAnswers(
   private boolean isDecided(String orderId) throws CommittedState.Outdated {
     Optional<CallId> callId = CanonicalHash.callIdOf(orderId);
     return callId.isPresent() && facts.isDecided(callId.get());
+  }
+
+  private Drivers drivers(QuoteRequest request) throws CommittedState.Outdated {
+    if (committed.level() < Drivers.LEVEL) {
+      return null;
+    }
+    return request.service() == Service.DELIVERY
+        ? Drivers.of(request.restaurantId(), facts)
+        : Drivers.PUBLIC;
   }
 
   /** The request with the voucher that its customer means, or the same request. */
@@ -139,7 +150,8 @@ public record BasketAnswers(
   }
 
   Answer basket(OrderQuery.GetBasket get) throws CommittedState.Outdated {
-    Optional<Found> found = orders.find(get.orderId(), get.customerId());
+    Optional<Found> found =
+        orders.find(get.orderId(), get.customerId()).filter(own -> own.opensFor(get.loggedIn()));
     if (found.isEmpty()) {
       return OrderAnswers.unknown();
     }

@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.restaurants.StockFacts.StockFact;
 import grapevine.ordering.vouchers.VoucherFacts.VoucherFact;
 import java.util.List;
@@ -14,21 +15,27 @@ import java.util.TreeMap;
  * @param voucher the basket's voucher; null unless it is an issued one
  * @param isVoucherUsedUp whether the voucher cannot be used again, by anybody or by this customer
  * @param quarters the orders that the restaurant still takes
+ * @param serviceFee as the operator has set it
  */
 public record Limits(
-    StockFact stock, VoucherFact voucher, boolean isVoucherUsedUp, Quarters quarters) {
-  public static final Limits NONE = new Limits(StockFact.NONE, null, false, Quarters.UNLIMITED);
+    StockFact stock,
+    VoucherFact voucher,
+    boolean isVoucherUsedUp,
+    Quarters quarters,
+    ServiceFee serviceFee) {
+  public static final Limits NONE =
+      new Limits(StockFact.NONE, null, false, Quarters.UNLIMITED, ServiceFee.FIRST);
 
   public static final QuoteIssue VOUCHER_USED_UP =
       new QuoteIssue(
           QuoteIssue.Code.VOUCHER_USED_UP, "/voucher", "it was used as often as it may be");
 
   public Limits withVoucherLeft() {
-    return new Limits(stock, voucher, false, quarters);
+    return new Limits(stock, voucher, false, quarters, serviceFee);
   }
 
   public Limits with(Quarters others) {
-    return new Limits(stock, voucher, isVoucherUsedUp, others);
+    return new Limits(stock, voucher, isVoucherUsedUp, others, serviceFee);
   }
 
   /** Whether anything in the basket is limited. */

@@ -9,6 +9,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.Drivers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ import java.util.Map;
  * @param arrival null, and then not written, when it is not on its way any more, and for orders
  *     that were placed at feature level 1
  * @param courierName null, and then not written, while no courier has it
+ * @param doorNote as in {@link Privacy}
+ * @param drivers null, and then not written, if the delivery is offered to all couriers at once
+ * @param handedOver true if the restaurant has chosen the courier; else null, and not written
  */
 public record Order(
     String id,
@@ -48,7 +52,11 @@ public record Order(
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Arrival arrival,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        String courierName) {
+        String courierName,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String doorNote,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Drivers drivers,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        Boolean handedOver) {
   public Order {
     lines = List.copyOf(lines);
     events = List.copyOf(events);
@@ -73,6 +81,7 @@ public record Order(
   /** Makes an order from the operation that placed it and from its events. */
   public static Order of(
       PlaceOrder facts, OrderStatus status, boolean settled, int durability, List<Event> events) {
+    Privacy privacy = facts.privacyOrNone();
     return new Order(
         facts.orderId(),
         status.publicName(),
@@ -101,12 +110,24 @@ public record Order(
         facts.timing() == null
             ? null
             : facts.timing().arrival(status, facts.placedAtMillis(), null),
+        null,
+        privacy.doorNote(),
+        privacy.drivers() == Drivers.PUBLIC ? null : privacy.drivers(),
         null);
   }
 
   /** The same order with new values of {@code settled} and {@code durability}. */
   public Order seenAs(boolean settledNow, int durabilityNow) {
-    return copy(status, settledNow, durabilityNow, readyAt, events, courier, courierName, arrival);
+    return copy(
+        status,
+        settledNow,
+        durabilityNow,
+        readyAt,
+        events,
+        courier,
+        courierName,
+        handedOver,
+        arrival);
   }
 
   /** The same order after one more event. */
@@ -114,22 +135,41 @@ public record Order(
     List<Event> all = new ArrayList<>(events);
     all.add(event);
     return copy(
-        next.publicName(), settled, durability, readyAt, all, courier, courierName, arrival);
+        next.publicName(),
+        settled,
+        durability,
+        readyAt,
+        all,
+        courier,
+        courierName,
+        handedOver,
+        arrival);
   }
 
   /** The same order with the time at which it will be ready, in RFC 3339. */
   public Order withReadyAt(String time) {
-    return copy(status, settled, durability, time, events, courier, courierName, arrival);
+    return copy(
+        status, settled, durability, time, events, courier, courierName, handedOver, arrival);
   }
 
   /** The same order with another time of arrival; null when it is not on its way any more. */
   public Order withArrival(Arrival expected) {
-    return copy(status, settled, durability, readyAt, events, courier, courierName, expected);
+    return copy(
+        status, settled, durability, readyAt, events, courier, courierName, handedOver, expected);
   }
 
-  /** The same order with the courier who has claimed its delivery. */
-  public Order withCourier(String account, String name) {
-    return copy(status, settled, durability, readyAt, events, account, name, arrival);
+  /** The same order with the courier who has its delivery, or with nulls for none. */
+  public Order withCourier(String account, String name, boolean isHandedOver) {
+    return copy(
+        status,
+        settled,
+        durability,
+        readyAt,
+        events,
+        account,
+        name,
+        isHandedOver ? true : null,
+        arrival);
   }
 
   /**
@@ -177,7 +217,10 @@ public record Order(
         courier,
         wantedAt,
         arrival,
-        courierName);
+        courierName,
+        doorNote,
+        drivers,
+        handedOver);
   }
 
   public long placedAtMillis() {
@@ -196,11 +239,24 @@ public record Order(
     return lines.stream().anyMatch(line -> line.ordered() != null);
   }
 
-  /**
-   * The order as couriers see it before they claim it: without the customer's name, address and
-   * note.
-   */
-  public Order withoutDoor() {
+  /** When the order appears in the kitchen. */
+  public long dueAtMillis() {
+    Timing timing = timing();
+    return timing != null && timing.dueAtMillis() != null ? timing.dueAtMillis() : placedAtMillis();
+  }
+
+  /** From when on all couriers are offered the delivery. */
+  public long publicAtMillis() {
+    return drivers == null ? Long.MIN_VALUE : drivers.publicAtMillis(dueAtMillis());
+  }
+
+  /** Whether only the restaurant's own people may have the delivery. */
+  public boolean staysInHouse() {
+    return handedOver != null || drivers == Drivers.OWN;
+  }
+
+  /** The same order with other words of the customer; see {@link OrderView}. */
+  Order showing(List<QuotedLine> newLines, DeliverTo to, String newNote, String newDoorNote) {
     return new Order(
         id,
         status,
@@ -210,22 +266,25 @@ public record Order(
         restaurantName,
         service,
         postcode,
-        lines,
+        newLines,
         subtotalPence,
         discountPence,
         deliveryFeePence,
         serviceFeePence,
         tipPence,
         totalPence,
-        null,
-        null,
+        to,
+        newNote,
         placedAt,
         readyAt,
         events,
         courier,
         wantedAt,
         arrival,
-        courierName);
+        courierName,
+        newDoorNote,
+        drivers,
+        handedOver);
   }
 
   private Order copy(
@@ -236,6 +295,7 @@ public record Order(
       List<Event> newEvents,
       String newCourier,
       String newCourierName,
+      Boolean newHandedOver,
       Arrival newArrival) {
     return new Order(
         id,
@@ -261,6 +321,9 @@ public record Order(
         newCourier,
         wantedAt,
         newArrival,
-        newCourierName);
+        newCourierName,
+        doorNote,
+        drivers,
+        newHandedOver);
   }
 }

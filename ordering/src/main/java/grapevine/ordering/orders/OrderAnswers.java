@@ -17,7 +17,6 @@ import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -27,7 +26,12 @@ import java.util.function.Function;
 public record OrderAnswers(
     CommittedState committed, OrderReader orders, FactReader facts, OrderMemory memory) {
   /** An order, and the roles in which the viewer may act on it. */
-  public record Part(Found found, List<Actor> actors) {}
+  public record Part(Found found, List<Actor> actors, OrderView view) {
+    /** Messages can say how to get in, so a courier has them only while the delivery lasts. */
+    public boolean hasMessages() {
+      return view != OrderView.COURIER || !found.exactStatus().isFinal();
+    }
+  }
 
   /** Finds an order of any customer, with its courier. */
   public Optional<Found> find(String orderId) throws CommittedState.Outdated {
@@ -58,10 +62,15 @@ public record OrderAnswers(
       return Optional.empty();
     }
     Found shown = found.get();
-    Set<Actor> actors = actors(viewer, shown);
-    return OrderRights.isSeenBy(viewer, actors)
-        ? Optional.of(new Part(shown, List.copyOf(actors)))
-        : Optional.empty();
+    // Most viewers are guests, for whom the owner need not be looked up.
+    String owner =
+        viewer.is(Role.RESTAURANT)
+            ? facts.ownerOf(shown.order().restaurantId()).orElse(null)
+            : null;
+    OrderRights rights = shown.rights(owner);
+    return rights
+        .view(viewer)
+        .map(view -> new Part(shown, List.copyOf(rights.actors(viewer)), view));
   }
 
   public Answer order(OrderQuery.GetOrder get) throws CommittedState.Outdated {
@@ -71,7 +80,10 @@ public record OrderAnswers(
     }
     Found found = part.get().found();
     return new OrderQuery.FoundOrder(
-        found.order(), found.exactStatus(), found.customerId(), part.get().actors());
+        part.get().view().show(found.order()),
+        found.exactStatus(),
+        found.customerId(),
+        part.get().actors());
   }
 
   public static Answer unknown() {
@@ -97,7 +109,7 @@ public record OrderAnswers(
     List<Order> shown = new ArrayList<>();
     for (OperationRow row : rows.subList(0, Math.min(list.limit(), rows.size()))) {
       Optional<Found> found = orders.of(row, Optional.of(list.customerId()));
-      if (found.isPresent()) {
+      if (found.isPresent() && found.get().opensFor(list.loggedIn())) {
         shown.add(withCourier(found.get()).order());
       }
     }
@@ -106,27 +118,19 @@ public record OrderAnswers(
         new OrderPage(shown, hasMore ? ListCursor.at(rows.get(list.limit() - 1)).encode() : null));
   }
 
-  /**
-   * The restaurant's owner is looked up only if the viewer could be the owner. Most viewers are
-   * guests.
-   */
-  private Set<Actor> actors(Viewer viewer, Found found) throws CommittedState.Outdated {
-    Order order = found.order();
-    String owner =
-        viewer.is(Role.RESTAURANT) ? facts.ownerOf(order.restaurantId()).orElse(null) : null;
-    return OrderRights.of(viewer, found.customerId(), owner, order.courier());
-  }
-
   private Found withCourier(Found found) throws CommittedState.Outdated {
     Order order = found.order();
     Optional<FactReader.Claim> claim =
         order.service() == Service.DELIVERY ? facts.claimOf(order.id()) : Optional.empty();
-    if (claim.isEmpty()) {
+    String courier =
+        order.courier() != null
+            ? order.courier()
+            : claim.map(FactReader.Claim::courier).orElse(null);
+    if (courier == null) {
       return found;
     }
-    String courier = claim.get().courier();
     String name = facts.account(courier).map(Account::name).orElse(null);
-    return found.withCourier(courier, name, claim.get().forced());
+    return found.withCourier(courier, name, claim.map(FactReader.Claim::forced).orElse(0L));
   }
 
   /**
@@ -140,12 +144,5 @@ public record OrderAnswers(
       find(listing.orderId()).map(Found::order).flatMap(shown).ifPresent(page::add);
     }
     return new OrderQuery.FoundOrders(new OrderPage(page, WorkLists.nextCursor(listed, limit)));
-  }
-
-  public static Answer onlyForOwner() {
-    return new Answer.Invalid(
-        "NOT_ALLOWED",
-        "",
-        "Only its owner sees a restaurant's orders: log in with the owner's account.");
   }
 }

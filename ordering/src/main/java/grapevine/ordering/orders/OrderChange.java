@@ -17,9 +17,15 @@ import java.util.Set;
  *
  * @param target the status to join with the order's; the lowest if the row leaves it as it is
  * @param reserved null unless the row is the order's reservation
+ * @param handed null unless the row is a hand-over
  */
 public record OrderChange(
-    CallId order, OperationRow row, OrderStatus target, Cooking cooking, Reserved reserved) {
+    CallId order,
+    OperationRow row,
+    OrderStatus target,
+    Cooking cooking,
+    Reserved reserved,
+    OrderProgress.Handed handed) {
   private static final Set<OrderStatus> COOKED =
       EnumSet.of(
           OrderStatus.PREPARING,
@@ -56,14 +62,18 @@ public record OrderChange(
     return reserving
         .or(() -> OrderFacts.orderOfClaim(fact.key()))
         .flatMap(CanonicalHash::callIdOf)
-        .map(order -> new OrderChange(order, row, OrderStatus.PLACED, Cooking.NOT_BEGUN, reserved));
+        .map(
+            order ->
+                new OrderChange(order, row, OrderStatus.PLACED, Cooking.NOT_BEGUN, reserved, null));
   }
 
   private static Optional<OrderChange> ofEvent(OperationRow row, Operation event) {
     OrderStatus target = event instanceof OrderEvent known ? known.target() : OrderStatus.PLACED;
     Cooking begun = COOKED.contains(target) ? Cooking.BEGUN : Cooking.NOT_BEGUN;
     Cooking cooking = event instanceof AdjustReservation ? Cooking.STOPPED : begun;
+    OrderProgress.Handed handed =
+        event instanceof HandOver to ? new OrderProgress.Handed(row, to.driver()) : null;
     return CanonicalHash.callIdOf(event.orderId())
-        .map(id -> new OrderChange(id, row, target, cooking, null));
+        .map(id -> new OrderChange(id, row, target, cooking, null, handed));
   }
 }

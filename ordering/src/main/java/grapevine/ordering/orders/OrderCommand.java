@@ -5,6 +5,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.state.OperationKind;
 import java.util.Locale;
 
@@ -17,6 +18,8 @@ import java.util.Locale;
  *     written, if it gave no time
  * @param dueAtMillis when couriers have to see an order for later that was accepted early; null,
  *     and then not written, for all others
+ * @param deliveredBy the courier, if the command ends a delivery; null, and then not written, for
+ *     all others and below {@link Drivers#LEVEL}
  */
 public record OrderCommand(
     String orderId,
@@ -26,7 +29,8 @@ public record OrderCommand(
     String reason,
     long atMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long readyAtMillis,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String deliveredBy)
     implements OrderEvent {
   static final OperationType TYPE =
       new OperationType(
@@ -53,8 +57,24 @@ public record OrderCommand(
     this(orderId, customerId, by, kind, reason, atMillis, null, null);
   }
 
+  /** A command that is not listed for a courier. */
+  public OrderCommand(
+      String orderId,
+      String customerId,
+      Actor by,
+      OrderCommandKind kind,
+      String reason,
+      long atMillis,
+      Long readyAtMillis,
+      Long dueAtMillis) {
+    this(orderId, customerId, by, kind, reason, atMillis, readyAtMillis, dueAtMillis, null);
+  }
+
   @Override
   public int level() {
+    if (deliveredBy != null) {
+      return Drivers.LEVEL;
+    }
     boolean isNew = dueAtMillis != null || kind == OrderCommandKind.DECLINE || by == Actor.OPERATOR;
     return isNew ? FeatureLevel.ABOVE_FIRST : Bounds.levelOf(Bounds.NOTE_CHARS, reason);
   }

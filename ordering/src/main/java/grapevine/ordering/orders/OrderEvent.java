@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** An operation that becomes an event in the history of an order. */
 public sealed interface OrderEvent extends Operation
-    permits OrderCommand, ShortenOrder, AdjustReservation {
+    permits OrderCommand, ShortenOrder, AdjustReservation, HandOver {
   long atMillis();
 
   /** The status to join with the order's. The lowest changes nothing. */
@@ -25,7 +25,10 @@ public sealed interface OrderEvent extends Operation
     if (fields.orderId() == null || fields.atMillis() == null) {
       return Optional.empty();
     }
-    Long audience = "ACCEPT".equals(fields.commandKind()) ? Subjects.ofDeliveries() : null;
+    Long ofCourier =
+        fields.deliveredBy() == null ? null : Subjects.ofDelivered(fields.deliveredBy());
+    Long audience =
+        "ACCEPT".equals(fields.commandKind()) ? Long.valueOf(Subjects.ofDeliveries()) : ofCourier;
     long at = fields.dueAtMillis() == null ? fields.atMillis() : fields.dueAtMillis();
     return CanonicalHash.parseOrderId(fields.orderId())
         .map(id -> new IndexEntry(OperationKind.ORDER_EVENT, id.high(), audience, at));

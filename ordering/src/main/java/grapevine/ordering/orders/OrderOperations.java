@@ -10,6 +10,7 @@ public final class OrderOperations {
           PlaceOrder.TYPE,
           OrderCommand.TYPE,
           ShortenOrder.TYPE,
+          HandOver.TYPE,
           AdjustReservation.TYPE,
           ReservePlaces.TYPE,
           SetQuarterLimit.TYPE);

@@ -5,6 +5,7 @@ import grapevine.ordering.Subjects;
 import grapevine.ordering.Timing;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
+import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
@@ -25,6 +26,7 @@ import java.util.Set;
  *
  * @param acceptedAtMillis the time under which its first acceptance is indexed; null before that
  * @param claim the indexEntry of its claim; null while no courier has it
+ * @param handed the hand-over that counts; null without one
  * @param reserved what it has of its reservation; null without one
  * @param rowsHash the sum of the content hashes of the order and its events
  */
@@ -33,6 +35,7 @@ public record OrderProgress(
     OrderStatus status,
     Long acceptedAtMillis,
     IndexEntry claim,
+    Handed handed,
     OrderChange.Cooking cooking,
     Reserved reserved,
     long rowsHash) {
@@ -53,7 +56,12 @@ public record OrderProgress(
   /**
    * @param offers the key of its restaurant's offers
    */
-  record Delivery(long offers, long cell, Position pickUp) {}
+  record Delivery(long offers, long cell, Position pickUp, Drivers drivers) {}
+
+  /**
+   * @param driver null if the restaurant has taken the delivery back
+   */
+  record Handed(OperationRow row, String driver) {}
 
   /**
    * @param rows the order, its events and its facts, as far as they are there
@@ -96,12 +104,14 @@ public record OrderProgress(
                     new Delivery(
                         Subjects.ofOffers(order.restaurantId()),
                         OfferCell.of(order.pickUp()).key(),
-                        order.pickUp()))
+                        order.pickUp(),
+                        order.privacyOrNone().drivers()))
             .orElse(null);
     Placed placed = new Placed(row.callId(), row.indexEntry(), isForLater, delivery);
     return new OrderProgress(
         placed,
         OrderStatus.PLACED,
+        null,
         null,
         null,
         OrderChange.Cooking.NOT_BEGUN,
@@ -114,12 +124,12 @@ public record OrderProgress(
     IndexEntry indexEntry = change.row().indexEntry();
     if (change.reserved() != null) {
       return new OrderProgress(
-          placed, status, acceptedAtMillis, claim, cooking, change.reserved(), rowsHash);
+          placed, status, acceptedAtMillis, claim, handed, cooking, change.reserved(), rowsHash);
     }
     if (indexEntry.kind() == OperationKind.FACT) {
       IndexEntry newClaim = indexEntry.audience() == null ? null : indexEntry;
       return new OrderProgress(
-          placed, status, acceptedAtMillis, newClaim, cooking, reserved, rowsHash);
+          placed, status, acceptedAtMillis, newClaim, handed, cooking, reserved, rowsHash);
     }
     boolean isFirstAcceptance =
         change.target() == OrderStatus.ACCEPTED
@@ -129,9 +139,15 @@ public record OrderProgress(
         status.join(change.target()),
         isFirstAcceptance ? Long.valueOf(indexEntry.atMillis()) : acceptedAtMillis,
         claim,
+        isNewer(change.handed()) ? change.handed() : handed,
         Collections.max(List.of(cooking, change.cooking())),
         reserved,
         rowsHash + change.row().contentHash());
+  }
+
+  private boolean isNewer(Handed other) {
+    return other != null
+        && (handed == null || HandOver.SEQUENCE.compare(other.row, handed.row) > 0);
   }
 
   /** What the order should have of its reservation (invariant 31). */
@@ -158,15 +174,28 @@ public record OrderProgress(
     if (status == OrderStatus.PLACED) {
       listings.add(listing(UNANSWERED, dueAtMillis, null));
     }
-    if (claim != null) {
+    if (handed != null && handed.driver != null) {
+      listings.add(
+          listing(Subjects.ofCourier(handed.driver), handed.row.indexEntry().atMillis(), null));
+    } else if (claim != null) {
       listings.add(listing(claim.audience(), claim.atMillis(), null));
     } else if (placed.delivery != null && OFFERED.contains(status)) {
-      long offeredAtMillis = acceptedAtMillis == null ? dueAtMillis : acceptedAtMillis;
-      listings.add(whenDue(DELIVERIES, offeredAtMillis, null));
-      listings.add(whenDue(placed.delivery.cell, offeredAtMillis, placed.delivery.pickUp));
+      offerToAll(placed.delivery, dueAtMillis, listings);
       listings.add(whenDue(placed.delivery.offers, dueAtMillis, null));
     }
     return listings;
+  }
+
+  private void offerToAll(Delivery delivery, long dueAtMillis, List<Listing> listings) {
+    long offeredAtMillis = acceptedAtMillis == null ? dueAtMillis : acceptedAtMillis;
+    if (delivery.drivers == Drivers.PUBLIC) {
+      listings.add(whenDue(DELIVERIES, offeredAtMillis, null));
+      listings.add(whenDue(delivery.cell, offeredAtMillis, delivery.pickUp));
+    } else if (delivery.drivers == Drivers.OWN_FIRST) {
+      long atMillis = Math.max(offeredAtMillis, delivery.drivers.publicAtMillis(dueAtMillis));
+      listings.add(listing(Subjects.forLater(DELIVERIES), atMillis, null));
+      listings.add(listing(Subjects.forLater(delivery.cell), atMillis, delivery.pickUp));
+    }
   }
 
   private Listing whenDue(long list, long atMillis, Position pickUp) {

@@ -2,6 +2,7 @@ package grapevine.ordering.orders;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.Watched;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
@@ -48,8 +49,8 @@ public record OrderQueries(
   }
 
   private Answer inbox(OrderQuery.ListInbox list) throws CommittedState.Outdated {
-    if (!facts.isRunBy(list.viewer(), list.restaurantId())) {
-      return OrderAnswers.onlyForOwner();
+    if (!facts.permits(list.viewer(), Permission.COOK, list.restaurantId())) {
+      return Permission.COOK.refusal();
     }
     if (list.atMillis() != null) {
       looks.accept(list.restaurantId(), list.atMillis());
@@ -65,6 +66,9 @@ public record OrderQueries(
     return orders.page(
         listed,
         list.limit(),
-        order -> Optional.of(order).filter(own -> own.restaurantId().equals(id)));
+        order ->
+            Optional.of(order)
+                .filter(own -> own.restaurantId().equals(id))
+                .map(OrderView.KITCHEN::show));
   }
 }

@@ -9,6 +9,7 @@ import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
+import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.vouchers.VoucherUse;
 import java.util.List;
 
@@ -59,6 +60,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    *     null, and then not written, in all other cases
    * @param pickUp where a courier picks the order up; null, and then not written, for a collection
    *     and below feature level 6
+   * @param drivers who is offered the delivery; null, and then not written, below feature level 6
    */
   record Prepared(
       Order existing,
@@ -68,7 +70,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       boolean mustBeForced,
       @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
       @JsonInclude(JsonInclude.Include.NON_NULL) String voucher,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp)
+      @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Drivers drivers)
       implements Answer {}
 
   /** If the viewer may not see the order, the answer is the same as for an unknown order. */
@@ -97,9 +100,21 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** A customer's own orders, newest first. */
-  record ListOrders(String customerId, int limit, String cursor)
+  /**
+   * A customer's own orders, newest first.
+   *
+   * @param loggedIn true to include those of {@link Privacy#byAccount}; else null, and not written
+   */
+  record ListOrders(
+      String customerId,
+      int limit,
+      String cursor,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean loggedIn)
       implements OrderQuery<FoundOrders> {
+    public ListOrders(String customerId, int limit, String cursor) {
+      this(customerId, limit, cursor, null);
+    }
+
     public ListOrders {
       Bounds.page(limit, cursor);
     }
@@ -154,8 +169,20 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    */
   record FoundAdjustment(AdjustReservation adjustment, boolean isReady) implements Answer {}
 
-  /** An order of the customer, as a basket of today's menu. */
-  record GetBasket(String orderId, String customerId) implements OrderQuery<FoundBasket> {
+  /**
+   * An order of the customer, as a basket of today's menu.
+   *
+   * @param loggedIn as in {@link ListOrders}
+   */
+  record GetBasket(
+      String orderId,
+      String customerId,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean loggedIn)
+      implements OrderQuery<FoundBasket> {
+    public GetBasket(String orderId, String customerId) {
+      this(orderId, customerId, null);
+    }
+
     public GetBasket {
       Bounds.required("orderId", orderId, Bounds.ID_CHARS);
       Bounds.required("customerId", customerId, Bounds.ID_CHARS);

@@ -43,6 +43,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
    * @param version as in a {@link grapevine.ordering.state.Listing}
    * @param bytes the size of its rows
    * @param dots of its rows
+   * @param byAccount as in {@link Privacy}
    */
   public record Found(
       Order order,
@@ -51,25 +52,39 @@ public record OrderReader(CommittedState committed, Safety safety) {
       Hash128 requestHash,
       long version,
       int bytes,
-      List<Dot> dots) {
+      List<Dot> dots,
+      boolean byAccount) {
     /**
-     * @param claimed the number of the forced command that gave it to the courier
+     * @param claimed the number of the forced command of its claim; 0 without one
      */
     Found withCourier(String courier, String name, long claimed) {
       return new Found(
-          order.withCourier(courier, name),
+          order.withCourier(courier, name, order.handedOver() != null),
           exactStatus,
           customerId,
           requestHash,
           version + claimed,
           bytes,
-          dots);
+          dots,
+          byAccount);
+    }
+
+    /**
+     * @param owner the account that owns the restaurant; null if nobody does, or it does not matter
+     */
+    public OrderRights rights(String owner) {
+      return OrderRights.of(order, owner, customerId, byAccount);
+    }
+
+    /** Whether the holder of its customer id may see it, with or without a login. */
+    boolean opensFor(Boolean loggedIn) {
+      return !byAccount || Boolean.TRUE.equals(loggedIn);
     }
 
     /** The same rows, when they are stored as safely as this. */
     Found seenWith(Safety safety) {
       Order seen = order.seenAs(dots.stream().allMatch(safety::isSettled), safety.durability());
-      return new Found(seen, exactStatus, customerId, requestHash, version, bytes, dots);
+      return new Found(seen, exactStatus, customerId, requestHash, version, bytes, dots, byAccount);
     }
   }
 
@@ -132,6 +147,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
             Rfc3339.ofMillis(placed.placedAtMillis()),
             "customer"));
     Map<Integer, Integer> left = new HashMap<>();
+    Event handed = null;
     for (Event event : events(eventRows, placed.orderId())) {
       dots.add(event.row.dot());
       version += event.row.contentHash();
@@ -139,6 +155,9 @@ public record OrderReader(CommittedState committed, Safety safety) {
       shown.add(event.operation.event());
       if (event.operation instanceof ShortenOrder shorten) {
         shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
+      } else if (event.operation instanceof HandOver) {
+        handed =
+            handed == null || HandOver.SEQUENCE.compare(event.row, handed.row) > 0 ? event : handed;
       } else if (event.operation instanceof OrderCommand command) {
         readyAt = command.readyAtMillis() == null ? readyAt : command.readyAtMillis();
         since = command.kind().isMilestone() ? command.atMillis() : since;
@@ -146,6 +165,9 @@ public record OrderReader(CommittedState committed, Safety safety) {
     }
     boolean isSettled = dots.stream().allMatch(safety::isSettled);
     Order order = Order.of(placed, status, isSettled, safety.durability(), shown).withLeft(left);
+    if (handed != null && handed.operation instanceof HandOver to && to.driver() != null) {
+      order = order.withCourier(to.driver(), null, true);
+    }
     if (placed.timing() != null) {
       order = order.withArrival(placed.timing().arrival(status, since, readyAt));
     }
@@ -157,7 +179,8 @@ public record OrderReader(CommittedState committed, Safety safety) {
             placed.requestHash(),
             version,
             row.body().length() + eventRows.stream().mapToInt(event -> event.body().length()).sum(),
-            dots));
+            dots,
+            placed.privacyOrNone().byAccount()));
   }
 
   private static List<Event> events(List<OperationRow> rows, String orderId) {

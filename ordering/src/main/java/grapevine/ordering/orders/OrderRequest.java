@@ -14,6 +14,7 @@ import java.util.List;
  * any price. {@code deliverTo} is needed only for DELIVERY, which the front end checks.
  *
  * @param wantedAt as in {@link QuoteRequest}
+ * @param doorNote as in {@link Privacy}
  */
 public record OrderRequest(
     String restaurantId,
@@ -25,7 +26,8 @@ public record OrderRequest(
     DeliverTo deliverTo,
     String note,
     Long expectedTotalPence,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String doorNote) {
   public OrderRequest {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     if (service == null) {
@@ -37,6 +39,33 @@ public record OrderRequest(
     Bounds.pence("tipPence", tipPence);
     Bounds.optional("note", note, Bounds.NOTE_CHARS);
     Bounds.time("wantedAt", wantedAt);
+    Bounds.optional("doorNote", doorNote, Bounds.NOTE_CHARS);
+  }
+
+  /** With one note for kitchen and courier. */
+  public OrderRequest(
+      String restaurantId,
+      Service service,
+      String postcode,
+      List<BasketLine> lines,
+      String voucher,
+      long tipPence,
+      DeliverTo deliverTo,
+      String note,
+      Long expectedTotalPence,
+      String wantedAt) {
+    this(
+        restaurantId,
+        service,
+        postcode,
+        lines,
+        voucher,
+        tipPence,
+        deliverTo,
+        note,
+        expectedTotalPence,
+        wantedAt,
+        null);
   }
 
   /** For as soon as possible. */
@@ -74,7 +103,8 @@ public record OrderRequest(
       @JsonProperty("deliverTo") Recipient deliverTo,
       @JsonProperty("note") String note,
       @JsonProperty("expectedTotalPence") Long expectedTotalPence,
-      @JsonProperty("wantedAt") String wantedAt) {
+      @JsonProperty("wantedAt") String wantedAt,
+      @JsonProperty("doorNote") String doorNote) {
     long tip = tipPence == null ? 0 : tipPence;
     return new OrderRequest(
         restaurantId,
@@ -86,7 +116,8 @@ public record OrderRequest(
         deliverTo == null ? null : deliverTo.toDeliverTo(),
         note,
         expectedTotalPence,
-        wantedAt);
+        wantedAt,
+        doorNote);
   }
 
   /** {@code deliverTo} as it is sent: only a delivery needs an address. */

@@ -1,38 +1,67 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.Rights;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides who may see an order, and in which roles somebody may give commands for it. Only this
- * class decides that. Everybody else gets the answer that there is no such order.
+ * Who has a part in an order. Only this class decides who may see the order, and in which roles
+ * somebody may give commands for it. Everybody else gets the answer that there is no such order.
+ *
+ * @param owner the account that owns the restaurant, null when nobody does
+ * @param byAccount as in {@link Privacy}
+ * @param courier the account that has the delivery, null while nobody has
+ * @param inHouse as in {@link Order#staysInHouse}
  */
-public final class OrderRights {
-  private OrderRights() {}
+public record OrderRights(
+    String restaurantId,
+    String owner,
+    String customerId,
+    boolean byAccount,
+    String courier,
+    boolean inHouse) {
+  public static OrderRights of(Order order, String owner, String customerId, boolean byAccount) {
+    return new OrderRights(
+        order.restaurantId(), owner, customerId, byAccount, order.courier(), order.staysInHouse());
+  }
 
-  /**
-   * @param customerId the customer who placed the order
-   * @param owner the account that owns its restaurant, null when nobody does
-   * @param courier the account that has its delivery, null while nobody has
-   */
-  public static Set<Actor> of(Viewer viewer, String customerId, String owner, String courier) {
+  public Set<Actor> actors(Viewer viewer) {
     Set<Actor> actors = EnumSet.noneOf(Actor.class);
-    if (viewer.customerId().equals(customerId)) {
+    if (viewer.customerId().equals(customerId) && (!byAccount || viewer.accountId() != null)) {
       actors.add(Actor.CUSTOMER);
     }
-    if (viewer.is(Role.RESTAURANT) && viewer.accountId().equals(owner)) {
+    if (viewer.mayAsInsider(Permission.COOK, restaurantId, owner)) {
       actors.add(Actor.RESTAURANT);
     }
-    if (viewer.is(Role.COURIER) && viewer.accountId().equals(courier)) {
+    // The kitchen can speak for its own driver, who may have no phone at hand.
+    if (isCourier(viewer) || (actors.contains(Actor.RESTAURANT) && inHouse && courier != null)) {
       actors.add(Actor.COURIER);
     }
     return actors;
   }
 
-  /** Operators may see every order. Front ends let them cancel it. */
-  public static boolean isSeenBy(Viewer viewer, Set<Actor> actors) {
-    return !actors.isEmpty() || viewer.is(Role.OPERATOR);
+  /** The same rule for a courier's list of deliveries. */
+  public static boolean isCarriedBy(Order order, String courier, Rights rights) {
+    return of(order, null, null, false)
+        .isCourier(new Viewer(courier, courier, Role.COURIER, rights));
+  }
+
+  /** Whether the viewer has the delivery, and is still allowed to. */
+  private boolean isCourier(Viewer viewer) {
+    return courier != null
+        && courier.equals(viewer.accountId())
+        && (viewer.drivesFor(restaurantId) || (viewer.deliversForAll() && !inHouse));
+  }
+
+  /** Empty if the viewer may not see the order. Operators see every order. */
+  public Optional<OrderView> view(Viewer viewer) {
+    Set<Actor> actors = actors(viewer);
+    return actors.isEmpty() && !viewer.is(Role.OPERATOR)
+        ? Optional.empty()
+        : Optional.of(OrderView.of(viewer, actors));
   }
 }

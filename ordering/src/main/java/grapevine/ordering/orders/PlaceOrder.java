@@ -32,6 +32,7 @@ import java.util.Optional;
  * @param timing null, and then not written, at feature level 1
  * @param pickUp where the restaurant is; null, and then not written, for a collection and below
  *     feature level 6
+ * @param privacy null, and then not written, if the order has nothing of it
  */
 public record PlaceOrder(
     String orderId,
@@ -54,7 +55,8 @@ public record PlaceOrder(
     String note,
     @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
     @JsonInclude(JsonInclude.Include.NON_NULL) Timing timing,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Privacy privacy)
     implements ForcedOperation {
   static final OperationType TYPE =
       new OperationType("place-order", PlaceOrder.class, OperationKind.ORDER, PlaceOrder::index);
@@ -63,9 +65,61 @@ public record PlaceOrder(
     lines = List.copyOf(lines);
   }
 
+  /** An order that is open to all who have a part in it. */
+  public PlaceOrder(
+      String orderId,
+      String customerId,
+      Hash128 requestHash,
+      long placedAtMillis,
+      String restaurantId,
+      String restaurantName,
+      Service service,
+      Postcode postcode,
+      List<QuotedLine> lines,
+      long subtotalPence,
+      long discountPence,
+      long deliveryFeePence,
+      long serviceFeePence,
+      long tipPence,
+      long totalPence,
+      String voucher,
+      DeliverTo deliverTo,
+      String note,
+      VoucherUse voucherUse,
+      Timing timing,
+      Position pickUp) {
+    this(
+        orderId,
+        customerId,
+        requestHash,
+        placedAtMillis,
+        restaurantId,
+        restaurantName,
+        service,
+        postcode,
+        lines,
+        subtotalPence,
+        discountPence,
+        deliveryFeePence,
+        serviceFeePence,
+        tipPence,
+        totalPence,
+        voucher,
+        deliverTo,
+        note,
+        voucherUse,
+        timing,
+        pickUp,
+        null);
+  }
+
+  Privacy privacyOrNone() {
+    return privacy == null ? Privacy.NONE : privacy;
+  }
+
   @Override
   public int level() {
-    if (pickUp != null) {
+    if (pickUp != null || privacy != null) {
       return OfferCell.LEVEL;
     }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);

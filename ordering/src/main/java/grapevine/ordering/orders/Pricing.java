@@ -21,9 +21,6 @@ import java.util.Optional;
  * problems is not an error. It gets a price for its valid lines, and a list of the problems.
  */
 public record Pricing(Catalogue catalogue) {
-  private static final int SERVICE_FEE_PERCENT = 5;
-  private static final long SERVICE_FEE_MIN_PENCE = 50;
-  private static final long SERVICE_FEE_MAX_PENCE = 199;
 
   /** Prices a basket for a restaurant as its owner runs it now. */
   public Quote quote(
@@ -50,7 +47,7 @@ public record Pricing(Catalogue catalogue) {
     boolean isCooked = new TimeCheck(restaurant, timing, limits.quarters(), atMillis).check(issues);
     long deliveryFee = isDelivery ? restaurant.terms().feeFor(subtotal, metres) : 0;
     long discount = discount(request, limits, subtotal, deliveryFee, issues);
-    long serviceFee = isDelivery && subtotal > 0 ? serviceFee(subtotal) : 0;
+    long serviceFee = isDelivery && subtotal > 0 ? limits.serviceFee().on(subtotal) : 0;
     long total =
         Money.minus(Money.sum(subtotal, deliveryFee, serviceFee, request.tipPence()), discount);
     return new Quote(
@@ -184,10 +181,5 @@ public record Pricing(Catalogue catalogue) {
       return 0;
     }
     return voucher.discountOn(subtotal, deliveryFee);
-  }
-
-  private static long serviceFee(long subtotal) {
-    long fee = Money.percentOf(subtotal, SERVICE_FEE_PERCENT);
-    return Math.max(SERVICE_FEE_MIN_PENCE, Math.min(fee, SERVICE_FEE_MAX_PENCE));
   }
 }

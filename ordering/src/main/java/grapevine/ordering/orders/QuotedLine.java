@@ -72,6 +72,23 @@ public record QuotedLine(
             heading);
   }
 
+  QuotedLine withoutNote() {
+    return note == null
+        ? this
+        : new QuotedLine(
+            itemId,
+            name,
+            quantity,
+            unitPricePence,
+            linePence,
+            choices,
+            diet,
+            allergens,
+            null,
+            ordered,
+            heading);
+  }
+
   int level() {
     if (heading != null) {
       return HEADING_LEVEL;

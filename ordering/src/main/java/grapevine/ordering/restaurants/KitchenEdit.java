@@ -254,6 +254,23 @@ public sealed interface KitchenEdit extends Operation {
     }
   }
 
+  /** Chooses who is offered the deliveries that are ordered from now on. */
+  record SetDrivers(String restaurantId, Drivers drivers, long atMillis) implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(40, "drivers");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-drivers", SetDrivers.class, KIND);
+
+    public SetDrivers {
+      requireRestaurant(restaurantId);
+      Bounds.present("drivers", drivers);
+    }
+
+    @Override
+    public int level() {
+      return Drivers.LEVEL;
+    }
+  }
+
   private static void requireRestaurant(String restaurantId) {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
   }

@@ -1,6 +1,7 @@
 package grapevine.ordering.restaurants;
 
 import grapevine.ordering.Answer;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.catalogue.CatalogueQueries.Shown;
@@ -42,6 +43,10 @@ public record RestaurantAnswers(
     }
     if (query instanceof RestaurantQuery.GetStock get) {
       return facts.stock(get.restaurantId(), get.itemIds());
+    }
+    if (query instanceof RestaurantQuery.GetDrivers get) {
+      return new RestaurantQuery.FoundDrivers(
+          get.restaurantId(), Drivers.of(get.restaurantId(), facts));
     }
     return listed((RestaurantQuery.ListFavourites) query);
   }
@@ -137,13 +142,9 @@ public record RestaurantAnswers(
     if (run.isEmpty()) {
       return CatalogueQueries.restaurantUnknown();
     }
-    String owner = facts.ownerOf(get.restaurantId()).orElse(null);
-    return get.viewer().runs(owner)
+    return facts.permits(get.viewer(), Permission.COOK, get.restaurantId())
         ? new RestaurantQuery.FoundKitchen(run.get().kitchen())
-        : new Answer.Invalid(
-            "NOT_ALLOWED",
-            "",
-            "Only its owner runs a restaurant: log in with the owner's account.");
+        : Permission.COOK.refusal();
   }
 
   private Answer listed(RestaurantQuery.ListFavourites list) throws CommittedState.Outdated {

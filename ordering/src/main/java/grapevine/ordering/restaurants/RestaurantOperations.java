@@ -14,6 +14,7 @@ public final class RestaurantOperations {
           KitchenEdit.SetHours.TYPE,
           KitchenEdit.SetPause.TYPE,
           KitchenEdit.SetTerms.TYPE,
+          KitchenEdit.SetDrivers.TYPE,
           KitchenEdit.AddDish.TYPE,
           KitchenEdit.EditDish.TYPE,
           KitchenEdit.SwitchDish.TYPE,

@@ -22,6 +22,7 @@ public final class IndexedFields {
   private String itemId;
   private String commandKind;
   private String courier;
+  private String deliveredBy;
   private String thread;
   private String inbox;
   private String tile;
@@ -56,6 +57,7 @@ public final class IndexedFields {
       case "customerId" -> customerId = parser.getValueAsString();
       case "restaurantId" -> restaurantId = parser.getValueAsString();
       case "itemId" -> itemId = parser.getValueAsString();
+      case "deliveredBy" -> deliveredBy = text(parser);
       case "thread" -> thread = parser.getValueAsString();
       case "inbox" -> inbox = parser.getValueAsString();
       case "tile" -> tile = text(parser);
@@ -144,6 +146,10 @@ public final class IndexedFields {
 
   String courier() {
     return courier;
+  }
+
+  public String deliveredBy() {
+    return deliveredBy;
   }
 
   public String thread() {

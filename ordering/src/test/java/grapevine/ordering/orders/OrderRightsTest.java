@@ -14,50 +14,53 @@ class OrderRightsTest {
 
   @Test
   void a_customer_has_the_own_orders_only() {
-    assertThat(OrderRights.of(ANN, "g-ann", "a-kitchen", "a-courier"))
+    assertThat(rights("g-ann", "a-kitchen", "a-courier").actors(ANN))
         .containsExactly(Actor.CUSTOMER);
-    assertThat(OrderRights.of(ANN, "g-bob", null, null)).isEmpty();
+    assertThat(rights("g-bob", null, null).actors(ANN)).isEmpty();
   }
 
   @Test
   void a_restaurant_has_the_orders_of_the_restaurants_it_owns() {
-    assertThat(OrderRights.of(KITCHEN, "g-ann", "a-kitchen", null))
+    assertThat(rights("g-ann", "a-kitchen", null).actors(KITCHEN))
         .containsExactly(Actor.RESTAURANT);
-    assertThat(OrderRights.of(KITCHEN, "g-ann", "a-other", null)).isEmpty();
-    assertThat(OrderRights.of(KITCHEN, "g-ann", null, null)).isEmpty();
+    assertThat(rights("g-ann", "a-other", null).actors(KITCHEN)).isEmpty();
+    assertThat(rights("g-ann", null, null).actors(KITCHEN)).isEmpty();
   }
 
   @Test
   void a_courier_has_the_deliveries_that_are_claimed() {
-    assertThat(OrderRights.of(COURIER, "g-ann", "a-kitchen", "a-courier"))
+    assertThat(rights("g-ann", "a-kitchen", "a-courier").actors(COURIER))
         .containsExactly(Actor.COURIER);
-    assertThat(OrderRights.of(COURIER, "g-ann", "a-kitchen", null)).isEmpty();
+    assertThat(rights("g-ann", "a-kitchen", null).actors(COURIER)).isEmpty();
   }
 
   @Test
   void a_role_is_needed_beside_the_account() {
     Viewer formerCourier = new Viewer("g-2", "a-courier", Role.CUSTOMER);
-    assertThat(OrderRights.of(formerCourier, "g-ann", "a-courier", "a-courier")).isEmpty();
+    assertThat(rights("g-ann", "a-courier", "a-courier").actors(formerCourier)).isEmpty();
   }
 
   @Test
   void who_cooks_and_orders_may_do_both() {
-    assertThat(OrderRights.of(KITCHEN, "g-1", "a-kitchen", null))
+    assertThat(rights("g-1", "a-kitchen", null).actors(KITCHEN))
         .containsExactly(Actor.CUSTOMER, Actor.RESTAURANT);
   }
 
   @Test
   void an_operator_sees_every_order_and_has_none() {
     Viewer operator = new Viewer("g-3", "a-operator", Role.OPERATOR);
-    assertThat(OrderRights.of(operator, "g-ann", "a-operator", "a-operator")).isEmpty();
-    assertThat(OrderRights.isSeenBy(operator, OrderRights.of(operator, "g-ann", null, null)))
-        .isTrue();
-    assertThat(OrderRights.isSeenBy(ANN, OrderRights.of(ANN, "g-bob", null, null))).isFalse();
+    assertThat(rights("g-ann", "a-operator", "a-operator").actors(operator)).isEmpty();
+    assertThat(rights("g-ann", null, null).view(operator).isPresent()).isTrue();
+    assertThat(rights("g-bob", null, null).view(ANN).isPresent()).isFalse();
   }
 
   @Test
   void an_account_without_a_role_is_refused() {
     assertThatThrownBy(() -> new Viewer("g-1", "a-1", null))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  private static OrderRights rights(String customerId, String owner, String courier) {
+    return new OrderRights("r", owner, customerId, false, courier, false);
   }
 }

@@ -9,7 +9,6 @@ import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.orders.OrderFacts.QuartersFact;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.restaurants.Restaurant;
-import grapevine.ordering.restaurants.StockFacts.StockFact;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -99,7 +98,7 @@ class TimeCheckTest {
             Catalogue.load().restaurant(CLOSED_EARLY).orElseThrow(),
             request,
             Optional.empty(),
-            new Limits(StockFact.NONE, null, false, quarters),
+            Limits.NONE.with(quarters),
             MORNING);
   }
 

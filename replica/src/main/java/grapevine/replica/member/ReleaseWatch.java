@@ -150,7 +150,9 @@ public final class ReleaseWatch {
         && isFirstActive(report)
         && nowMillis() - proposedAtMillis >= PAUSE.toMillis()) {
       proposedAtMillis = nowMillis();
-      queue.propose(new RaiseLevel(due.getAsInt()).toUpdate());
+      int to = due.getAsInt();
+      queue.propose(
+          (isEmpty(report) ? RaiseLevel.ofNewCluster(to) : new RaiseLevel(to)).toUpdate());
     }
   }
 

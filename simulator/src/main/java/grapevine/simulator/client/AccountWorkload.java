@@ -195,7 +195,7 @@ final class AccountWorkload extends Workload {
   }
 
   private static Query<?> session(Life life) {
-    return new AccountQuery.GetSession(life.session(), life.id);
+    return new AccountQuery.GetSession(life.session(), life.id, null);
   }
 
   private static void requireAccount(Life life, Answer answer) {

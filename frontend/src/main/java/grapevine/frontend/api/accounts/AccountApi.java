@@ -1,5 +1,7 @@
 package grapevine.frontend.api.accounts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
@@ -16,24 +18,30 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Approval;
+import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
+import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.text.TypedText;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /v1/accounts}: signing up, and listing and deleting accounts. */
+/** {@code /v1/accounts}: signing up, and listing, approving and deleting accounts. */
 record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwords) {
   void addTo(Router router) {
     router
         .post("/v1/accounts", calls.firstWrite(this::create))
         .get("/v1/accounts", this::list, "name", "limit", "cursor")
-        .delete("/v1/accounts/{name}", calls.firstRepeatableWrite(this::delete));
+        .delete("/v1/accounts/{name}", calls.firstRepeatableWrite(this::delete))
+        .put("/v1/accounts/{name}/approval", calls.firstRepeatableWrite(this::approve));
   }
 
   /** {@code role} may be left out. */
@@ -58,7 +66,17 @@ record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwor
 
   record Shown(String id, String name, Role role, String customerId) {}
 
-  private record Listed(@JsonUnwrapped Shown account, String createdAt, boolean deleted) {}
+  /**
+   * @param approval null, and then not written, for all but couriers
+   */
+  private record Listed(
+      @JsonUnwrapped Shown account,
+      String createdAt,
+      boolean deleted,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Approval approval,
+      Map<String, Job> jobs) {}
+
+  record Decision(@JsonProperty(required = true) boolean approved) {}
 
   private record Page(List<Listed> items, String nextCursor) {}
 
@@ -79,11 +97,20 @@ record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwor
   private CompletableFuture<Reply> create(
       ClusterCall call, UniqueName name, Role role, PasswordHash hash) {
     String id = CanonicalHash.accountId(call.callId());
+    boolean isApproved =
+        role == Role.COURIER && operators.isOperator(call) && call.level() >= Standing.LEVEL;
     return NewName.key(call, NameKind.ACCOUNT, name, id)
         .thenApply(
             key ->
                 new CreateAccount(
-                    id, name.shown(), key, role, hash, guestOf(call), call.nowMillis()))
+                    id,
+                    name.shown(),
+                    key,
+                    role,
+                    hash,
+                    guestOf(call),
+                    call.nowMillis(),
+                    isApproved ? true : null))
         .thenCompose(operation -> ForcedCall.decide(call, new Shape(name.shown(), role), operation))
         .thenCompose(done -> call.readBack(new AccountQuery.FindAccount(name.shown())))
         .thenApply(seen -> Reply.json(201, shown(seen.answer().account())));
@@ -120,6 +147,23 @@ record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwor
         .thenCompose(found -> delete(call, requireOwn(call, found)));
   }
 
+  private CompletableFuture<Reply> approve(ClusterCall call) {
+    operators.require(call);
+    Decision body = call.body(Decision.class);
+    return living(call, call.request().capture(0))
+        .thenCompose(
+            account -> {
+              if (account.role() != Role.COURIER) {
+                throw ProblemCode.ACCOUNT_UNKNOWN.refused("No courier has this name.");
+              }
+              return ForcedCall.decide(
+                      call, body, new ApproveCourier(account.id(), body.approved()))
+                  .thenRun(() -> calls.sessions().changed(account.id()))
+                  .thenCompose(done -> call.readBack(new AccountQuery.FindAccount(account.name())));
+            })
+        .thenApply(seen -> Reply.json(200, listed(seen.answer().account())));
+  }
+
   private Account requireOwn(ClusterCall call, Optional<Account> found) {
     boolean isOwn = found.isPresent() && found.get().id().equals(call.viewer().accountId());
     if (!isOwn) {
@@ -148,6 +192,16 @@ record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwor
             .thenApply(seen -> Optional.ofNullable(seen.answer().account()));
   }
 
+  /** Refuses the request unless there is such an account, and it is not deleted. */
+  static CompletableFuture<Account> living(ClusterCall call, String name) {
+    return find(call, name)
+        .thenApply(
+            found ->
+                found
+                    .filter(account -> !account.deleted())
+                    .orElseThrow(() -> ProblemCode.ACCOUNT_UNKNOWN.refused()));
+  }
+
   /** The account as clients see it, without the hash of the password. */
   static Shown shown(Account account) {
     return new Shown(account.id(), account.name(), account.role(), account.customerId());
@@ -159,7 +213,12 @@ record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwor
   }
 
   private static Listed listed(Account account) {
+    Standing standing = account.standingOrFirst();
     return new Listed(
-        shown(account), Rfc3339.ofMillis(account.createdAtMillis()), account.deleted());
+        shown(account),
+        Rfc3339.ofMillis(account.createdAtMillis()),
+        account.deleted(),
+        account.role() == Role.COURIER ? standing.approval() : null,
+        standing.jobs());
   }
 }

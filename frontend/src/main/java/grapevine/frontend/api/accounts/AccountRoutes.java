@@ -6,7 +6,7 @@ import grapevine.frontend.http.Router;
 import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.accounts.SessionSigner;
 
-/** Adds the routes of names, accounts, sessions and owners. */
+/** Adds the routes of names, accounts, sessions, owners, staff and links. */
 public final class AccountRoutes {
   private AccountRoutes() {}
 
@@ -17,5 +17,8 @@ public final class AccountRoutes {
     new AccountApi(calls, operators, passwords).addTo(router);
     new SessionApi(calls, passwords, signer).addTo(router);
     new OwnerApi(calls, operators).addTo(router);
+    new StaffApi(calls).addTo(router);
+    new LinkApi(calls, operators, signer).addTo(router);
+    new JoinApi(calls, passwords).addTo(router);
   }
 }

@@ -35,7 +35,14 @@ final class LoginAttempts {
   enum End {
     RIGHT,
     WRONG,
-    NOT_TRIED
+    NOT_TRIED;
+
+    static End of(boolean isRight, Throwable failure) {
+      if (failure != null) {
+        return NOT_TRIED;
+      }
+      return isRight ? RIGHT : WRONG;
+    }
   }
 
   LoginAttempts(LongSupplier nowMillis) {

@@ -2,8 +2,10 @@ package grapevine.frontend.api.accounts;
 
 import grapevine.common.Hash128;
 import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -15,6 +17,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.EndSession;
+import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
@@ -45,7 +48,12 @@ final class SessionApi {
     router
         .post("/v1/sessions", this::logIn)
         .get("/v1/sessions", calls.endpoint(this::whoAmI))
-        .delete("/v1/sessions", calls.endpoint(this::logOut));
+        .put("/v1/sessions", calls.endpoint(this::renew))
+        .delete("/v1/sessions", calls.endpoint(this::logOut))
+        .put(
+            "/v1/password",
+            calls.repeatableWrite(
+                new PasswordChange(calls.sessions(), passwords, attempts)::answer));
   }
 
   /** Passwords of the wrong length are accepted here, and then simply do not match. */
@@ -68,7 +76,12 @@ final class SessionApi {
   private record LoggedIn(String session, String expiresAt, AccountApi.Shown account) {}
 
   private record Me(
-      String customerId, AccountApi.Shown account, String expiresAt, List<String> restaurants) {}
+      String customerId,
+      AccountApi.Shown account,
+      String expiresAt,
+      List<String> restaurants,
+      Map<String, Job> jobs,
+      boolean deliversForAll) {}
 
   private CompletableFuture<Reply> logIn(ApiRequest request) {
     return calls.answerGuest(
@@ -78,7 +91,10 @@ final class SessionApi {
           Optional<UniqueName> name = UniqueName.parse(body.name());
           LoginAttempts.Attempt attempt = attempts.begin(request.remoteAddress(), name);
           return verified(call, body)
-              .whenComplete((account, failure) -> attempt.ended(end(account, failure)))
+              .whenComplete(
+                  (account, failure) ->
+                      attempt.ended(
+                          LoginAttempts.End.of(failure == null && account.isPresent(), failure)))
               .thenApply(
                   account ->
                       account
@@ -100,16 +116,11 @@ final class SessionApi {
             });
   }
 
-  private static LoginAttempts.End end(Optional<Account> account, Throwable failure) {
-    if (failure != null) {
-      return LoginAttempts.End.NOT_TRIED;
-    }
-    return account.isPresent() ? LoginAttempts.End.RIGHT : LoginAttempts.End.WRONG;
-  }
-
   private Reply loggedIn(Account account) {
     long now = calls.nowMillis();
-    Session session =
+    int turn = account.standingOrFirst().passwordTurn();
+    return loggedIn(
+        201,
         new Session(
             "s-" + UUID.randomUUID(),
             account.id(),
@@ -117,16 +128,44 @@ final class SessionApi {
             account.role(),
             account.customerId(),
             now,
-            now + SessionSigner.LIFETIME_MILLIS);
-    return Reply.json(201, new LoggedIn(signer.sign(session), expiry(session), accountOf(session)));
+            now + SessionSigner.LIFETIME_MILLIS,
+            turn == 0 ? null : turn));
+  }
+
+  private Reply loggedIn(int status, Session session) {
+    return Reply.json(
+        status, new LoggedIn(signer.sign(session), expiry(session), accountOf(session)));
+  }
+
+  /** The session keeps its id, so a logout ends it with all its renewals. */
+  private CompletableFuture<Reply> renew(ClusterCall call) {
+    var unused = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
+    CallerRights.requireAccount(call);
+    Session session = call.customer().session().orElseThrow();
+    return CompletableFuture.completedFuture(
+        loggedIn(200, session.until(call.nowMillis() + SessionSigner.LIFETIME_MILLIS)));
   }
 
   private CompletableFuture<Reply> whoAmI(ClusterCall call) {
     Optional<Session> session = call.customer().session();
     AccountApi.Shown account = session.map(SessionApi::accountOf).orElse(null);
     String expiresAt = session.map(SessionApi::expiry).orElse(null);
-    return restaurants(call)
-        .thenApply(owned -> new Me(call.customer().id(), account, expiresAt, owned))
+    // Pages ask this to learn what has just changed, perhaps at another front end.
+    return session
+        .map(own -> calls.sessions().checkAgain(call, own))
+        .orElseGet(() -> CompletableFuture.completedFuture(call.viewer()))
+        .thenCompose(
+            viewer ->
+                restaurants(call)
+                    .thenApply(
+                        owned ->
+                            new Me(
+                                call.customer().id(),
+                                account,
+                                expiresAt,
+                                owned,
+                                viewer.jobs(),
+                                viewer.deliversForAll())))
         .thenApply(me -> calls.renewGuest(Reply.json(200, me), call.request()));
   }
 

@@ -21,6 +21,7 @@ public final class ClusterRoutes {
     new ClusterLive(feed, tokens, calls::nowMillis).addTo(router);
     new ClusterActions(calls, operators, feed).addTo(router);
     new ClusterSteps(feed, calls::nowMillis).addTo(router);
+    new SettingsApi(calls, operators).addTo(router);
     new TestOrders(calls).addTo(router);
   }
 }

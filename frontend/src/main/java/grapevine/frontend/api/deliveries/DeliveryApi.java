@@ -3,39 +3,26 @@ package grapevine.frontend.api.deliveries;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
-import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.JsonBody;
-import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.Paging;
-import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.orders.OrderApi;
-import grapevine.frontend.api.orders.ReadRetry;
 import grapevine.frontend.api.orders.ShownOrder;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PostcodeField;
 import grapevine.frontend.http.ApiRequest;
-import grapevine.frontend.http.Problem;
-import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.Operation;
-import grapevine.ordering.Service;
-import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
-import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.Position;
+import grapevine.ordering.restaurants.Drivers;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Couriers list offers and their own deliveries, and claim or release one. Only one courier can
- * have a delivery.
- */
+/** Couriers list offers, and the deliveries that they have or had. */
 public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
   public void addTo(Router router) {
     router
@@ -48,8 +35,9 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
             "withinMetres",
             "limit",
             "cursor")
-        .post("/v1/orders/{id}/claim", calls.firstWrite(call -> claimOrRelease(call, true)))
-        .post("/v1/orders/{id}/release", calls.firstWrite(call -> claimOrRelease(call, false)));
+        .get("/v1/deliveries/history", this::history, "limit", "cursor");
+    new ClaimApi(calls).addTo(router);
+    new DriverApi(calls).addTo(router);
   }
 
   /** The area around a postcode, as it was typed. */
@@ -87,11 +75,19 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
         request,
         call -> {
           String courier = CallerRights.requireCourier(call);
+          if (isMine) {
+            return OrderApi.list(
+                call,
+                new DeliveryQuery.ListClaimed(courier, limit, cursor, call.viewer().rights()));
+          }
+          boolean isOwn = restaurantId != null && call.viewer().drivesFor(restaurantId);
+          if (!isOwn) {
+            CallerRights.requireApprovedCourier(call);
+          }
           return OrderApi.list(
               call,
-              isMine
-                  ? new DeliveryQuery.ListClaimed(courier, limit, cursor)
-                  : new DeliveryQuery.ListOffers(restaurantId, limit, cursor, calls.nowMillis()));
+              new DeliveryQuery.ListOffers(
+                  restaurantId, limit, cursor, calls.nowMillis(), isOwn ? true : null));
         });
   }
 
@@ -105,7 +101,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
     return calls.answer(
         request,
         call -> {
-          CallerRights.requireCourier(call);
+          CallerRights.requireApprovedCourier(call);
           return area(call, postcode, metres)
               .thenCompose(
                   area ->
@@ -115,38 +111,17 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
         });
   }
 
-  private CompletableFuture<Reply> claimOrRelease(ClusterCall call, boolean isClaim) {
-    NoFields body = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
-    String courier = CallerRights.requireCourier(call);
-    String orderId = PathIds.order(call.request());
-    return ReadRetry.ask(call, new DeliveryQuery.GetClaim(orderId), found -> false)
-        .thenCompose(
-            seen -> {
-              DeliveryQuery.FoundClaim found = seen.answer();
-              if (isClaim) {
-                requireClaimable(found, courier);
-              }
-              Operation operation =
-                  isClaim
-                      ? new ClaimDelivery(found.orderId(), courier)
-                      : new ReleaseDelivery(found.orderId(), courier);
-              Claimed shown =
-                  new Claimed(
-                      found.orderId(), found.status().publicName(), isClaim ? courier : null);
-              return ForcedCall.decide(call, body, operation)
-                  .thenApply(done -> Reply.json(200, shown));
-            });
+  private CompletableFuture<Reply> history(ApiRequest request) {
+    int limit = Paging.limit(request.parameters());
+    String cursor = Paging.cursor(request.parameters());
+    return calls.answer(
+        request,
+        call -> {
+          String courier = CallerRights.requireCourier(call);
+          return call.whenOn(Drivers.LEVEL)
+              .thenCompose(
+                  ready ->
+                      OrderApi.list(call, new DeliveryQuery.ListDelivered(courier, limit, cursor)));
+        });
   }
-
-  /** The courier who has the delivery may claim it again at any time, so that retries succeed. */
-  private static void requireClaimable(DeliveryQuery.FoundClaim found, String courier) {
-    boolean isOver = found.service() != Service.DELIVERY || found.status().isFinal();
-    if (isOver && !courier.equals(found.courier())) {
-      throw Problem.of(ProblemCode.ILLEGAL_MOVE)
-          .with("orderStatus", found.status().publicName())
-          .refused();
-    }
-  }
-
-  private record Claimed(String id, String status, String courier) {}
 }

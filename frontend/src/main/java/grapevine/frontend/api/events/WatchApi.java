@@ -21,7 +21,6 @@ import grapevine.frontend.watch.Watch;
 import grapevine.ordering.Query;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Watched;
-import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
@@ -29,6 +28,7 @@ import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.messages.Threads;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderView;
 import grapevine.protocol.Token;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class WatchApi {
   private static final String WATCH = "watch";
   private static final String KINDS =
       "A watch is order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES,"
-          + " claimed, messages or messages:unread.";
+          + " own:RESTAURANT, claimed, messages or messages:unread.";
 
   private final CallHandler calls;
   private final LiveStreams streams;
@@ -136,6 +136,7 @@ public final class WatchApi {
           case "orders:" -> checkBoard(call, board(id, Watched.Status.OPEN));
           case "later:" -> checkBoard(call, board(id, Watched.Status.LATER));
           case "offers" -> checkOffers(call, Watch.OFFERS_MAX);
+          case "own:" -> checkOwnOffers(call, PathIds.restaurant(id));
           case "claimed" -> checkClaimed(call, Watched.LIST_MAX);
           case "messages" -> checkMessages(call, false, Query.DEFAULT_LIMIT);
           case "messages:unread" -> checkMessages(call, true, Query.DEFAULT_LIMIT);
@@ -163,7 +164,7 @@ public final class WatchApi {
         all -> {
           Customer customer = call.customer();
           Token seen = call.token().orElseThrow();
-          return streams.open(new Client(customer.viewer(), customer.session(), seen), watches);
+          return streams.open(new Client(call.viewer(), customer.session(), seen), watches);
         });
   }
 
@@ -172,7 +173,11 @@ public final class WatchApi {
 
   private static CompletableFuture<Watched> checkOrder(ClusterCall call, String orderId) {
     return call.ask(new OrderQuery.GetOrder(orderId, call.viewer()))
-        .thenApply(seen -> new Watched.OneOrder(seen.answer().order().id()));
+        .thenApply(
+            seen ->
+                new Watched.OneOrder(
+                    seen.answer().order().id(),
+                    OrderView.of(call.viewer(), seen.answer().actors())));
   }
 
   private static CompletableFuture<Watched> checkBoard(ClusterCall call, Watched.Board board) {
@@ -183,11 +188,19 @@ public final class WatchApi {
   }
 
   private static CompletableFuture<Watched> checkOffers(ClusterCall call, int limit) {
+    CallerRights.requireApprovedCourier(call);
     return checkClaimed(call, limit).thenApply(own -> new Watched.Offers(limit));
   }
 
+  private static CompletableFuture<Watched> checkOwnOffers(ClusterCall call, String restaurantId) {
+    CallerRights.require(
+        call, call.viewer().drivesFor(restaurantId), "This is for the restaurant's own drivers.");
+    return checkClaimed(call, 1)
+        .thenApply(own -> new Watched.OffersOf(restaurantId, Watch.OFFERS_MAX));
+  }
+
   private CompletableFuture<OfferArea> checkArea(ClusterCall call, String postcode, String metres) {
-    CallerRights.requireCourier(call);
+    CallerRights.requireApprovedCourier(call);
     int within =
         QueryParameters.number("The distance", metres, OfferArea.METRES_MIN, OfferArea.METRES_MAX);
     return deliveryApi.area(call, postcode, within);
@@ -196,7 +209,7 @@ public final class WatchApi {
   private static CompletableFuture<Watched> checkClaimed(ClusterCall call, int limit) {
     String courier = CallerRights.requireCourier(call);
     return call.ask(new DeliveryQuery.ListClaimed(courier, 1, null))
-        .thenApply(seen -> new Watched.Claimed(courier, limit));
+        .thenApply(seen -> new Watched.Claimed(courier, limit, call.viewer().rights()));
   }
 
   private static CompletableFuture<Watched> checkMessages(
@@ -204,7 +217,8 @@ public final class WatchApi {
     CallerRights.requireAccount(call);
     Viewer viewer = call.viewer();
     Query<?> inbox = new MessageQuery.ListMessages(viewer, isUnread, limit, null);
-    return call.ask(new OrderQuery.ListOrders(viewer.customerId(), Query.MAX_LIMIT, null))
+    return call.ask(
+            new OrderQuery.ListOrders(viewer.customerId(), Query.MAX_LIMIT, null, call.loggedIn()))
         .thenApply(
             ordered -> new Watched.AnswerTo(inbox, inboxes(viewer, ordered.answer().page())));
   }
@@ -215,7 +229,7 @@ public final class WatchApi {
     String own = Threads.inboxOf(viewer.accountId());
     keys.add(Subjects.ofInbox(own));
     keys.add(Subjects.ofReads(own));
-    if (viewer.is(Role.COURIER)) {
+    if (viewer.deliversForAll()) {
       keys.add(Subjects.ofInbox(Threads.TO_COURIERS));
     }
     ordered.items().stream()

@@ -9,6 +9,7 @@ import grapevine.frontend.api.messages.SendMessage.Address;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.messages.Threads;
@@ -27,7 +28,7 @@ record BroadcastApi(CallHandler calls) {
 
   private CompletableFuture<Reply> toCustomers(ClusterCall call) {
     Viewer viewer = call.viewer();
-    CallerRights.require(call, Role.RESTAURANT, "Log in as the restaurant's owner.");
+    CallerRights.requireAccount(call);
     TextRequest body = call.body(TextRequest.class);
     String restaurantId = PathIds.restaurant(call.request());
     Address to =
@@ -38,8 +39,8 @@ record BroadcastApi(CallHandler calls) {
               String owner = seen.answer().accountId();
               CallerRights.require(
                   call,
-                  viewer.accountId().equals(owner),
-                  "Only the restaurant's owner can write to its customers.");
+                  viewer.mayAsInsider(Permission.MANAGE, restaurantId, owner),
+                  Permission.MANAGE.rule());
               return SendMessage.send(call, body, body.text(), to);
             });
   }

@@ -5,6 +5,7 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.ReadRetry;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -22,6 +23,8 @@ import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderMove.Verdict;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderView;
+import grapevine.ordering.restaurants.Drivers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -119,6 +122,9 @@ record CommandOrder(CallHandler calls) {
     if (by == Actor.OPERATOR) {
       command.body.requireReason();
     }
+    boolean endsDelivery =
+        (command.kind == OrderCommandKind.DELIVER || command.kind == OrderCommandKind.FAIL)
+            && call.level() >= Drivers.LEVEL;
     OrderCommand facts =
         new OrderCommand(
             command.orderId,
@@ -128,7 +134,8 @@ record CommandOrder(CallHandler calls) {
             command.body.reason(),
             now,
             command.body.readyAtMillis(),
-            dueAt(command.kind, found.order(), now));
+            dueAt(command.kind, found.order(), now),
+            endsDelivery ? found.order().courier() : null);
     return call.update(
             call.callId(),
             CanonicalHash.requestHash(
@@ -137,9 +144,8 @@ record CommandOrder(CallHandler calls) {
             facts)
         .thenCompose(
             acknowledged -> {
-              Reply reply =
-                  Reply.json(
-                      200, ShownOrder.changed(after(found, facts), acknowledged.durability()));
+              Order shown = OrderView.of(call.viewer(), found.actors()).show(after(found, facts));
+              Reply reply = Reply.json(200, ShownOrder.changed(shown, acknowledged.durability()));
               return facts.target().isLost()
                   ? ReservationRelease.of(call, command.orderId).thenApply(done -> reply)
                   : CompletableFuture.completedFuture(reply);

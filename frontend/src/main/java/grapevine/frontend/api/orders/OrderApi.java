@@ -59,7 +59,10 @@ public final class OrderApi {
     String cursor = Paging.cursor(parameters);
     return calls.answer(
         request,
-        call -> list(call, new OrderQuery.ListOrders(call.customer().id(), limit, cursor)));
+        call ->
+            list(
+                call,
+                new OrderQuery.ListOrders(call.customer().id(), limit, cursor, call.loggedIn())));
   }
 
   /** An old order as the body of a new quote, for ordering the same again. */
@@ -69,7 +72,8 @@ public final class OrderApi {
         request,
         call ->
             call.show(
-                new OrderQuery.GetBasket(orderId, call.customer().id()), found -> found.basket()));
+                new OrderQuery.GetBasket(orderId, call.customer().id(), call.loggedIn()),
+                found -> found.basket()));
   }
 
   private CompletableFuture<Reply> inbox(ApiRequest request) {

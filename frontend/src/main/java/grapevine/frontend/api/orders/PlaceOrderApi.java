@@ -16,7 +16,7 @@ import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue.Code;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.restaurants.Drivers;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public final class PlaceOrderApi {
   CompletableFuture<Reply> answer(ClusterCall call) {
     OrderRequest request = call.body(OrderRequest.class);
     OrderRules.require(request);
-    int level = request.toQuoteRequest().level();
+    int level = request.doorNote() == null ? request.toQuoteRequest().level() : Drivers.LEVEL;
     return level <= call.level()
         ? place(call, request)
         : call.whenOn(level).thenCompose(ready -> place(call, request));
@@ -55,10 +55,9 @@ public final class PlaceOrderApi {
     Optional<Priced> known =
         quotes
             .find(placement.basket(), token, calls.forcedSeen(), placement.atMillis())
-            .filter(priced -> isPriceAgreed(request, priced.quote()));
+            .filter(priced -> isPriceAgreed(request, priced.prepared().quote()));
     if (known.isPresent()) {
-      return update(
-          call, placement, known.get().quote(), known.get().restaurantName(), known.get().pickUp());
+      return update(call, placement, known.get().prepared());
     }
     return call.ask(placement.toQuery(false))
         .thenCompose(seen -> checkPrice(call, placement, seen));
@@ -67,16 +66,9 @@ public final class PlaceOrderApi {
   private CompletableFuture<Reply> checkPrice(
       ClusterCall call, Placement placement, Seen<OrderQuery.Prepared> seen) {
     OrderQuery.Prepared prepared = seen.answer();
-    if (prepared.quote() != null && !prepared.mustBeForced()) {
+    if (prepared.quote() != null && prepared.existing() == null && !prepared.mustBeForced()) {
       VectorTimestamp shown = call.token().orElse(Token.EMPTY).vector();
-      quotes.put(
-          placement.basket(),
-          new Priced(
-              prepared.quote(),
-              prepared.restaurantName(),
-              prepared.pickUp(),
-              shown,
-              placement.atMillis()));
+      quotes.put(placement.basket(), new Priced(prepared, shown, placement.atMillis()));
     }
     boolean isNew = prepared.existing() == null && prepared.quote().orderable();
     if (isNew && !isPriceAgreed(placement.request(), prepared.quote())) {
@@ -104,7 +96,7 @@ public final class PlaceOrderApi {
     }
     return prepared.mustBeForced()
         ? force(call, placement, prepared)
-        : update(call, placement, prepared.quote(), prepared.restaurantName(), prepared.pickUp());
+        : update(call, placement, prepared);
   }
 
   /**
@@ -124,13 +116,7 @@ public final class PlaceOrderApi {
 
   private static CompletableFuture<Reply> force(
       ClusterCall call, Placement placement, OrderQuery.Prepared prepared) {
-    PlaceOrder facts =
-        placement.toOperation(
-            prepared.quote(),
-            prepared.restaurantName(),
-            prepared.voucher(),
-            prepared.voucherUse(),
-            prepared.pickUp());
+    PlaceOrder facts = placement.toOperation(prepared);
     call.learnLevel(facts.level()); // Only a cluster on this level gives such an answer.
     return call.force(placement.callId(), placement.requestHash(), facts)
         .thenCompose(
@@ -144,8 +130,8 @@ public final class PlaceOrderApi {
   }
 
   private static CompletableFuture<Reply> update(
-      ClusterCall call, Placement placement, Quote quote, String restaurantName, Position pickUp) {
-    PlaceOrder facts = placement.toOperation(quote, restaurantName, null, null, pickUp);
+      ClusterCall call, Placement placement, OrderQuery.Prepared prepared) {
+    PlaceOrder facts = placement.toOperation(prepared);
     call.learnLevel(facts.level());
     return call.update(placement.callId(), placement.requestHash(), facts)
         .thenCompose(
@@ -186,7 +172,7 @@ public final class PlaceOrderApi {
     }
     // A replica manager knew the order already, from an earlier try or because gossip was faster
     // than this call. The order's time shows which.
-    return call.readBack(new OrderQuery.GetOrder(facts.orderId(), facts.customerId()))
+    return call.readBack(new OrderQuery.GetOrder(facts.orderId(), call.viewer()))
         .thenApply(seen -> readBack(facts, seen));
   }
 

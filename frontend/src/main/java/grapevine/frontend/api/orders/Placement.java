@@ -13,11 +13,11 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Privacy;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
-import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.restaurants.Drivers;
 import java.util.List;
 
 /**
@@ -26,6 +26,7 @@ import java.util.List;
  */
 record Placement(
     String customerId,
+    boolean isLoggedIn,
     OrderRequest request,
     QuoteRequest basket,
     Hash128 callId,
@@ -35,6 +36,7 @@ record Placement(
   static Placement of(ClusterCall call, OrderRequest request, long atMillis) {
     return new Placement(
         call.customer().id(),
+        call.viewer().accountId() != null,
         request,
         request.toQuoteRequest(),
         call.callId(),
@@ -53,14 +55,11 @@ record Placement(
   /**
    * Returns the update. It contains the quote's prices and this front end's time as facts, so later
    * changes of either do not matter (R9).
-   *
-   * @param voucher the code as it was issued; null if the basket has it already
-   * @param voucherUse null unless the order uses a voucher with limited uses
-   * @param pickUp as in {@link OrderQuery.Prepared}
    */
-  PlaceOrder toOperation(
-      Quote quote, String restaurantName, String voucher, VoucherUse voucherUse, Position pickUp) {
-    if (basket.level() >= FeatureLevel.ABOVE_FIRST && quote.arrival() == null) {
+  PlaceOrder toOperation(OrderQuery.Prepared prepared) {
+    Quote quote = prepared.quote();
+    if ((basket.level() >= FeatureLevel.ABOVE_FIRST && quote.arrival() == null)
+        || (request.doorNote() != null && prepared.drivers() == null)) {
       // R26: the replica manager that made the quote has not executed the rise yet. It left out the
       // time and the notes, so the order would be another one.
       throw ProblemCode.UPGRADE_UNDER_WAY.refused();
@@ -71,7 +70,7 @@ record Placement(
         requestHash,
         atMillis,
         request.restaurantId(),
-        restaurantName,
+        prepared.restaurantName(),
         request.service(),
         Postcode.parse(request.postcode()).orElse(null),
         quote.lines(),
@@ -81,12 +80,22 @@ record Placement(
         quote.serviceFeePence(),
         quote.tipPence(),
         quote.totalPence(),
-        voucher == null ? basket.voucher() : voucher,
+        prepared.voucher() == null ? basket.voucher() : prepared.voucher(),
         request.deliverTo(),
         request.note(),
-        voucherUse,
+        prepared.voucherUse(),
         Timing.placed(quote.arrival(), request.wantedAt(), atMillis),
-        pickUp);
+        prepared.pickUp(),
+        privacy(prepared.drivers()));
+  }
+
+  /**
+   * @param drivers null below the feature level that orders need for this
+   */
+  private Privacy privacy(Drivers drivers) {
+    Privacy privacy =
+        drivers == null ? Privacy.NONE : new Privacy(isLoggedIn, request.doorNote(), drivers);
+    return privacy.equals(Privacy.NONE) ? null : privacy;
   }
 
   /** The order right after its acknowledgement, before anything else can have happened to it. */

@@ -1,9 +1,8 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.common.LastUsed;
-import grapevine.ordering.orders.Quote;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
-import grapevine.ordering.places.Position;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Map;
@@ -22,8 +21,7 @@ final class QuoteCache {
   /**
    * @param shown the timestamp of the state that gave the price
    */
-  record Priced(
-      Quote quote, String restaurantName, Position pickUp, VectorTimestamp shown, long atMillis) {
+  record Priced(OrderQuery.Prepared prepared, VectorTimestamp shown, long atMillis) {
     private boolean isFresh(long nowMillis) {
       return nowMillis >= atMillis && nowMillis - atMillis < AGE_MILLIS_MAX;
     }
@@ -46,7 +44,7 @@ final class QuoteCache {
   }
 
   void put(QuoteRequest basket, Priced found) {
-    if (found.quote().orderable()) {
+    if (found.prepared().quote().orderable()) {
       priced.put(basket, found);
     }
   }

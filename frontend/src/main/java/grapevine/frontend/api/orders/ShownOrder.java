@@ -33,11 +33,12 @@ public record ShownOrder(
         OrderNumber.of(order.id()),
         answerBy(order),
         AllergyWords.isIn(order.note())
+            || AllergyWords.isIn(order.doorNote())
             || order.lines().stream().anyMatch(line -> AllergyWords.isIn(line.note())));
   }
 
   /** An order right after an update that a concurrent one may still overrule. */
-  static ShownOrder changed(Order order, int durability) {
+  public static ShownOrder changed(Order order, int durability) {
     return of(order.seenAs(false, durability), durability);
   }
 
@@ -45,10 +46,7 @@ public record ShownOrder(
     if (!order.status().equals(OrderStatus.PLACED.publicName())) {
       return null;
     }
-    Timing timing = order.timing();
-    boolean isForLater = timing != null && timing.dueAtMillis() != null;
-    long seenAt = isForLater ? timing.dueAtMillis() : order.placedAtMillis();
-    return Rfc3339.ofMillis(seenAt + Timing.ANSWER_MILLIS_MAX);
+    return Rfc3339.ofMillis(order.dueAtMillis() + Timing.ANSWER_MILLIS_MAX);
   }
 
   public static Page of(OrderPage page, int durability) {

@@ -24,6 +24,7 @@ import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PlaceOrder;
@@ -118,7 +119,7 @@ record SlotApi(CallHandler calls, OperatorRights operators) {
     String restaurantId = PathIds.restaurant(call.request());
 
     return operators
-        .requireToRun(call, restaurantId)
+        .require(call, Permission.MANAGE, restaurantId)
         .thenCompose(
             allowed -> call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis())))
         .thenCompose(

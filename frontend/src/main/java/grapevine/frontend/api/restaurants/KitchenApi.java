@@ -12,6 +12,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.Kitchen;
 import grapevine.ordering.restaurants.KitchenDish;
@@ -24,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * A restaurant's dishes, hours, pause and delivery terms, for its owner and for operators. The
+ * A restaurant's dishes, hours, pause and delivery terms, for its people and for operators. The
  * first query of each request also checks the caller's rights. Each {@code PUT} replaces one
  * setting, so the idempotency key is optional. The reply shows the setting after the change.
  */
@@ -60,8 +61,7 @@ record KitchenApi(CallHandler calls) {
     DishRequest body = call.body(DishRequest.class);
     String restaurantId = PathIds.restaurant(call.request());
     String itemId = CanonicalHash.dishId(call.callId());
-
-    return kitchen(call, restaurantId)
+    return kitchen(call, restaurantId, Permission.MANAGE)
         .thenCompose(
             kitchen -> {
               // A retry must succeed even if the menu is full by now.
@@ -81,6 +81,7 @@ record KitchenApi(CallHandler calls) {
   private CompletableFuture<Reply> editDish(ClusterCall call) {
     return set(
         call,
+        Permission.MANAGE,
         DishRequest.class,
         (body, kitchen) -> {
           KitchenDish dish = dish(call.request(), kitchen);
@@ -93,6 +94,7 @@ record KitchenApi(CallHandler calls) {
   private CompletableFuture<Reply> switchDish(ClusterCall call) {
     return set(
         call,
+        Permission.COOK,
         KitchenRequest.Availability.class,
         (body, kitchen) ->
             new KitchenEdit.SwitchDish(
@@ -107,6 +109,7 @@ record KitchenApi(CallHandler calls) {
   private CompletableFuture<Reply> setHours(ClusterCall call) {
     return change(
             call,
+            Permission.MANAGE,
             KitchenRequest.Hours.class,
             (body, kitchen) ->
                 new KitchenEdit.SetHours(kitchen.restaurantId(), body.onto(kitchen.hours()), now()))
@@ -117,6 +120,7 @@ record KitchenApi(CallHandler calls) {
   private CompletableFuture<Reply> setPause(ClusterCall call) {
     return change(
             call,
+            Permission.COOK,
             KitchenRequest.Pause.class,
             (body, kitchen) -> {
               long at = now();
@@ -135,6 +139,7 @@ record KitchenApi(CallHandler calls) {
   private CompletableFuture<Reply> setTerms(ClusterCall call) {
     return set(
         call,
+        Permission.MANAGE,
         KitchenRequest.Terms.class,
         (body, kitchen) -> {
           body.check();
@@ -154,13 +159,19 @@ record KitchenApi(CallHandler calls) {
   }
 
   private <T> CompletableFuture<Reply> set(
-      ClusterCall call, Class<T> type, Plan<T> plan, Function<Kitchen, Object> part) {
-    return change(call, type, plan).thenApply(kitchen -> Reply.json(200, part.apply(kitchen)));
+      ClusterCall call,
+      Permission needed,
+      Class<T> type,
+      Plan<T> plan,
+      Function<Kitchen, Object> part) {
+    return change(call, needed, type, plan)
+        .thenApply(kitchen -> Reply.json(200, part.apply(kitchen)));
   }
 
-  private <T> CompletableFuture<Kitchen> change(ClusterCall call, Class<T> type, Plan<T> plan) {
+  private <T> CompletableFuture<Kitchen> change(
+      ClusterCall call, Permission needed, Class<T> type, Plan<T> plan) {
     T body = call.body(type);
-    return kitchen(call, PathIds.restaurant(call.request()))
+    return kitchen(call, PathIds.restaurant(call.request()), needed)
         .thenCompose(kitchen -> make(call, body, plan.of(body, kitchen)));
   }
 
@@ -169,6 +180,14 @@ record KitchenApi(CallHandler calls) {
     CallerRights.requireAccount(call);
     return call.ask(new RestaurantQuery.GetKitchen(restaurantId, call.viewer()))
         .thenApply(seen -> seen.answer().kitchen().at(call.nowMillis()));
+  }
+
+  static CompletableFuture<Kitchen> kitchen(
+      ClusterCall call, String restaurantId, Permission needed) {
+    return kitchen(call, restaurantId)
+        .thenCompose(
+            kitchen ->
+                CallerRights.require(call, needed, restaurantId).thenApply(allowed -> kitchen));
   }
 
   /** Makes the edit and returns the new settings, which may include somebody else's edit. */

@@ -23,6 +23,7 @@ import grapevine.menus.Reading;
 import grapevine.menus.Refusal;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.Kitchen;
 import grapevine.ordering.restaurants.KitchenEdit;
 import java.util.List;
@@ -122,7 +123,7 @@ final class MenuFileApi {
   }
 
   private CompletableFuture<Kitchen> kitchen(ClusterCall call, ApiRequest request) {
-    return KitchenApi.kitchen(call, PathIds.restaurant(request));
+    return KitchenApi.kitchen(call, PathIds.restaurant(request), Permission.MANAGE);
   }
 
   private CompletableFuture<Reply> save(

@@ -16,6 +16,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.GiveRestaurant;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.PostcodePlace;
@@ -104,7 +105,7 @@ record ProfileApi(CallHandler calls, OperatorRights operators, OpenDataQueries o
     ProfileRequest body = call.body(ProfileRequest.class);
     String id = PathIds.restaurant(call.request());
     return operators
-        .requireToRun(call, id)
+        .require(call, Permission.MANAGE, id)
         .thenCompose(allowed -> found(call, id))
         .thenCompose(now -> profile(call, body, Optional.of(now)))
         .thenCompose(
@@ -132,7 +133,7 @@ record ProfileApi(CallHandler calls, OperatorRights operators, OpenDataQueries o
     Listed body = call.body(Listed.class);
     String id = PathIds.restaurant(call.request());
     return operators
-        .requireToRun(call, id)
+        .require(call, Permission.MANAGE, id)
         .thenCompose(allowed -> found(call, id))
         .thenCompose(
             known ->

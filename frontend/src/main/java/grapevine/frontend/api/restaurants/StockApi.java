@@ -10,6 +10,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.SetStock;
@@ -40,7 +41,7 @@ record StockApi(CallHandler calls, OperatorRights operators) {
     String restaurantId = PathIds.restaurant(call.request());
     String itemId = call.request().capture(1);
     return operators
-        .requireToRun(call, restaurantId)
+        .require(call, Permission.COOK, restaurantId)
         .thenCompose(
             allowed -> call.ask(new RestaurantQuery.GetMenu(restaurantId, calls.nowMillis())))
         .thenAccept(seen -> requireOn(seen.answer().menu(), itemId))

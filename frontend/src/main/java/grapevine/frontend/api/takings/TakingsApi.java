@@ -14,6 +14,7 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.takings.BusinessDay;
@@ -129,9 +130,11 @@ public record TakingsApi(CallHandler calls) {
     return calls.answer(
         request,
         call -> {
-          CallerRights.requireAccount(call);
-          return new PastOrders(call, restaurantId)
-              .ofDays(days.from, days.to, FILE_ORDERS_MAX)
+          return CallerRights.require(call, Permission.MANAGE, restaurantId)
+              .thenCompose(
+                  allowed ->
+                      new PastOrders(call, restaurantId)
+                          .ofDays(days.from, days.to, FILE_ORDERS_MAX))
               .thenApply(orders -> file(days, orders));
         });
   }

@@ -8,6 +8,7 @@ import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Service;
 import grapevine.ordering.orders.Arrival;
 import grapevine.ordering.orders.BasketLine;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.Quote;
 import java.util.List;
@@ -20,12 +21,12 @@ class PlacementTest {
   @Test
   void an_order_for_later_never_becomes_one_for_now() {
     Placement later = placement("2027-01-16T18:00:00Z");
-    assertThatThrownBy(() -> later.toOperation(quote(null), "R", null, null, null))
+    assertThatThrownBy(() -> later.toOperation(prepared(quote(null))))
         .isInstanceOf(RequestRefused.class);
     Arrival arrival = new Arrival("", "", 20, 0);
-    assertThat(later.toOperation(quote(arrival), "R", null, null, null).timing().wantedAtMillis())
+    assertThat(later.toOperation(prepared(quote(arrival))).timing().wantedAtMillis())
         .isEqualTo(1_800_122_400_000L);
-    assertThat(placement(null).toOperation(quote(null), "R", null, null, null).timing()).isNull();
+    assertThat(placement(null).toOperation(prepared(quote(null))).timing()).isNull();
   }
 
   private static Quote quote(Arrival arrival) {
@@ -46,6 +47,10 @@ class PlacementTest {
             null,
             wantedAt);
     return new Placement(
-        "c", request, request.toQuoteRequest(), new Hash128(1, 2), new Hash128(3, 4), NOW);
+        "c", false, request, request.toQuoteRequest(), new Hash128(1, 2), new Hash128(3, 4), NOW);
+  }
+
+  private static OrderQuery.Prepared prepared(Quote quote) {
+    return new OrderQuery.Prepared(null, null, quote, "R", false, null, null, null, null);
   }
 }

@@ -1,6 +1,5 @@
-package grapevine.frontend.api.orders;
+package grapevine.frontend.api;
 
-import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;

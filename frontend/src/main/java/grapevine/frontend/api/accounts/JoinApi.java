@@ -1,0 +1,191 @@
+package grapevine.frontend.api.accounts;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.Standing;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.accounts.UseLink;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Shows what a link allows, and does it. The secret is in the body, so that no log has it. Nobody
+ * is logged in by a link: the client logs in afterwards, with the name and the password.
+ */
+record JoinApi(CallHandler calls, Passwords passwords) {
+  void addTo(Router router) {
+    router
+        .post("/v1/links/look", request -> calls.answerGuest(request, JoinApi::look))
+        .post("/v1/links/use", calls.firstWrite(this::use));
+  }
+
+  record Look(String secret) {
+    Look {
+      Bounds.required("secret", secret, Bounds.ID_CHARS);
+    }
+
+    @Override
+    public String toString() {
+      return "look at a link";
+    }
+  }
+
+  /**
+   * A new account needs name and password, a reset the password. With neither, the caller's account
+   * joins.
+   */
+  record Use(String secret, String name, String password) {
+    Use {
+      Bounds.required("secret", secret, Bounds.ID_CHARS);
+      Bounds.optional("name", name, Bounds.NAME_CHARS);
+      if (name != null || password != null) {
+        Passwords.require(password);
+      }
+    }
+
+    @Override
+    public String toString() {
+      return "use of a link";
+    }
+  }
+
+  /** What a retry must repeat. The cluster keeps a fast hash of it, so the password is left out. */
+  private record Shape(String linkId, String name) {}
+
+  /**
+   * @param account the name of the account whose password is reset
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Shown(
+      Link.Purpose purpose,
+      Job job,
+      String restaurantId,
+      String restaurantName,
+      String account,
+      String expiresAt) {}
+
+  private static CompletableFuture<Reply> look(ClusterCall call) {
+    return find(call, idOf(call.body(Look.class).secret()))
+        .thenCompose(
+            found -> {
+              if (!found.usable()) {
+                throw ProblemCode.LINK_GONE.refused();
+              }
+              return shown(call, found);
+            });
+  }
+
+  /** A used link goes on to the decision, because this may be a retry of the call that used it. */
+  private CompletableFuture<Reply> use(ClusterCall call) {
+    Use body = call.body(Use.class);
+    String id = idOf(body.secret());
+    return find(call, id)
+        .thenCompose(
+            found ->
+                operation(call, id, found.link(), body)
+                    .thenCompose(
+                        operation ->
+                            ForcedCall.decide(call, new Shape(id, body.name()), operation)
+                                .thenRun(() -> forget(operation, found.link())))
+                    .thenCompose(
+                        done ->
+                            shown(call, found)
+                                .exceptionallyCompose(
+                                    failure ->
+                                        CompletableFuture.failedFuture(
+                                            ProblemCode.OUTCOME_UNKNOWN.refused()))));
+  }
+
+  private CompletableFuture<UseLink> operation(ClusterCall call, String id, Link link, Use body) {
+    long now = call.nowMillis();
+    if (body.password() == null) {
+      String account = CallerRights.requireAccount(call);
+      if (!link.suits(call.viewer().role())) {
+        throw ProblemCode.FIELD_INVALID.refusedAt(
+            "/password",
+            "This link is not for the account that is logged in. Choose a name and a password.");
+      }
+      return CompletableFuture.completedFuture(new UseLink(id, now, null, account, null));
+    }
+    call.request().giveUpPlace();
+    if (link.purpose() == Link.Purpose.RESET) {
+      return passwords
+          .hash(body.password())
+          .thenApply(hash -> new UseLink(id, now, null, null, hash));
+    }
+    UniqueName name = NewName.parse(body.name() == null ? "" : body.name());
+    String account = CanonicalHash.accountId(call.callId());
+    return passwords
+        .hash(body.password())
+        .thenCompose(
+            hash ->
+                NewName.key(call, NameKind.ACCOUNT, name, account)
+                    .thenApply(
+                        key ->
+                            new CreateAccount(
+                                account, name.shown(), key, link.role(), hash, null, now)))
+        .thenApply(created -> new UseLink(id, now, created, null, null));
+  }
+
+  private void forget(UseLink done, Link link) {
+    Optional.ofNullable(done.accountId())
+        .or(() -> Optional.ofNullable(link.accountId()))
+        .ifPresent(calls.sessions()::changed);
+  }
+
+  private static String idOf(String secret) {
+    return Link.idOf(secret.strip().toLowerCase(Locale.ROOT));
+  }
+
+  private static CompletableFuture<AccountQuery.FoundLink> find(ClusterCall call, String id) {
+    return call.whenOn(Standing.LEVEL)
+        .thenCompose(
+            ready ->
+                ReadRetry.ask(
+                    call,
+                    new AccountQuery.GetLink(id, call.nowMillis()),
+                    found -> found.link() == null))
+        .thenApply(
+            seen ->
+                Optional.of(seen.answer())
+                    .filter(found -> found.link() != null)
+                    .orElseThrow(() -> ProblemCode.LINK_GONE.refused()));
+  }
+
+  private static CompletableFuture<Reply> shown(ClusterCall call, AccountQuery.FoundLink found) {
+    Link link = found.link();
+    CompletableFuture<String> restaurant =
+        link.restaurantId() == null
+            ? CompletableFuture.completedFuture(null)
+            : call.ask(new RestaurantQuery.GetRestaurant(link.restaurantId(), call.nowMillis()))
+                .thenApply(seen -> seen.answer().restaurant().name());
+    return restaurant.thenApply(
+        name ->
+            Reply.json(
+                200,
+                new Shown(
+                    link.purpose(),
+                    link.job(),
+                    link.restaurantId(),
+                    name,
+                    found.accountName(),
+                    Rfc3339.ofMillis(link.expiresAtMillis()))));
+  }
+}

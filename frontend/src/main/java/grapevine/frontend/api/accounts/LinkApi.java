@@ -1,0 +1,132 @@
+package grapevine.frontend.api.accounts;
+
+import grapevine.common.FieldRefused;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.IssueLink;
+import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.SessionSigner;
+import grapevine.ordering.accounts.Standing;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * {@code POST /v1/links}: makes a link that works once, to set a cluster up, to invite somebody or
+ * to reset a password. Its secret stands behind the #, which browsers send to no server.
+ */
+record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer) {
+  private static final Duration INVITATION_LIFE = Duration.ofDays(7);
+  private static final Duration RESET_LIFE = Duration.ofDays(1);
+
+  void addTo(Router router) {
+    router.post("/v1/links", calls.firstWrite(this::issue));
+  }
+
+  /**
+   * @param account the name of the account whose password is reset
+   */
+  record Wanted(Link.Purpose purpose, String restaurantId, Job job, String account) {
+    Wanted {
+      Bounds.present("purpose", purpose);
+      boolean isStaff = purpose == Link.Purpose.STAFF;
+      require("restaurantId", restaurantId, isStaff, isStaff || purpose == Link.Purpose.OWNER);
+      require("job", job, isStaff, isStaff);
+      require("account", account, purpose == Link.Purpose.RESET, purpose == Link.Purpose.RESET);
+      Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.optional("account", account, Bounds.NAME_CHARS);
+    }
+
+    private static void require(String field, Object value, boolean isNeeded, boolean isAllowed) {
+      if (value == null ? isNeeded : !isAllowed) {
+        throw new FieldRefused(
+            field,
+            field + (value == null ? " is required" : " must be left out") + " for this purpose");
+      }
+    }
+  }
+
+  /**
+   * @param path the link without the address of the front end
+   */
+  private record Issued(String path, String secret, String expiresAt) {}
+
+  private CompletableFuture<Reply> issue(ClusterCall call) {
+    Wanted body = call.body(Wanted.class);
+    String secret = signer.linkSecret(call.callId());
+    String id = Link.idOf(secret);
+    return allowed(call, body)
+        .thenCompose(allowed -> call.whenOn(Standing.LEVEL))
+        .thenCompose(ready -> requireRestaurant(call, body))
+        .thenCompose(known -> link(call, body))
+        .thenCompose(link -> ForcedCall.decide(call, body, new IssueLink(id, link)))
+        .thenCompose(done -> call.readBack(new AccountQuery.GetLink(id, call.nowMillis())))
+        .thenApply(
+            seen -> {
+              if (!seen.answer().usable()) {
+                throw ProblemCode.LINK_GONE.refused(whyNot(body.purpose()));
+              }
+              return Reply.json(
+                  201,
+                  new Issued(
+                      "/join#" + secret,
+                      secret,
+                      Rfc3339.ofMillis(seen.answer().link().expiresAtMillis())));
+            });
+  }
+
+  private CompletableFuture<Void> allowed(ClusterCall call, Wanted body) {
+    if (body.purpose() == Link.Purpose.STAFF) {
+      return operators.require(call, Permission.HIRE, body.restaurantId());
+    }
+    operators.require(call);
+    return CompletableFuture.completedFuture(null);
+  }
+
+  private static CompletableFuture<?> requireRestaurant(ClusterCall call, Wanted body) {
+    return body.restaurantId() == null
+        ? CompletableFuture.completedFuture(null)
+        : call.ask(new RestaurantQuery.GetRestaurant(body.restaurantId(), call.nowMillis()));
+  }
+
+  private CompletableFuture<Link> link(ClusterCall call, Wanted body) {
+    String issuer = operators.hasCredential(call) ? null : call.viewer().accountId();
+    if (body.purpose() != Link.Purpose.RESET) {
+      long expiry = call.nowMillis() + INVITATION_LIFE.toMillis();
+      return CompletableFuture.completedFuture(
+          new Link(body.purpose(), body.restaurantId(), body.job(), null, null, issuer, expiry));
+    }
+    long expiry = call.nowMillis() + RESET_LIFE.toMillis();
+    return AccountApi.living(call, body.account())
+        .thenApply(
+            account ->
+                new Link(
+                    body.purpose(),
+                    null,
+                    null,
+                    account.id(),
+                    account.standingOrFirst().passwordTurn(),
+                    issuer,
+                    expiry));
+  }
+
+  private static String whyNot(Link.Purpose purpose) {
+    return switch (purpose) {
+      case SET_UP ->
+          "The cluster has an operator already. Log in as one, or make a link with the purpose OPERATOR.";
+      case OWNER -> "The restaurant has an owner. Remove the owner first.";
+      case OPERATOR, STAFF, RESET ->
+          "The link of this key has been used, or has ended. Ask with a new key.";
+    };
+  }
+}

@@ -1,0 +1,90 @@
+package grapevine.frontend.api.accounts;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Employee;
+import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.Standing;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * {@code /v1/restaurants/{id}/staff}: who works there. New people come by a link ({@link LinkApi}).
+ */
+record StaffApi(CallHandler calls) {
+  private static final String STAFF = "/v1/restaurants/{id}/staff";
+
+  void addTo(Router router) {
+    router
+        .get(STAFF, calls.endpoint(StaffApi::list))
+        .put(
+            STAFF + "/{name}",
+            calls.repeatableWrite(call -> set(call, call.body(Post.class).job())))
+        .delete(STAFF + "/{name}", calls.repeatableWrite(call -> set(call, null)));
+  }
+
+  record Post(Job job) {
+    Post {
+      Bounds.present("job", job);
+    }
+  }
+
+  private record Staff(String restaurantId, List<Employee> items) {}
+
+  private static CompletableFuture<Reply> list(ClusterCall call) {
+    String id = PathIds.restaurant(call.request());
+    return CallerRights.require(call, Permission.COOK, id)
+        .thenCompose(allowed -> call.whenOn(Standing.LEVEL))
+        .thenCompose(
+            ready ->
+                call.show(new AccountQuery.ListStaff(id), found -> new Staff(id, found.staff())));
+  }
+
+  /**
+   * @param job null to remove the person
+   */
+  private CompletableFuture<Reply> set(ClusterCall call, Job job) {
+    String id = PathIds.restaurant(call.request());
+    return CallerRights.require(call, Permission.HIRE, id)
+        .thenCompose(allowed -> call.ask(new RestaurantQuery.GetRestaurant(id, call.nowMillis())))
+        .thenCompose(known -> AccountApi.living(call, call.request().capture(1)))
+        .thenCompose(
+            account -> {
+              requirePossible(account, id, job);
+              SetJob operation = new SetJob(id, account.id(), job);
+              return ForcedCall.decide(call, operation, operation)
+                  .thenRun(() -> calls.sessions().changed(account.id()));
+            })
+        .thenCompose(done -> call.readBack(new AccountQuery.ListStaff(id)))
+        .thenApply(seen -> Reply.json(200, new Staff(id, seen.answer().staff())));
+  }
+
+  /**
+   * A mistyped name must not let a stranger into the kitchen, so only couriers are added by name.
+   */
+  private static void requirePossible(Account account, String restaurantId, Job job) {
+    if (job == Job.DRIVER && account.role() != Role.COURIER) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/job", "A driver needs a courier's account. Send a driver's link.");
+    }
+    if (job != null
+        && job != Job.DRIVER
+        && !account.standingOrFirst().jobs().containsKey(restaurantId)) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/job", "Managers and cooks join by a link. Send one.");
+    }
+  }
+}

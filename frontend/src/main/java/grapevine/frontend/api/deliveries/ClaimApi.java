@@ -1,0 +1,98 @@
+package grapevine.frontend.api.deliveries;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.JsonBody.NoFields;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Service;
+import grapevine.ordering.deliveries.ClaimDelivery;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.orders.Actor;
+import java.util.concurrent.CompletableFuture;
+
+/** A courier claims a delivery, or gives it back. Only one courier can have a delivery. */
+record ClaimApi(CallHandler calls) {
+  void addTo(Router router) {
+    router
+        .post("/v1/orders/{id}/claim", calls.firstWrite(call -> withClaim(call, ClaimApi::claim)))
+        .post(
+            "/v1/orders/{id}/release",
+            calls.firstWrite(call -> withClaim(call, ClaimApi::release)));
+  }
+
+  private record Claimed(String id, String status, String courier) {}
+
+  /** Gives who has the delivery afterwards; null for nobody. */
+  private interface Step {
+    CompletableFuture<String> take(ClusterCall call, DeliveryQuery.FoundClaim found);
+  }
+
+  private static CompletableFuture<Reply> withClaim(ClusterCall call, Step step) {
+    var unused = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
+    CallerRights.requireCourier(call);
+    return ReadRetry.ask(
+            call, new DeliveryQuery.GetClaim(PathIds.order(call.request())), found -> false)
+        .thenApply(ClusterCall.Seen::answer)
+        .thenCompose(
+            found ->
+                step.take(call, found)
+                    .thenApply(
+                        courier ->
+                            Reply.json(
+                                200,
+                                new Claimed(
+                                    found.orderId(), found.status().publicName(), courier))));
+  }
+
+  /** The courier who has the delivery may claim it again at any time, so that retries succeed. */
+  private static CompletableFuture<String> claim(ClusterCall call, DeliveryQuery.FoundClaim found) {
+    String courier = call.viewer().accountId();
+    if (found.terms() != null && !found.terms().admit(call.viewer(), call.nowMillis())) {
+      CallerRights.requireApprovedCourier(call);
+      throw ProblemCode.NOT_ALLOWED.refused("This delivery is for the restaurant's own drivers.");
+    }
+    boolean isMine = courier.equals(found.courier());
+    if (!isMine && (found.service() != Service.DELIVERY || found.status().isFinal())) {
+      throw Problem.of(ProblemCode.ILLEGAL_MOVE)
+          .with("orderStatus", found.status().publicName())
+          .refused();
+    }
+    if (found.isHandedOver()) {
+      return isMine
+          ? CompletableFuture.completedFuture(courier)
+          : CompletableFuture.failedFuture(ProblemCode.CLAIM_LOST.refused());
+    }
+    return ForcedCall.decide(call, new NoFields(), new ClaimDelivery(found.orderId(), courier))
+        .thenApply(done -> courier);
+  }
+
+  private static CompletableFuture<String> release(
+      ClusterCall call, DeliveryQuery.FoundClaim found) {
+    String courier = call.viewer().accountId();
+    boolean isMine = courier.equals(found.courier());
+    if (!isMine) {
+      requireAnyWork(call);
+    }
+    CompletableFuture<Void> released =
+        found.isHandedOver() && isMine
+            ? DriverApi.takeBack(call, found, Actor.COURIER)
+            : ForcedCall.decide(
+                call, new NoFields(), new ReleaseDelivery(found.orderId(), courier));
+    return released.thenApply(done -> null);
+  }
+
+  private static void requireAnyWork(ClusterCall call) {
+    if (call.viewer().jobs().isEmpty()) {
+      CallerRights.requireApprovedCourier(call);
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package grapevine.frontend.api.deliveries;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.JsonBody.NoFields;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.ReadRetry;
+import grapevine.frontend.api.orders.ShownOrder;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Service;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A restaurant chooses who is offered its deliveries, and hands single ones to its own people. Both
+ * are causal updates, so they work without a majority.
+ */
+record DriverApi(CallHandler calls) {
+  private static final String DRIVERS = "/v1/restaurants/{id}/drivers";
+
+  void addTo(Router router) {
+    router
+        .get(DRIVERS, calls.endpoint(DriverApi::show))
+        .put(DRIVERS, calls.repeatableWrite(DriverApi::choose))
+        .post("/v1/orders/{id}/hand-over", calls.write(DriverApi::handOver))
+        .post("/v1/orders/{id}/take-back", calls.write(DriverApi::takeBack));
+  }
+
+  record Choice(Drivers drivers) {
+    Choice {
+      Bounds.present("drivers", drivers);
+    }
+  }
+
+  /**
+   * @param driver the name of one of the restaurant's drivers; null for the caller
+   */
+  record To(String driver) {
+    To {
+      Bounds.optional("driver", driver, Bounds.NAME_CHARS);
+    }
+  }
+
+  private static CompletableFuture<Reply> show(ClusterCall call) {
+    String id = PathIds.restaurant(call.request());
+    return CallerRights.require(call, Permission.COOK, id)
+        .thenCompose(allowed -> call.whenOn(Drivers.LEVEL))
+        .thenCompose(
+            ready ->
+                call.show(
+                    new RestaurantQuery.GetDrivers(id), found -> new Shown(id, found.drivers())));
+  }
+
+  private record Shown(String restaurantId, Drivers drivers) {}
+
+  private static CompletableFuture<Reply> choose(ClusterCall call) {
+    Choice body = call.body(Choice.class);
+    String id = PathIds.restaurant(call.request());
+    return CallerRights.require(call, Permission.MANAGE, id)
+        .thenCompose(allowed -> call.ask(new RestaurantQuery.GetRestaurant(id, call.nowMillis())))
+        .thenCompose(
+            known ->
+                call.update(body, new KitchenEdit.SetDrivers(id, body.drivers(), call.nowMillis())))
+        .thenApply(acknowledged -> Reply.json(200, new Shown(id, body.drivers())));
+  }
+
+  private static CompletableFuture<Reply> handOver(ClusterCall call) {
+    To body = JsonBody.readOr(call.request(), To.class, new To(null));
+    return order(call, OrderStatus.OUT_FOR_DELIVERY)
+        .thenCompose(
+            order ->
+                driver(call, order.restaurantId(), body.driver())
+                    .thenCompose(
+                        driver ->
+                            call.update(
+                                body,
+                                new HandOver(
+                                    order.id(), driver, Actor.RESTAURANT, call.nowMillis()))))
+        .thenCompose(acknowledged -> changed(call));
+  }
+
+  private static CompletableFuture<Reply> takeBack(ClusterCall call) {
+    var unused = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
+    return order(call, OrderStatus.READY)
+        .thenCompose(order -> call.ask(new DeliveryQuery.GetClaim(order.id())))
+        .thenCompose(seen -> takeBack(call, seen.answer(), Actor.RESTAURANT))
+        .thenCompose(done -> changed(call));
+  }
+
+  /** Afterwards nobody has the delivery. To end a claim takes a majority, as it did to make it. */
+  static CompletableFuture<Void> takeBack(
+      ClusterCall call, DeliveryQuery.FoundClaim found, Actor by) {
+    NoFields body = new NoFields();
+    String claimant = found.terms() == null ? found.courier() : found.terms().claimant();
+    CompletableFuture<Void> unclaimed =
+        claimant == null
+            ? CompletableFuture.completedFuture(null)
+            : call.force(
+                    call.callIdOfStep("claim"),
+                    call.requestHash(body),
+                    new ReleaseDelivery(found.orderId(), claimant))
+                .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
+    return !found.isHandedOver()
+        ? unclaimed
+        : unclaimed
+            .thenCompose(
+                done ->
+                    call.update(body, new HandOver(found.orderId(), null, by, call.nowMillis())))
+            .thenApply(acknowledged -> null);
+  }
+
+  /** An accepted delivery of the caller's restaurant, in no later status than this. */
+  private static CompletableFuture<Order> order(ClusterCall call, OrderStatus last) {
+    return ReadRetry.ask(call, query(call), found -> found.exactStatus() == OrderStatus.PLACED)
+        .thenApply(
+            seen -> {
+              OrderQuery.FoundOrder found = seen.answer();
+              if (!found.actors().contains(Actor.RESTAURANT)) {
+                throw ProblemCode.NOT_ALLOWED.refused(Permission.COOK.rule());
+              }
+              OrderStatus status = found.exactStatus();
+              if (found.order().service() != Service.DELIVERY
+                  || status == OrderStatus.PLACED
+                  || status.isFinal()
+                  || status.compareTo(last) > 0) {
+                throw Problem.of(ProblemCode.ILLEGAL_MOVE)
+                    .with("orderStatus", status.publicName())
+                    .refused();
+              }
+              return found.order();
+            });
+  }
+
+  private static CompletableFuture<String> driver(
+      ClusterCall call, String restaurantId, String name) {
+    if (name == null) {
+      return CompletableFuture.completedFuture(call.viewer().accountId());
+    }
+    return call.ask(new AccountQuery.FindAccount(name))
+        .thenApply(
+            seen ->
+                Optional.ofNullable(seen.answer().account())
+                    .filter(
+                        account -> account.standingOrFirst().jobs().get(restaurantId) == Job.DRIVER)
+                    .orElseThrow(
+                        () ->
+                            ProblemCode.FIELD_INVALID.refusedAt(
+                                "/driver", "None of the restaurant's drivers has this name."))
+                    .id());
+  }
+
+  private static CompletableFuture<Reply> changed(ClusterCall call) {
+    return call.readBack(query(call))
+        .thenApply(
+            seen -> Reply.json(200, ShownOrder.changed(seen.answer().order(), seen.durability())));
+  }
+
+  private static OrderQuery.GetOrder query(ClusterCall call) {
+    return new OrderQuery.GetOrder(PathIds.order(call.request()), call.viewer());
+  }
+}

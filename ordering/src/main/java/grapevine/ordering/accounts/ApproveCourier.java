@@ -1,0 +1,35 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import java.util.Optional;
+
+/** Forced: approves a courier for public deliveries, or withdraws the approval. */
+public record ApproveCourier(String accountId, boolean approved) implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("approve-courier", ApproveCourier.class);
+
+  public ApproveCourier {
+    Bounds.required("accountId", accountId, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return Standing.LEVEL;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    Optional<AccountFacts.AccountFact> account =
+        AccountFacts.living(state, accountId).filter(found -> found.role() == Role.COURIER);
+    if (account.isEmpty()) {
+      return new ForcedResult.AccountGone();
+    }
+    Standing standing =
+        account.get().standingOrFirst().with(approved ? Approval.APPROVED : Approval.WITHDRAWN);
+    state.keep(AccountFacts.accountKey(accountId), account.get().with(standing));
+    return ForcedResult.DONE;
+  }
+}

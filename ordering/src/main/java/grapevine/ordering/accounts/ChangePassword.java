@@ -1,0 +1,45 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import java.util.Optional;
+
+/**
+ * Forced: replaces a password, and ends the account's other sessions.
+ *
+ * @param turn that of the password which the caller has shown. If it has changed since, this fails
+ * @param keptSession null to end all sessions
+ */
+public record ChangePassword(
+    String accountId, PasswordHash passwordHash, int turn, String keptSession)
+    implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("change-password", ChangePassword.class);
+
+  public ChangePassword {
+    Bounds.required("accountId", accountId, Bounds.ID_CHARS);
+    Bounds.present("passwordHash", passwordHash);
+    Bounds.optional("keptSession", keptSession, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return Standing.LEVEL;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    Optional<AccountFacts.AccountFact> account = AccountFacts.living(state, accountId);
+    if (account.isEmpty()) {
+      return new ForcedResult.AccountGone();
+    }
+    if (account.get().standingOrFirst().passwordTurn() != turn) {
+      return new ForcedResult.PasswordChanged();
+    }
+    state.keep(
+        AccountFacts.accountKey(accountId), account.get().withPassword(passwordHash, keptSession));
+    return ForcedResult.DONE;
+  }
+}

@@ -1,0 +1,4 @@
+package grapevine.ordering.accounts;
+
+/** One of a restaurant's staff. */
+public record Employee(String id, String name, Job job) {}

@@ -1,0 +1,131 @@
+package grapevine.ordering.accounts;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.Hash128;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.cluster.SettingsFact;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * What a link that works once allows. The cluster keeps only a hash of the link's secret, its id.
+ * Fields that the purpose does not need are null.
+ *
+ * @param restaurantId where the job is, or which restaurant the new owner gets
+ * @param accountId whose password is reset
+ * @param passwordTurn of that password. The link ends when it changes
+ * @param issuer the account that made the link; null for the cluster's credential
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Link(
+    Purpose purpose,
+    String restaurantId,
+    Job job,
+    String accountId,
+    Integer passwordTurn,
+    String issuer,
+    long expiresAtMillis) {
+  public enum Purpose {
+    /** Creates the first operator. */
+    SET_UP,
+    OPERATOR,
+    OWNER,
+    STAFF,
+    RESET
+  }
+
+  public Link {
+    Bounds.present("purpose", purpose);
+    if (purpose == Purpose.STAFF) {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.present("job", job);
+    } else if (purpose == Purpose.RESET) {
+      Bounds.required("accountId", accountId, Bounds.ID_CHARS);
+      Bounds.present("passwordTurn", passwordTurn);
+    }
+  }
+
+  public static String idOf(String secret) {
+    return Hash128.of("grapevine/link/1", secret.getBytes(StandardCharsets.UTF_8)).hex();
+  }
+
+  /** The role of an account that is created by this link. */
+  public Role role() {
+    return switch (purpose) {
+      case SET_UP, OPERATOR -> Role.OPERATOR;
+      case OWNER -> Role.RESTAURANT;
+      // The role RESTAURANT would let staff open restaurants of their own.
+      case STAFF, RESET -> job == Job.DRIVER ? Role.COURIER : Role.CUSTOMER;
+    };
+  }
+
+  /** Whether somebody who has an account of this role can use the link with it. */
+  public boolean suits(Role existing) {
+    return switch (purpose) {
+      case STAFF -> job != Job.DRIVER || existing == Role.COURIER;
+      case OWNER -> restaurantId != null && existing == Role.RESTAURANT;
+      case SET_UP, OPERATOR, RESET -> false;
+    };
+  }
+
+  /** Reads facts: in a decision, or for a query. */
+  interface Facts<E extends Exception> {
+    <T> Optional<T> find(String key, Class<T> type) throws E;
+  }
+
+  /** The link, unless it is unknown, used or expired, or its reason has gone. */
+  static <E extends Exception> Optional<Link> usable(String id, long atMillis, Facts<E> facts)
+      throws E {
+    Optional<Link> link =
+        facts
+            .find(AccountFacts.linkKey(id), AccountFacts.LinkFact.class)
+            .filter(fact -> !fact.used())
+            .map(AccountFacts.LinkFact::link)
+            .filter(found -> atMillis < found.expiresAtMillis);
+    return link.isPresent() && link.get().isBacked(facts) && link.get().isNeeded(facts)
+        ? link
+        : Optional.empty();
+  }
+
+  /** Whether its issuer could still make it. */
+  private <E extends Exception> boolean isBacked(Facts<E> facts) throws E {
+    if (issuer == null) {
+      return true;
+    }
+    Optional<AccountFacts.AccountFact> account = living(issuer, facts);
+    if (account.isEmpty() || account.get().role() == Role.OPERATOR) {
+      return account.isPresent();
+    }
+    return purpose == Purpose.STAFF && owner(facts).filter(issuer::equals).isPresent();
+  }
+
+  private <E extends Exception> boolean isNeeded(Facts<E> facts) throws E {
+    return switch (purpose) {
+      case SET_UP ->
+          facts
+              .find(SettingsFact.KEY, SettingsFact.class)
+              .filter(SettingsFact::hasOperator)
+              .isEmpty();
+      case RESET ->
+          living(accountId, facts)
+              .filter(account -> account.standingOrFirst().passwordTurn() == passwordTurn)
+              .isPresent();
+      // A forgotten invitation must not take a restaurant from its owner.
+      case OWNER -> restaurantId == null || owner(facts).isEmpty();
+      case OPERATOR, STAFF -> true;
+    };
+  }
+
+  private <E extends Exception> Optional<String> owner(Facts<E> facts) throws E {
+    return facts
+        .find(AccountFacts.ownerKey(restaurantId), AccountFacts.OwnerFact.class)
+        .map(AccountFacts.OwnerFact::accountId);
+  }
+
+  private static <E extends Exception> Optional<AccountFacts.AccountFact> living(
+      String id, Facts<E> facts) throws E {
+    return facts
+        .find(AccountFacts.accountKey(id), AccountFacts.AccountFact.class)
+        .filter(account -> !account.deleted());
+  }
+}

@@ -1,0 +1,46 @@
+package grapevine.ordering.accounts;
+
+import grapevine.ordering.Answer;
+import java.util.Set;
+
+/**
+ * The table of what a restaurant's staff may do. Its owner and operators may do all of it. What
+ * somebody may do with one order follows from it in {@code OrderRights}.
+ */
+public enum Permission {
+  /** See, take and move orders; say what has run out; pause; read the menu and the settings. */
+  COOK("Only a restaurant's owner, managers and cooks can do this.", Job.MANAGER, Job.COOK),
+
+  /** Change the menu, prices, hours and terms; see the takings; speak for the restaurant. */
+  MANAGE("Only a restaurant's owner and managers can do this.", Job.MANAGER),
+
+  /** Invite and remove staff. */
+  HIRE("Only a restaurant's owner can do this.");
+
+  private final String rule;
+
+  // Set.of cannot be changed.
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final Set<Job> jobs;
+
+  Permission(String rule, Job... jobs) {
+    this.rule = rule;
+    this.jobs = Set.of(jobs);
+  }
+
+  /**
+   * @param job null for somebody who has none there
+   */
+  boolean comesWith(Job job) {
+    return job != null && jobs.contains(job);
+  }
+
+  /** For those who lack this permission. */
+  public String rule() {
+    return rule;
+  }
+
+  public Answer refusal() {
+    return new Answer.Invalid("NOT_ALLOWED", "", rule);
+  }
+}

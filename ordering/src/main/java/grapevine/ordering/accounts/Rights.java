@@ -1,0 +1,26 @@
+package grapevine.ordering.accounts;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What an account may do now, beyond or short of its role. It can change during a session, so it is
+ * not signed into it: front ends ask for it when they check the session.
+ *
+ * @param jobs by restaurant
+ * @param barred whether a courier lacks the approval for public deliveries
+ */
+public record Rights(SortedMap<String, Job> jobs, boolean barred) {
+  public Rights {
+    jobs = Collections.unmodifiableSortedMap(new TreeMap<>(jobs));
+  }
+
+  /** Null if the role says everything, which it always does below {@link Standing#LEVEL}. */
+  static Rights of(Standing standing, boolean isOpenToCouriers) {
+    boolean isBarred =
+        standing.approval() == Approval.WITHDRAWN
+            || (standing.approval() == Approval.WAITING && !isOpenToCouriers);
+    return isBarred || !standing.jobs().isEmpty() ? new Rights(standing.jobs(), isBarred) : null;
+  }
+}

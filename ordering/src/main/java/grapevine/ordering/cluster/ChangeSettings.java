@@ -1,0 +1,37 @@
+package grapevine.ordering.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+
+/** Forced: changes some of the {@link Settings}. Those that are null stay as they are. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ChangeSettings(
+    Settings.Business business,
+    ServiceFee serviceFee,
+    Boolean openToCouriers,
+    Boolean postcodeLookups)
+    implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("change-settings", ChangeSettings.class);
+
+  @Override
+  public int level() {
+    return Settings.LEVEL;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    SettingsFact before = SettingsFact.in(state);
+    ChangeSettings old = before.chosen();
+    ChangeSettings all =
+        new ChangeSettings(
+            business == null ? old.business : business,
+            serviceFee == null ? old.serviceFee : serviceFee,
+            openToCouriers == null ? old.openToCouriers : openToCouriers,
+            postcodeLookups == null ? old.postcodeLookups : postcodeLookups);
+    state.keep(SettingsFact.KEY, new SettingsFact(all, before.beganEmpty(), before.hasOperator()));
+    return ForcedResult.DONE;
+  }
+}

@@ -1,0 +1,25 @@
+package grapevine.ordering.cluster;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Money;
+
+/** What a delivery costs on top, as a share of its dishes. */
+public record ServiceFee(int percent, long minPence, long maxPence) {
+  public static final ServiceFee NONE = new ServiceFee(0, 0, 0);
+
+  /** The fee of the demo, and of clusters that were upgraded from a release without settings. */
+  public static final ServiceFee FIRST = new ServiceFee(5, 50, 199);
+
+  private static final int PERCENT_MAX = 25;
+  private static final int PENCE_MAX = 2_000;
+
+  public ServiceFee {
+    Bounds.number("percent", percent, 0, PERCENT_MAX);
+    Bounds.number("minPence", minPence, 0, PENCE_MAX);
+    Bounds.number("maxPence", maxPence, minPence, PENCE_MAX);
+  }
+
+  public long on(long subtotalPence) {
+    return Math.max(minPence, Math.min(Money.percentOf(subtotalPence, percent), maxPence));
+  }
+}

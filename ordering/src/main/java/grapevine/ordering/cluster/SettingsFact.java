@@ -1,0 +1,23 @@
+package grapevine.ordering.cluster;
+
+import grapevine.ordering.ForcedState;
+
+/**
+ * The forced fact behind {@link Settings}.
+ *
+ * @param beganEmpty whether the cluster was started with settings, and not upgraded to them
+ * @param hasOperator whether an operator's account was created since there are settings
+ */
+public record SettingsFact(ChangeSettings chosen, boolean beganEmpty, boolean hasOperator) {
+  public static final String KEY = "settings";
+  public static final SettingsFact NONE =
+      new SettingsFact(new ChangeSettings(null, null, null, null), false, false);
+
+  public static SettingsFact in(ForcedState state) {
+    return state.find(KEY, SettingsFact.class).orElse(NONE);
+  }
+
+  public SettingsFact withOperator() {
+    return new SettingsFact(chosen, beganEmpty, true);
+  }
+}

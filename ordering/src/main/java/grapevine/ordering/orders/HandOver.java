@@ -1,0 +1,47 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import java.util.Comparator;
+import java.util.Locale;
+
+/**
+ * The restaurant gives a delivery to one of its own people, or takes it back. It is a causal
+ * update, so it needs no majority. The newest one by (lamport, call id) counts. While it names
+ * somebody, it wins over a courier's claim, because the restaurant has the food.
+ *
+ * @param driver the account that delivers; null to take the delivery back
+ */
+public record HandOver(String orderId, String driver, Actor by, long atMillis)
+    implements OrderEvent {
+  static final OperationType TYPE =
+      new OperationType("hand-over", HandOver.class, OperationKind.ORDER_EVENT, OrderEvent::index);
+
+  /** The last row is the one that counts. */
+  static final Comparator<OperationRow> SEQUENCE =
+      Comparator.comparingLong(OperationRow::lamport).thenComparing(OperationRow::callId);
+
+  public HandOver {
+    CanonicalHash.requireOrderId(orderId);
+    Bounds.optional("driver", driver, Bounds.ID_CHARS);
+    Bounds.present("by", by);
+  }
+
+  @Override
+  public int level() {
+    return Drivers.LEVEL;
+  }
+
+  @Override
+  public Order.Event event() {
+    return new Order.Event(
+        driver == null ? "TAKEN_BACK" : "HANDED_OVER",
+        Rfc3339.ofMillis(atMillis),
+        by.name().toLowerCase(Locale.ROOT));
+  }
+}

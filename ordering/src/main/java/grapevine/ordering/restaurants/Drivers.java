@@ -1,0 +1,52 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.answer.Registers;
+import grapevine.ordering.state.CommittedState;
+import java.util.concurrent.TimeUnit;
+
+/** Who is offered a restaurant's deliveries. Its own drivers always are. */
+public enum Drivers {
+  /** All approved couriers, at once. */
+  PUBLIC,
+
+  /** Nobody else. */
+  OWN,
+
+  /** All approved couriers, if nobody has the delivery after a quarter of an hour. */
+  OWN_FIRST;
+
+  public static final int LEVEL = 6;
+  private static final long HEAD_START_MILLIS = TimeUnit.MINUTES.toMillis(15);
+
+  /**
+   * @param dueAtMillis when the order appears in the kitchen
+   */
+  public long publicAtMillis(long dueAtMillis) {
+    return switch (this) {
+      case PUBLIC -> Long.MIN_VALUE;
+      case OWN -> Long.MAX_VALUE;
+      case OWN_FIRST -> dueAtMillis + HEAD_START_MILLIS;
+    };
+  }
+
+  /** The choice of a restaurant. */
+  public static Drivers of(String restaurantId, FactReader facts) throws CommittedState.Outdated {
+    long register = KitchenEdit.SetDrivers.KIND.register(restaurantId);
+    return facts
+        .memory()
+        .get(
+            "drivers/" + restaurantId,
+            () -> register,
+            facts.committed(),
+            () ->
+                new Registers(facts.committed())
+                    .newest(
+                        KitchenEdit.SetDrivers.class,
+                        register,
+                        KitchenEdit.SetDrivers.KIND,
+                        set -> set.restaurantId().equals(restaurantId)))
+        .map(KitchenEdit.SetDrivers::drivers)
+        .orElse(PUBLIC);
+  }
+}

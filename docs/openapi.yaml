@@ -25,8 +25,11 @@ info:
     | `anybody` | everybody, also without an account |
     | `account` | all accounts |
     | `RESTAURANT`, `COURIER`, `OPERATOR` | all accounts of this role |
-    | `its-customer`, `its-courier` | who placed the order in the path, and who has its delivery |
+    | `approved-courier` | couriers who may take the deliveries that are offered to all |
+    | `its-customer` | who placed the order in the path. If it was placed with a login, the guest's id alone is not enough |
+    | `its-courier` | who has its delivery. If one of the restaurant's own people has it, the owner, managers and cooks too |
     | `its-owner` | who owns the restaurant in the path, or the order's restaurant |
+    | `its-manager`, `its-cook`, `its-driver` | who has this job at that restaurant |
     | `itself` | the account in the path |
 
     Who has a credential that `security` names may call the operation too. Everybody else gets 401 without an account, and 403 with one.
@@ -67,7 +70,7 @@ tags:
   - {name: commands, description: Commands that change the status of an order}
   - {name: scarce, description: 'Names, claims, limited portions and vouchers, which need a majority of the replica managers'}
   - {name: talk, description: 'Messages, notices and reviews'}
-  - {name: accounts, description: Accounts and sessions}
+  - {name: accounts, description: 'Accounts, sessions, staff and links'}
   - {name: operation, description: 'For operators, scripts and load balancers'}
 paths:
   /v1/restaurants:
@@ -231,8 +234,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: A restaurant's orders, newest first (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: A restaurant's orders, newest first (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       description: The last page is the one whose `nextCursor` is null.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OrdersStatus'}, {$ref: '#/components/parameters/Limit'},
@@ -254,8 +257,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [orders]
-      summary: Follow a restaurant's orders live (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Follow a restaurant's orders live (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       description: >-
         Server-sent events `orders`. Each contains the first page of the list at this path without `/events`. An event is sent at the
         start and after each change. Ids, comments and limits are the same as for an order's events. The stream ends with the session.
@@ -278,8 +281,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Find orders by number, name, phone or dish, newest first (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Find orders by number, name, phone or dish, newest first (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       description: >-
         Searches up to 2,000 orders. If there may be more matches, `nextCursor` continues after them.
@@ -304,8 +307,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Up to 31 days of orders as a CSV file (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Up to 31 days of orders as a CSV file (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
       responses:
@@ -325,8 +328,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: The takings of up to 366 days (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: The takings of up to 366 days (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/FromDay'}, {$ref: '#/components/parameters/ToDay'}]
       responses:
@@ -346,8 +349,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [talk]
-      summary: Write to all customers of a restaurant (owner)
-      x-roles: [its-owner]
+      summary: Write to all customers of a restaurant (owner, managers)
+      x-roles: [its-owner, its-manager]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -406,13 +409,145 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/staff':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [accounts]
+      summary: A restaurant's managers, cooks and drivers (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      security: [{session: []}]
+      responses:
+        '200':
+          description: The staff, by name.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Staff'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/staff/{name}':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/AccountName'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      tags: [accounts]
+      summary: Change somebody's job, or take a courier on as a driver (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        Managers and cooks join by a link: see `POST /v1/links`.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JobRequest'}
+            example: {job: DRIVER}
+      responses:
+        '200':
+          description: The staff after the change.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Staff'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOwner'}
+        '409': {$ref: '#/components/responses/StaffFull'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    delete:
+      tags: [accounts]
+      summary: Remove somebody from the staff (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        The account stays. Its streams end, and within five seconds every front end refuses it the restaurant's data.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The staff after the change.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Staff'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOwner'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/drivers':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [kitchen]
+      summary: Who is offered a restaurant's deliveries (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      security: [{session: []}]
+      responses:
+        '200':
+          description: The setting.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DriversSetting'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      tags: [kitchen]
+      summary: Choose who is offered the deliveries (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        It counts for the orders that are placed from now on. It needs no majority.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DriversRequest'}
+            example: {drivers: PUBLIC}
+      responses:
+        '200':
+          description: The new setting.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DriversSetting'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/menu/items/{itemId}/stock':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/ItemId'},
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     put:
       tags: [scarce]
-      summary: Set how many portions of a dish are left (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Set how many portions of a dish are left (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       description: With a key, a retry does not bring back portions that were sold in between.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -445,8 +580,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: All dishes of a restaurant, including those off the menu (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: All dishes of a restaurant, including those off the menu (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
         '200':
@@ -463,8 +598,8 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     post:
       tags: [kitchen]
-      summary: Add a dish (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Add a dish (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -498,8 +633,8 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: One dish (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: One dish (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
         '200':
@@ -516,8 +651,8 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Edit a dish (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Edit a dish (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       description: Fields that you leave out keep their value. If two people edit a dish at the same time, the later edit wins completely.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -550,8 +685,8 @@ paths:
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     put:
       tags: [kitchen]
-      summary: Set whether a dish is in stock (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Set whether a dish is in stock (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       description: If two people change this at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -600,8 +735,8 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Change the profile (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Change the profile (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       description: Fields that are absent or null keep their value. An empty text removes it.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -634,8 +769,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Whether a restaurant is on the lists (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Whether a restaurant is on the lists (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
         '200':
@@ -652,8 +787,8 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Take a restaurant off the lists, or put it back (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Take a restaurant off the lists, or put it back (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       description: While it is off the lists, it takes no orders.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -686,8 +821,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     post:
       tags: [kitchen]
-      summary: Read the menu out of a file (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Read the menu out of a file (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       description: |
         Takes exports of tills, shops and marketplaces, spreadsheets, lists made by hand, and web pages with schema.org data.
         Everybody sees the whole import or nothing of it. Dishes keep their ids, and a file without changes changes nothing.
@@ -735,8 +870,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: The menu as a file, which can be changed and imported again (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: The menu as a file, which can be changed and imported again (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       security: [{session: []}]
       parameters: [{name: format, in: query, schema: {enum: [csv, json, xlsx], default: csv}}]
       responses:
@@ -760,8 +895,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Opening hours (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Opening hours (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
         '200':
@@ -778,8 +913,8 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Set the opening hours (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Set the opening hours (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       description: If two people change this at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -812,8 +947,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: The current pause (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: The current pause (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
         '200':
@@ -830,8 +965,8 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Pause a restaurant, or end the pause (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Pause a restaurant, or end the pause (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       description: If two people change this at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -884,8 +1019,8 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [scarce]
-      summary: Limit the orders for each quarter of an hour (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Limit the orders for each quarter of an hour (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       description: Open orders count, also those from before the limit. An order that comes to nothing gives its place back.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -918,8 +1053,8 @@ paths:
       {$ref: '#/components/parameters/Trace'}]
     get:
       tags: [kitchen]
-      summary: Delivery terms (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Delivery terms (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
       security: [{session: []}]
       responses:
         '200':
@@ -936,8 +1071,8 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
     put:
       tags: [kitchen]
-      summary: Set the delivery terms (owner, operators)
-      x-roles: [its-owner, OPERATOR]
+      summary: Set the delivery terms (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
       description: If two people change this at the same time, the later change wins.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
@@ -1129,7 +1264,7 @@ paths:
     get:
       tags: [orders]
       summary: One order, for its customer, restaurant and courier, and operators
-      x-roles: [its-customer, its-owner, its-courier, OPERATOR]
+      x-roles: [its-customer, its-owner, its-manager, its-cook, its-courier, OPERATOR]
       responses:
         '200': {$ref: '#/components/responses/Order'}
         '400': {$ref: '#/components/responses/BadRead'}
@@ -1164,7 +1299,7 @@ paths:
     get:
       tags: [orders]
       summary: Follow an order live
-      x-roles: [its-customer, its-owner, its-courier, OPERATOR]
+      x-roles: [its-customer, its-owner, its-manager, its-cook, its-courier, OPERATOR]
       description: >-
         Server-sent events `order`. Each contains the whole order, and its id is a causal token. To resume the stream at any front end,
         send the last id as `Last-Event-ID`. Each customer can have eight streams. If nothing changes, a comment is sent every ten
@@ -1188,7 +1323,7 @@ paths:
     get:
       tags: [talk]
       summary: Messages about an order
-      x-roles: [its-customer, its-owner, its-courier, OPERATOR]
+      x-roles: [its-customer, its-owner, its-manager, its-cook, its-courier, OPERATOR]
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
         '200':
@@ -1205,7 +1340,7 @@ paths:
     post:
       tags: [talk]
       summary: Write a message about an order (customer, restaurant, courier)
-      x-roles: [its-customer, its-owner, its-courier]
+      x-roles: [its-customer, its-owner, its-manager, its-cook, its-courier]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -1278,6 +1413,82 @@ paths:
   '/v1/orders/{orderId}/pick-up': {$ref: '#/components/pathItems/CourierMove'}
   '/v1/orders/{orderId}/deliver': {$ref: '#/components/pathItems/CourierMove'}
   '/v1/orders/{orderId}/fail': {$ref: '#/components/pathItems/Fail'}
+  '/v1/orders/{orderId}/hand-over':
+    parameters: [{$ref: '#/components/parameters/OrderId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [commands]
+      summary: Give an accepted delivery to one of the restaurant's drivers, or take it out yourself (restaurant)
+      x-roles: [its-owner, its-manager, its-cook]
+      description: >-
+        It needs no majority, and wins over a courier's claim. Without a body, the caller delivers.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/HandOver'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/PastThat'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/take-back':
+    parameters: [{$ref: '#/components/parameters/OrderId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [commands]
+      summary: Take a delivery back from whoever has it, until it is picked up (restaurant)
+      x-roles: [its-owner, its-manager, its-cook]
+      description: >-
+        It is offered again. If a courier has claimed it, this needs a majority. The body is optional.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/PastThat'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/deliveries/history:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [orders]
+      summary: The deliveries that you have finished, newest first (couriers)
+      x-roles: [COURIER]
+      description: >-
+        They have their tips, but no name, address or note.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
+      responses:
+        '200':
+          description: A page of orders.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OrderPage'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/deliveries:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
@@ -1285,7 +1496,8 @@ paths:
       summary: Available deliveries, or your own (couriers)
       x-roles: [COURIER]
       description: >-
-        Available deliveries do not show name, address and note. With `postcode`, the list has those whose restaurant is within
+        Only approved couriers see what is offered to all. With `restaurantId`, its own drivers see all that it offers.
+        Available deliveries do not show name, address and notes. With `postcode`, the list has those whose restaurant is within
         `withinMetres`, the nearest first. The last page is the one whose `nextCursor` is null.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/Mine'}, {$ref: '#/components/parameters/OfRestaurant'},
@@ -1299,7 +1511,7 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/OrderPage'}}}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotApproved'}
         '404': {$ref: '#/components/responses/NoSuchPostcode'}
         '422': {$ref: '#/components/responses/NotAPostcode'}
         '429': {$ref: '#/components/responses/TooMany'}
@@ -1326,7 +1538,7 @@ paths:
             more: {$ref: '#/components/schemas/MoreEvent'}, messages: {$ref: '#/components/schemas/MessagesEvent'}}}}}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotApproved'}
         '404': {$ref: '#/components/responses/NothingToWatch'}
         '422': {$ref: '#/components/responses/NotAPostcode'}
         '429': {$ref: '#/components/responses/TooMany'}
@@ -1351,7 +1563,7 @@ paths:
           content: {text/event-stream: {schema: {type: string, x-events: {deliveries: {$ref: '#/components/schemas/OrderPage'}}}}}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoAccount'}
-        '403': {$ref: '#/components/responses/NotAllowed'}
+        '403': {$ref: '#/components/responses/NotApproved'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -1603,7 +1815,8 @@ paths:
       x-roles: [anybody]
       description: >-
         A guest who signs up keeps their orders, because `customerId` stays the guest's id. Only operators can create accounts with the
-        roles RESTAURANT and OPERATOR. Create the first operator with the cluster's credential.
+        roles RESTAURANT and OPERATOR. Create the first operator with the cluster's credential. A courier who signs up waits for an approval,
+        unless the cluster is open to couriers.
       security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1678,6 +1891,225 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/accounts/{name}/approval':
+    parameters: [{$ref: '#/components/parameters/AccountName'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      tags: [accounts]
+      summary: Approve a courier, or withdraw the approval (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        A withdrawn courier loses the offers and the deliveries, also while the cluster is open to couriers. Jobs as a driver stay.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ApprovalRequest'}
+            example: {approved: true}
+      responses:
+        '200':
+          description: The account.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ListedAccount'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchAccount'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/password:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      tags: [accounts]
+      summary: Change your password
+      x-roles: [account]
+      description: >-
+        Your other sessions end. Wrong old passwords count as failed logins.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PasswordChange'}
+            example: {oldPassword: correct horse, password: battery staple}
+      responses:
+        '200':
+          description: The password is changed.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PasswordChanged'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccountOrPassword'}
+        '404': {$ref: '#/components/responses/NoSuchAccount'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyAttempts'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/links:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [accounts]
+      summary: Make a link that works once (operators; owners for their staff)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        A link for a reset works for a day, all others for a week. It ends earlier if whoever made it loses the right to make it.
+        A retry with the same key gets the same link.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LinkRequest'}
+            examples:
+              staff: {value: {purpose: STAFF, restaurantId: vine, job: COOK}}
+              owner: {value: {purpose: OWNER}, x-roles: [OPERATOR]}
+              operator: {value: {purpose: OPERATOR}, x-roles: [OPERATOR]}
+              reset: {value: {purpose: RESET, account: ann}, x-roles: [OPERATOR]}
+      responses:
+        '201':
+          description: The link. The cluster keeps only a hash of its secret.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/IssuedLink'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOwner'}
+        '410': {$ref: '#/components/responses/LinkGone'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/links/look:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [accounts]
+      summary: What a link allows
+      x-roles: [anybody]
+      description: >-
+        Writes nothing. It is a POST so that the secret is in no address.
+      security: [{}, {guest: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LinkSecret'}
+            example: {secret: 0123456789abcdef0123456789abcdef}
+      responses:
+        '200':
+          description: What the link allows.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Link'}}}
+        '400': {$ref: '#/components/responses/BadBody'}
+        '410': {$ref: '#/components/responses/LinkGone'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/links/use:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [accounts]
+      summary: Do what a link allows
+      x-roles: [anybody]
+      description: >-
+        Send `name` and `password` for a new account, only `password` for a reset, or neither to join with the account that is logged in.
+        It logs nobody in. After a refusal the link still works.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LinkUse'}
+            example: {secret: 0123456789abcdef0123456789abcdef, name: Kim Roy, password: correct horse}
+      responses:
+        '200':
+          description: What the link has allowed.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Link'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '404': {$ref: '#/components/responses/NoSuchAccount'}
+        '409': {$ref: '#/components/responses/CannotJoin'}
+        '410': {$ref: '#/components/responses/LinkGone'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/NotAName'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/settings:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [operation]
+      summary: How the cluster does business
+      x-roles: [anybody]
+      responses:
+        '200':
+          description: The settings.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Settings'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      tags: [operation]
+      summary: Change settings (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        Those that are absent or null stay as they are.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SettingsEdit'}
+            example: {openToCouriers: false}
+      responses:
+        '200':
+          description: The settings after the change.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Settings'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/sessions:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
@@ -1720,6 +2152,28 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Caller'}}}
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoSession'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      tags: [accounts]
+      summary: Renew your session
+      x-roles: [account]
+      description: >-
+        Returns the same session, valid for 12 hours from now. A logout ends it with all its renewals. The body is optional.
+      security: [{session: []}]
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
+      responses:
+        '200':
+          description: The session. Send it as a bearer token from now on.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/LoggedIn'}}}
+        '400': {$ref: '#/components/responses/BadBody'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -2082,14 +2536,16 @@ components:
       description: 'open: orders to see now. later: open orders for later, the next one first'}
     FromDay: {name: from, in: query, schema: {type: string, format: date}, description: 'The first day, by default today. Days end at 04:00 in London'}
     ToDay: {name: to, in: query, schema: {type: string, format: date}, description: 'The last day, by default the first one'}
-    Mine: {name: mine, in: query, description: 'Your own deliveries. Cannot be combined with restaurantId.', schema: {type: boolean, default: false}}
+    Mine: {name: mine, in: query, description: 'Your own deliveries. Cannot be combined with restaurantId.', schema: {type: boolean, default: false},
+      examples: {offers: {value: false, x-roles: [approved-courier]}, own: {value: true, x-roles: [COURIER]}}}
     OfRestaurant: {name: restaurantId, in: query, schema: {type: string, maxLength: 100}}
     AroundPostcode: {name: postcode, in: query, description: 'The middle of the area: a UK postcode in any spelling', schema: {type: string, maxLength: 400}, example: DH1 3LE}
     WithinMetres: {name: withinMetres, in: query, description: 'As the crow flies. Needs postcode.', schema: {type: integer, minimum: 100, maximum: 30000, default: 5000}}
     Watch: {name: watch, in: query, required: true, schema: {type: string, maxLength: 400},
-      examples: {offers: {value: offers, x-roles: [COURIER]}, kitchen: {value: 'orders:vine', x-roles: [its-owner, OPERATOR]},
+      examples: {offers: {value: offers, x-roles: [approved-courier]}, own: {value: 'own:vine', x-roles: [its-driver]},
+        claimed: {value: claimed, x-roles: [COURIER]}, kitchen: {value: 'orders:vine', x-roles: [its-owner, its-manager, its-cook, OPERATOR]},
         inbox: {value: messages, x-roles: [account]}},
-      description: 'Repeat it for each thing: order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES, claimed, messages or messages:unread'}
+      description: 'Repeat it for each thing: order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES, own:RESTAURANT, claimed, messages or messages:unread'}
     Unread: {name: unread, in: query, description: 'Only unread messages. Cannot be combined with the parameter with.', schema: {type: boolean, default: false}}
     With: {name: with, in: query, description: 'The name of the other account', schema: {type: string, maxLength: 100}}
     NamePattern: {name: name, in: query, description: 'A name, in which * matches any text', schema: {type: string, maxLength: 100}, example: ann*}
@@ -2211,6 +2667,37 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NOT_ALLOWED]}}}]}}}
+    NotApproved:
+      description: Your role does not allow this, or you are not approved as a courier.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [NOT_ALLOWED, NOT_APPROVED]}}}]}}}
+    NoAccountOrPassword:
+      description: You are not logged in, or the password has just been changed.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+        WWW-Authenticate: {$ref: '#/components/headers/Challenge'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [SESSION_INVALID, SESSION_EXPIRED, LOGIN_REQUIRED, CREDENTIALS_WRONG]}}}]}}}
+    StaffFull:
+      description: The restaurant has 200 people, or the person 50 jobs.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [STAFF_FULL]}}}]}}}
+    CannotJoin:
+      description: The name is taken, or the staff is full.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [NAME_TAKEN, STAFF_FULL]}}}]}}}
+    LinkGone:
+      description: The link is unknown, used or expired, or is no longer needed.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [LINK_GONE]}}}]}}}
     SamePage:
       description: Your cached copy is still valid.
       headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'},
@@ -2458,7 +2945,7 @@ components:
       post:
         tags: [commands]
         summary: Cancel an order (customer until the kitchen has started, restaurant)
-        x-roles: [its-customer, its-owner, OPERATOR]
+        x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
         description: Repeating the command returns 200 and changes nothing. The body is optional.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:
@@ -2487,7 +2974,7 @@ components:
       post:
         tags: [commands]
         summary: Reject an order with a reason for the customer (restaurant)
-        x-roles: [its-owner]
+        x-roles: [its-owner, its-manager, its-cook]
         description: Repeating the command returns 200 and changes nothing.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:
@@ -2547,7 +3034,7 @@ components:
       post:
         tags: [commands]
         summary: Take dishes off an accepted order because they have run out (restaurant)
-        x-roles: [its-owner]
+        x-roles: [its-owner, its-manager, its-cook]
         description: >-
           Discount and fees stay as agreed. The customer can cancel the order until it is READY. If two people take dishes off at the same time,
           the smallest quantity of each line counts.
@@ -2579,7 +3066,7 @@ components:
       post:
         tags: [commands]
         summary: Accept an order (restaurant)
-        x-roles: [its-owner]
+        x-roles: [its-owner, its-manager, its-cook]
         description: >-
           Repeating the command returns 200 and changes nothing. readyAt must be within the next four hours. The body is optional.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -2606,7 +3093,7 @@ components:
       post:
         tags: [commands]
         summary: Change the time when an order will be ready (restaurant)
-        x-roles: [its-owner]
+        x-roles: [its-owner, its-manager, its-cook]
         description: >-
           Repeating the command returns 200 and changes nothing. The status stays. readyAt must be within the next four hours.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -2637,7 +3124,7 @@ components:
       post:
         tags: [commands]
         summary: Next step of an order (restaurant)
-        x-roles: [its-owner]
+        x-roles: [its-owner, its-manager, its-cook]
         description: Repeating the command returns 200 and changes nothing. The body is optional.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:
@@ -2689,7 +3176,7 @@ components:
       post:
         tags: [scarce]
         summary: Claim a delivery, or give it back (couriers)
-        x-roles: [COURIER]
+        x-roles: [approved-courier, its-driver]
         description: Repeating the command returns 200 and changes nothing. The body is optional.
         security: [{session: []}]
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -2703,7 +3190,7 @@ components:
             content: {application/json: {schema: {$ref: '#/components/schemas/Claim'}}}
           '400': {$ref: '#/components/responses/BadWrite'}
           '401': {$ref: '#/components/responses/NoAccount'}
-          '403': {$ref: '#/components/responses/NotAllowed'}
+          '403': {$ref: '#/components/responses/NotApproved'}
           '404': {$ref: '#/components/responses/NoSuchOrder'}
           '409': {$ref: '#/components/responses/ClaimLost'}
           '413': {$ref: '#/components/responses/TooLarge'}
@@ -3358,7 +3845,8 @@ components:
         voucher: {type: [string, 'null'], maxLength: 100}
         tipPence: {$ref: '#/components/schemas/SmallPence'}
         deliverTo: {anyOf: [{$ref: '#/components/schemas/DeliverTo'}, {type: 'null'}]}
-        note: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}]}
+        note: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}], description: 'For the kitchen. Without `doorNote`, the courier gets it too'}
+        doorNote: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}], description: 'For whoever delivers. Send "" to keep `note` from the courier'}
         expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, another total is refused'}
         wantedAt: {$ref: '#/components/schemas/WantedAt'}
       if: {properties: {service: {const: DELIVERY}}}
@@ -3395,12 +3883,15 @@ components:
         tipPence: {$ref: '#/components/schemas/Pence'}
         totalPence: {$ref: '#/components/schemas/Pence'}
         deliverTo:
-          description: Null for COLLECTION, and for couriers who have not claimed the delivery
+          description: Null for COLLECTION, and for couriers unless the delivery is theirs and is not over
           anyOf:
             - {type: 'null'}
             - allOf: [{$ref: '#/components/schemas/DeliverTo'}]
               required: [name, line1, line2, phone]
-        note: {type: [string, 'null']}
+        note: {type: [string, 'null'], description: 'For the kitchen. The courier finds the note for the door here'}
+        doorNote: {type: string, description: 'Absent if the order has only one note. The kitchen sees it only if it delivers itself, or if it may speak of an allergy'}
+        drivers: {$ref: '#/components/schemas/Drivers', description: 'As the restaurant had chosen when the order was placed. Absent for PUBLIC'}
+        handedOver: {const: true, description: 'Present while the courier is one whom the restaurant has chosen'}
         mentionsAllergy: {type: boolean, description: 'Whether a note, for the order or for a dish, may speak of an allergy'}
         placedAt: {$ref: '#/components/schemas/Time'}
         answerBy: {type: [string, 'null'], format: date-time, description: 'When the order expires; null if the restaurant has answered'}
@@ -3454,7 +3945,8 @@ components:
       additionalProperties: false
       required: [status, at, by]
       properties:
-        status: {enum: [PLACED, ACCEPTED, EXPIRED, REJECTED, CANCELLED, PREPARING, READY, OUT_FOR_DELIVERY, DELIVERY_FAILED, COMPLETED, DELAYED, SHORTENED]}
+        status: {enum: [PLACED, ACCEPTED, EXPIRED, REJECTED, CANCELLED, PREPARING, READY, OUT_FOR_DELIVERY, DELIVERY_FAILED, COMPLETED, DELAYED, SHORTENED,
+          HANDED_OVER, TAKEN_BACK]}
         at: {$ref: '#/components/schemas/Time'}
         by: {enum: [customer, restaurant, courier, system, operator]}
         reason: {type: string, description: 'Absent if none was given'}
@@ -3555,6 +4047,26 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         status: {$ref: '#/components/schemas/Status'}
         courier: {type: [string, 'null'], description: 'Null if nobody has the delivery'}
+    Drivers: {enum: [PUBLIC, OWN, OWN_FIRST],
+      description: "The restaurant's own drivers are always offered a delivery. Approved couriers are at once, never, or 15 minutes after the kitchen got the order"}
+    DriversRequest:
+      type: object
+      additionalProperties: false
+      required: [drivers]
+      properties:
+        drivers: {$ref: '#/components/schemas/Drivers'}
+    DriversSetting:
+      type: object
+      additionalProperties: false
+      required: [restaurantId, drivers]
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        drivers: {$ref: '#/components/schemas/Drivers'}
+    HandOver:
+      type: object
+      additionalProperties: false
+      properties:
+        driver: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}], description: 'The name of one of the restaurant''s drivers. Absent: the caller'}
 
     # Unique names and vouchers.
     NameRequest:
@@ -3685,7 +4197,7 @@ components:
       required: [name, password]
       properties:
         name: {$ref: '#/components/schemas/ShortText', description: "2 to 60 letters and digits, with single spaces or any of '-_.& between them"}
-        password: {type: string, minLength: 8, maxLength: 200}
+        password: {$ref: '#/components/schemas/NewPassword'}
         role: {anyOf: [{$ref: '#/components/schemas/Role'}, {type: 'null'}], description: 'The default is CUSTOMER'}
     Account:
       type: object
@@ -3701,21 +4213,27 @@ components:
       additionalProperties: false
       required: [items, nextCursor]
       properties:
-        items:
-          type: array
-          maxItems: 100
-          items:
-            type: object
-            additionalProperties: false
-            required: [id, name, role, customerId, createdAt, deleted]
-            properties:
-              id: {$ref: '#/components/schemas/Id'}
-              name: {type: string}
-              role: {$ref: '#/components/schemas/Role'}
-              customerId: {$ref: '#/components/schemas/Id'}
-              createdAt: {$ref: '#/components/schemas/Time'}
-              deleted: {type: boolean}
+        items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/ListedAccount'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
+    ListedAccount:
+      type: object
+      additionalProperties: false
+      required: [id, name, role, customerId, createdAt, deleted, jobs]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        role: {$ref: '#/components/schemas/Role'}
+        customerId: {$ref: '#/components/schemas/Id'}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        deleted: {type: boolean}
+        approval: {enum: [APPROVED, WAITING, WITHDRAWN], description: 'Only for couriers. WAITING ones work while the cluster is open to couriers'}
+        jobs: {$ref: '#/components/schemas/Jobs'}
+    ApprovalRequest:
+      type: object
+      additionalProperties: false
+      required: [approved]
+      properties:
+        approved: {type: boolean}
     DeletedAccount:
       type: object
       additionalProperties: false
@@ -3761,14 +4279,127 @@ components:
     Caller:
       type: object
       additionalProperties: false
-      required: [customerId, account, expiresAt, restaurants]
+      required: [customerId, account, expiresAt, restaurants, jobs, deliversForAll]
       properties:
         customerId: {$ref: '#/components/schemas/Id'}
         account: {anyOf: [{$ref: '#/components/schemas/Account'}, {type: 'null'}], description: 'Null for guests'}
         expiresAt: {$ref: '#/components/schemas/TimeOrNull'}
         restaurants: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/Id'}, description: 'The restaurants that the account owns'}
+        jobs: {$ref: '#/components/schemas/Jobs'}
+        deliversForAll: {type: boolean, description: 'Whether you may take the deliveries that are offered to all'}
+    NewPassword: {type: string, minLength: 8, maxLength: 200}
+    PasswordChange:
+      type: object
+      additionalProperties: false
+      required: [oldPassword, password]
+      properties:
+        oldPassword: {type: string, minLength: 1, maxLength: 500}
+        password: {$ref: '#/components/schemas/NewPassword'}
+    PasswordChanged:
+      type: object
+      additionalProperties: false
+      required: [changed]
+      properties:
+        changed: {const: true}
+
+    # Staff and links.
+    Job: {enum: [MANAGER, COOK, DRIVER]}
+    Jobs: {type: object, maxProperties: 50, additionalProperties: {$ref: '#/components/schemas/Job'}, description: 'By the id of the restaurant'}
+    JobRequest:
+      type: object
+      additionalProperties: false
+      required: [job]
+      properties:
+        job: {$ref: '#/components/schemas/Job'}
+    Employee:
+      type: object
+      additionalProperties: false
+      required: [id, name, job]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        job: {$ref: '#/components/schemas/Job'}
+    Staff:
+      type: object
+      additionalProperties: false
+      required: [restaurantId, items]
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        items: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/Employee'}}
+    LinkPurpose: {enum: [SET_UP, OPERATOR, OWNER, STAFF, RESET], description: 'SET_UP creates an operator, but only while the cluster has none'}
+    LinkRequest:
+      type: object
+      additionalProperties: false
+      required: [purpose]
+      properties:
+        purpose: {$ref: '#/components/schemas/LinkPurpose'}
+        restaurantId: {anyOf: [{$ref: '#/components/schemas/Id'}, {type: 'null'}], description: 'Required for STAFF. With OWNER, a restaurant without an owner that the new one gets'}
+        job: {anyOf: [{$ref: '#/components/schemas/Job'}, {type: 'null'}], description: 'Only for STAFF, and required there'}
+        account: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}], description: 'The name of the account. Only for RESET, and required there'}
+    IssuedLink:
+      type: object
+      additionalProperties: false
+      required: [path, secret, expiresAt]
+      properties:
+        path: {type: string, pattern: '^/join#[0-9a-f]{32}$', description: 'Put the address of a front end before it'}
+        secret: {type: string, pattern: '^[0-9a-f]{32}$'}
+        expiresAt: {$ref: '#/components/schemas/Time'}
+    LinkSecret:
+      type: object
+      additionalProperties: false
+      required: [secret]
+      properties:
+        secret: {$ref: '#/components/schemas/Id'}
+    LinkUse:
+      type: object
+      additionalProperties: false
+      required: [secret]
+      properties:
+        secret: {$ref: '#/components/schemas/Id'}
+        name: {anyOf: [{$ref: '#/components/schemas/ShortText'}, {type: 'null'}]}
+        password: {anyOf: [{$ref: '#/components/schemas/NewPassword'}, {type: 'null'}]}
+    Link:
+      type: object
+      additionalProperties: false
+      required: [purpose, expiresAt]
+      properties:
+        purpose: {$ref: '#/components/schemas/LinkPurpose'}
+        job: {$ref: '#/components/schemas/Job'}
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        restaurantName: {type: string}
+        account: {type: string, description: 'The name of the account whose password is reset'}
+        expiresAt: {$ref: '#/components/schemas/Time'}
 
     # For operators.
+    Business: {enum: [ONE_RESTAURANT, MARKETPLACE]}
+    ServiceFee:
+      description: What a delivery costs on top, as a share of its dishes. Three zeros mean no fee
+      type: object
+      additionalProperties: false
+      required: [percent, minPence, maxPence]
+      properties:
+        percent: {type: integer, minimum: 0, maximum: 25}
+        minPence: {type: integer, minimum: 0, maximum: 2000}
+        maxPence: {type: integer, minimum: 0, maximum: 2000, description: 'At least minPence'}
+    Settings:
+      type: object
+      additionalProperties: false
+      required: [business, serviceFee, openToCouriers, postcodeLookups, demo, needsSetUp]
+      properties:
+        business: {$ref: '#/components/schemas/Business'}
+        serviceFee: {$ref: '#/components/schemas/ServiceFee'}
+        openToCouriers: {type: boolean, description: 'Whether couriers who have signed up work without an approval'}
+        postcodeLookups: {type: boolean, description: 'Whether postcodes are sent to an outside provider'}
+        demo: {type: boolean, description: 'Whether the cluster has the invented restaurants'}
+        needsSetUp: {type: boolean, description: 'Whether the cluster is new and has no operator yet'}
+    SettingsEdit:
+      type: object
+      additionalProperties: false
+      properties:
+        business: {anyOf: [{$ref: '#/components/schemas/Business'}, {type: 'null'}]}
+        serviceFee: {anyOf: [{$ref: '#/components/schemas/ServiceFee'}, {type: 'null'}]}
+        openToCouriers: {type: [boolean, 'null']}
+        postcodeLookups: {type: [boolean, 'null']}
     Cluster:
       type: object
       additionalProperties: false
@@ -4040,4 +4671,5 @@ components:
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, MENU_FULL, MENU_FILE_REFUSED, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
-        NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS]
+        NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,
+        NOT_APPROVED, STAFF_FULL, LINK_GONE]

@@ -94,8 +94,8 @@ class ContractTest {
   void every_operation_says_who_may_call_it() {
     List<String> known = new ArrayList<>();
     document.at("/components/schemas/Role/enum").forEach(role -> known.add(role.asText()));
-    known.addAll(
-        List.of("anybody", "account", "itself", "its-customer", "its-courier", "its-owner"));
+    known.addAll(List.of("anybody", "account", "itself", "its-customer", "its-courier"));
+    known.addAll(List.of("its-owner", "its-manager", "its-cook", "its-driver", "approved-courier"));
     for (Operation operation : Contract.shipped().operations()) {
       assertThat(operation.part().has("x-roles")).as(operation + " has x-roles").isTrue();
       assertThat(known).as(operation.toString()).containsAll(operation.roles());
@@ -114,7 +114,10 @@ class ContractTest {
     // An import needs its key unless it is a dry run: see MenuFileApi.
     assertThat(without)
         .containsExactlyInAnyOrder(
-            "/v1/quotes", "/v1/sessions", "/v1/restaurants/{restaurantId}/menu/import");
+            "/v1/quotes",
+            "/v1/sessions",
+            "/v1/links/look",
+            "/v1/restaurants/{restaurantId}/menu/import");
   }
 
   private static boolean isKeyRequired(Operation operation) {
@@ -127,7 +130,8 @@ class ContractTest {
     for (Operation operation : Contract.shipped().operations()) {
       boolean isWrite =
           !operation.method().equals("GET")
-              && !List.of("/v1/quotes", "/v1/sessions").contains(operation.path());
+              && !List.of("/v1/quotes", "/v1/sessions", "/v1/links/look")
+                  .contains(operation.path());
       boolean isLogOut = operation.toString().equals("DELETE /v1/sessions");
       assertThat(operation.statuses().contains("504"))
           .as(operation.toString())

@@ -2424,6 +2424,7 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
   /kitchen: {$ref: '#/components/pathItems/Page'}
   /courier: {$ref: '#/components/pathItems/Page'}
+  /join: {$ref: '#/components/pathItems/Page'}
   /cluster: {$ref: '#/components/pathItems/Page'}
   /favicon.ico:
     get:

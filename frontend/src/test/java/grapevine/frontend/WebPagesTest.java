@@ -23,7 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** How a front end serves the pages and their files. The browser module tests what they do. */
 class WebPagesTest {
   private static final String[] BROWSER = {"Accept", "text/html,application/xhtml+xml,*/*;q=0.8"};
-  private static final List<String> PAGES = List.of("/", "/kitchen", "/courier", "/cluster");
+  private static final List<String> PAGES =
+      List.of("/", "/kitchen", "/courier", "/cluster", "/join");
   private static final Pattern LINKED = Pattern.compile("(?:href|src)=\"(/assets/[^\"]+)\"");
   private static final Pattern IMPORTED = Pattern.compile("from '(\\.[^']+)'");
 

@@ -30,7 +30,15 @@ public final class WebPages {
 
   /** The page files by path. */
   private static final Map<String, String> PAGES =
-      Map.of("/kitchen", "kitchen.html", "/courier", "courier.html", "/cluster", "cluster.html");
+      Map.of(
+          "/kitchen",
+          "kitchen.html",
+          "/courier",
+          "courier.html",
+          "/cluster",
+          "cluster.html",
+          "/join",
+          "join.html");
 
   private static final Map<String, String> TYPES =
       Map.of(

@@ -6,5 +6,10 @@ public enum Role {
   /** Sees and moves the orders of the restaurants that it owns, and edits their menus. */
   RESTAURANT,
   COURIER,
-  OPERATOR
+  OPERATOR;
+
+  /** An operator can, so that the owner of the only restaurant needs one account. */
+  public boolean canOwn() {
+    return this == RESTAURANT || this == OPERATOR;
+  }
 }

@@ -37,6 +37,10 @@ public record Viewer(
     return role == asked;
   }
 
+  public boolean canOwn() {
+    return role != null && role.canOwn();
+  }
+
   public Viewer with(Rights now) {
     return new Viewer(customerId, accountId, role, now);
   }
@@ -64,7 +68,6 @@ public record Viewer(
 
   /** The same, as the restaurant's owner or one of its staff. */
   public boolean mayAsInsider(Permission permission, String restaurantId, String owner) {
-    return (is(Role.RESTAURANT) && accountId.equals(owner))
-        || permission.comesWith(jobs().get(restaurantId));
+    return (canOwn() && accountId.equals(owner)) || permission.comesWith(jobs().get(restaurantId));
   }
 }

@@ -4,7 +4,6 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Account;
-import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.orders.OrderReader.Found;
@@ -64,9 +63,7 @@ public record OrderAnswers(
     Found shown = found.get();
     // Most viewers are guests, for whom the owner need not be looked up.
     String owner =
-        viewer.is(Role.RESTAURANT)
-            ? facts.ownerOf(shown.order().restaurantId()).orElse(null)
-            : null;
+        viewer.canOwn() ? facts.ownerOf(shown.order().restaurantId()).orElse(null) : null;
     OrderRights rights = shown.rights(owner);
     return rights
         .view(viewer)

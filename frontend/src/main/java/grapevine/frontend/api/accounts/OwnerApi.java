@@ -1,6 +1,7 @@
 package grapevine.frontend.api.accounts;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
@@ -13,6 +14,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.GiveRestaurant;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,9 +53,9 @@ record OwnerApi(CallHandler calls, OperatorRights operators) {
         found
             .filter(known -> !known.deleted())
             .orElseThrow(() -> ProblemCode.ACCOUNT_UNKNOWN.refused());
-    if (account.role() != Role.RESTAURANT) {
+    if (!account.role().canOwn()) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
-          "/account", "Only an account with the role RESTAURANT can own a restaurant.");
+          "/account", "Only an account with the role RESTAURANT or OPERATOR can own a restaurant.");
     }
     return account;
   }
@@ -61,7 +63,11 @@ record OwnerApi(CallHandler calls, OperatorRights operators) {
   private static CompletableFuture<Reply> give(
       ClusterCall call, OwnerRequest body, String restaurantId, Optional<Account> account) {
     String accountId = account.map(Account::id).orElse(null);
-    return ForcedCall.decide(call, body, new GiveRestaurant(restaurantId, accountId))
+    // Earlier releases would not let an operator work in the kitchen.
+    boolean isOperator = account.filter(found -> found.role() == Role.OPERATOR).isPresent();
+    return call.whenOn(isOperator ? Standing.LEVEL : FeatureLevel.FIRST)
+        .thenCompose(
+            ready -> ForcedCall.decide(call, body, new GiveRestaurant(restaurantId, accountId)))
         .thenApply(
             done ->
                 Reply.json(

@@ -18,7 +18,6 @@ import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.EndSession;
 import grapevine.ordering.accounts.Job;
-import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.UniqueName;
@@ -170,7 +169,7 @@ final class SessionApi {
   }
 
   private static CompletableFuture<List<String>> restaurants(ClusterCall call) {
-    return call.viewer().is(Role.RESTAURANT)
+    return call.viewer().canOwn()
         ? call.ask(new AccountQuery.GetOwned(call.viewer().accountId()))
             .thenApply(seen -> seen.answer().restaurantIds())
         : CompletableFuture.completedFuture(List.of());

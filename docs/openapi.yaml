@@ -4280,13 +4280,15 @@ components:
     Caller:
       type: object
       additionalProperties: false
-      required: [customerId, account, expiresAt, restaurants, jobs, deliversForAll]
+      required: [customerId, account, expiresAt, restaurants, jobs, permissions, deliversForAll]
       properties:
         customerId: {$ref: '#/components/schemas/Id'}
         account: {anyOf: [{$ref: '#/components/schemas/Account'}, {type: 'null'}], description: 'Null for guests'}
         expiresAt: {$ref: '#/components/schemas/TimeOrNull'}
         restaurants: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/Id'}, description: 'The restaurants that the account owns'}
         jobs: {$ref: '#/components/schemas/Jobs'}
+        permissions: {type: object, maxProperties: 50, additionalProperties: {type: array, items: {enum: [COOK, MANAGE, HIRE]}},
+          description: 'What each of your jobs comes with, by the id of the restaurant. Owners and operators have all permissions'}
         deliversForAll: {type: boolean, description: 'Whether you may take the deliveries that are offered to all'}
     NewPassword: {type: string, minLength: 8, maxLength: 200}
     PasswordChange:

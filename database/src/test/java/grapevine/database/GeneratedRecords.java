@@ -56,6 +56,12 @@ final class GeneratedRecords {
   List<LogRecord> some(int count) {
 
     List<LogRecord> records = new ArrayList<>();
+    if (forced == 0 && universe.chance(0.5)) {
+      // Under call ids of their own, so that they are no retries of what follows.
+      for (Operation operation : AccountKinds.founding(universe)) {
+        records.add(next(operation, true, Samples.callId("founding" + forced)));
+      }
+    }
     for (int i = 0; i < count; i++) {
       records.add(next(universe.pick(USUAL)));
     }
@@ -72,11 +78,13 @@ final class GeneratedRecords {
 
   /** One of several under the same call id, perhaps of another kind. */
   LogRecord next(Side side, CallId call) {
-    Payload operation = Payload.of(Json.bytes(OperationKinds.make(side.kind, universe, call)));
+    return next(OperationKinds.make(side.kind, universe, call), side.isForced, call);
+  }
+
+  private LogRecord next(Operation made, boolean isForced, CallId call) {
+    Payload operation = Payload.of(Json.bytes(made));
     Dot dot =
-        side.isForced
-            ? new Dot(MemberId.FORCED, ++forced)
-            : new Dot(universe.pick(ORIGINS), ++causal);
+        isForced ? new Dot(MemberId.FORCED, ++forced) : new Dot(universe.pick(ORIGINS), ++causal);
     // Few stamps: variants of one call id meet with equal ones as well.
     long lamport = 1L + universe.below(LAMPORT_MAX);
     return new LogRecord(

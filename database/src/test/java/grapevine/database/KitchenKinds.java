@@ -5,6 +5,7 @@ import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
+import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.SetFavourite;
@@ -57,12 +58,21 @@ final class KitchenKinds {
                 500L * some.below(3),
                 List.of(new DeliveryTerms.Band(0, 100L * some.below(3))),
                 some.millis()));
+    all.put(
+        KitchenEdit.SetDrivers.class,
+        (some, call) ->
+            new KitchenEdit.SetDrivers(
+                restaurant(some), some.pick(List.of(Drivers.values())), some.millis()));
     addProfiles(all);
     all.put(
         SetFavourite.class,
         (some, call) ->
             new SetFavourite(
-                some.pick(Universe.CUSTOMERS), restaurant(some), some.chance(0.6), some.millis()));
+                some.pick(Universe.CUSTOMERS),
+                restaurant(some),
+                some.chance(0.6),
+                some.millis(),
+                some.chance(0.3) ? true : null));
   }
 
   private static void addProfiles(Map<Class<? extends Operation>, Generator> all) {

@@ -8,6 +8,7 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.messages.MessageQuery;
@@ -38,7 +39,9 @@ final class Looks {
     Universe.allCalls().forEach(call -> addOfCall(call, all));
     for (String customer : Universe.CUSTOMERS) {
       all.add(new OrderQuery.ListOrders(customer, LIMIT, null));
+      all.add(new OrderQuery.ListOrders(customer, LIMIT, null, true));
       all.add(new RestaurantQuery.ListFavourites(customer, Universe.NOW));
+      all.add(new RestaurantQuery.ListFavourites(customer, Universe.NOW, true));
     }
     Universe.RESTAURANTS.forEach(restaurant -> addOfRestaurant(restaurant, all));
     Universe.ACCOUNTS.forEach(account -> addOfAccount(account, all));
@@ -61,6 +64,8 @@ final class Looks {
             null,
             Universe.NOW));
     all.add(new AccountQuery.ListAccounts(null, LIMIT, null));
+    Universe.LINKS.forEach(link -> all.add(new AccountQuery.GetLink(link, Universe.NOW)));
+    all.add(new Settings.GetSettings());
     all.add(new MessageQuery.ListNotices(LIMIT, null));
     all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW));
     OfferArea durham = new OfferArea(new Position(54.77, -1.57), OfferArea.METRES_USUAL);
@@ -111,7 +116,10 @@ final class Looks {
     String today = BusinessDay.at(Universe.NOW).date().toString();
     all.add(new GetTakings(restaurant, OPERATOR, today, 1, Universe.NOW));
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW));
+    all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW, true));
     all.add(new AccountQuery.GetOwner(restaurant));
+    all.add(new AccountQuery.ListStaff(restaurant));
+    all.add(new RestaurantQuery.GetDrivers(restaurant));
     all.add(new RestaurantQuery.GetStock(restaurant, List.of()));
     all.add(new ListReviews(restaurant, LIMIT, null));
     all.add(new RestaurantQuery.GetRestaurant(restaurant, Universe.NOW));
@@ -127,6 +135,7 @@ final class Looks {
     all.add(new MessageQuery.ListMessages(viewer, true, LIMIT, null));
     all.add(new MessageQuery.FindUnread(viewer, messages));
     all.add(new DeliveryQuery.ListClaimed(account, LIMIT, null));
+    all.add(new DeliveryQuery.ListDelivered(account, LIMIT, null));
     all.add(new AccountQuery.GetOwned(account));
     for (String other : Universe.ACCOUNTS) {
       all.add(new MessageQuery.ListConversation(account, other, LIMIT, null));

@@ -6,12 +6,10 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
-import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.EndSession;
 import grapevine.ordering.accounts.GiveRestaurant;
 import grapevine.ordering.accounts.NameKind;
-import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.UniqueName;
@@ -26,16 +24,19 @@ import grapevine.ordering.messages.ThreadKind;
 import grapevine.ordering.messages.Threads;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Privacy;
 import grapevine.ordering.orders.Quarter;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.ReservePlaces;
 import grapevine.ordering.orders.Reserved;
 import grapevine.ordering.orders.SetQuarterLimit;
 import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.vouchers.IssueVoucher;
@@ -49,7 +50,6 @@ import java.util.TreeMap;
 
 /** How to make an operation of each kind. */
 final class OperationKinds {
-  private static final PasswordHash HASH = new PasswordHash("$argon2id$");
 
   /** An order's id, and a session's end, belong to one call id. */
   interface Generator {
@@ -104,12 +104,21 @@ final class OperationKinds {
         (some, call) ->
             new SetQuarterLimit(
                 some.pick(Universe.RESTAURANTS), some.chance(0.3) ? null : some.below(3)));
-    all.put(RaiseLevel.class, (some, call) -> new RaiseLevel(FeatureLevel.KNOWN));
+    all.put(
+        RaiseLevel.class,
+        (some, call) -> new RaiseLevel(FeatureLevel.KNOWN, some.chance(0.5) ? true : null));
     all.put(
         RetireProcess.class,
         (some, call) ->
             new RetireProcess(ProcessIdentity.Role.FRONT_END, "fe" + some.below(3), some.millis()));
-    all.put(CreateAccount.class, (some, call) -> createAccount(some));
+    all.put(
+        HandOver.class,
+        (some, call) ->
+            new HandOver(
+                some.order(),
+                some.chance(0.3) ? null : account(some),
+                Actor.RESTAURANT,
+                some.millis()));
     all.put(DeleteAccount.class, (some, call) -> new DeleteAccount(account(some), some.millis()));
     all.put(
         GiveRestaurant.class,
@@ -134,6 +143,7 @@ final class OperationKinds {
                 1 + some.below(5),
                 some.text(),
                 some.millis()));
+    AccountKinds.addTo(all);
     KitchenKinds.addTo(all);
     ProviderKinds.addTo(all);
     return all;
@@ -178,7 +188,13 @@ final class OperationKinds {
         some.text(),
         null,
         timing(some),
-        null);
+        null,
+        some.chance(0.5)
+            ? null
+            : new Privacy(
+                some.chance(0.5),
+                some.chance(0.5) ? some.text() : null,
+                some.pick(List.of(Drivers.values()))));
   }
 
   private static Timing timing(Universe some) {
@@ -201,7 +217,8 @@ final class OperationKinds {
         some.chance(0.5) ? some.text() : null,
         some.millis(),
         saysWhen ? some.millis() : null,
-        kind == OrderCommandKind.ACCEPT && some.chance(0.3) ? some.millis() : null);
+        kind == OrderCommandKind.ACCEPT && some.chance(0.3) ? some.millis() : null,
+        kind == OrderCommandKind.DELIVER || kind == OrderCommandKind.FAIL ? account(some) : null);
   }
 
   private static Operation registerName(Universe some) {
@@ -212,18 +229,6 @@ final class OperationKinds {
   private static Operation setStock(Universe some) {
     Integer portions = some.chance(0.2) ? null : Integer.valueOf(some.below(5));
     return new SetStock(some.pick(Universe.RESTAURANTS), some.pick(Universe.ITEMS), portions);
-  }
-
-  private static Operation createAccount(Universe some) {
-    UniqueName name = UniqueName.parse(some.pick(Universe.NAMES)).orElseThrow();
-    return new CreateAccount(
-        account(some),
-        name.shown(),
-        name.key(),
-        some.pick(Arrays.asList(Role.values())),
-        HASH,
-        some.chance(0.5) ? Samples.CUSTOMER : null,
-        some.millis());
   }
 
   private static Operation message(Universe some) {

@@ -24,6 +24,7 @@ final class Universe {
   static final List<String> ITEMS = List.of("i0", "i1");
   static final List<String> VOUCHERS = List.of("SAVE0", "SAVE1");
   static final List<String> SESSIONS = List.of("s0", "s1");
+  static final List<String> LINKS = List.of("l0");
   static final List<CallId> CALLS =
       IntStream.range(0, 4).mapToObj(number -> Samples.callId("k" + number)).toList();
 

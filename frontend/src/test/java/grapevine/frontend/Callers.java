@@ -30,6 +30,7 @@ final class Callers {
 
   private Callers() {
     addRight();
+    addStaff();
     addWrong();
     addMistaken();
   }
@@ -45,28 +46,18 @@ final class Callers {
     add(
         account("the customer's account", Role.CUSTOMER, "its-customer", "itself"),
         scene -> List.of(SESSION, BEARER + scene.customer()));
-    add(
-        account("another account", Role.CUSTOMER),
-        scene -> List.of(SESSION, BEARER + scene.session(Scene.ANN)));
+    add(account("another account", Role.CUSTOMER), Scene.ANN);
     // Clients keep their guest id after a login, so that their retries are recognised.
     add(
         account("another account with the customer's guest id", Role.CUSTOMER),
         scene -> List.of(SESSION, BEARER + scene.session(Scene.ANN), GUEST, scene.guest()));
+    add(account("the restaurant's owner", Role.RESTAURANT, "its-owner"), Scene.OWNER);
+    add(account("another restaurant's owner", Role.RESTAURANT), Scene.OTHER_OWNER);
     add(
-        account("the restaurant's owner", Role.RESTAURANT, "its-owner"),
-        scene -> List.of(SESSION, BEARER + scene.session(Scene.OWNER)));
-    add(
-        account("another restaurant's owner", Role.RESTAURANT),
-        scene -> List.of(SESSION, BEARER + scene.session(Scene.OTHER_OWNER)));
-    add(
-        account("the delivery's courier", Role.COURIER, "its-courier"),
-        scene -> List.of(SESSION, BEARER + scene.session(Scene.COURIER)));
-    add(
-        account("another courier", Role.COURIER),
-        scene -> List.of(SESSION, BEARER + scene.session(Scene.OTHER_COURIER)));
-    add(
-        account("an operator", Role.OPERATOR),
-        scene -> List.of(SESSION, BEARER + scene.session(Scene.OPERATOR)));
+        account("the delivery's courier", Role.COURIER, "its-courier", "approved-courier"),
+        Scene.COURIER);
+    add(account("another courier", Role.COURIER, "approved-courier"), Scene.OTHER_COURIER);
+    add(account("an operator", Role.OPERATOR), Scene.OPERATOR);
     add(
         new Caller("the cluster's credential", Set.of("anybody"), "clusterCredential", null),
         scene -> List.of(CREDENTIAL, RunningFrontEnd.KEY.linkCredential()));
@@ -77,6 +68,15 @@ final class Callers {
             "metricsCredential",
             ProblemCode.SESSION_INVALID),
         scene -> List.of(SESSION, BEARER + RunningFrontEnd.KEY.metricsCredential()));
+  }
+
+  private void addStaff() {
+    add(account("a manager", Role.CUSTOMER, "its-manager"), Scene.MANAGER);
+    add(account("a cook", Role.CUSTOMER, "its-cook"), Scene.COOK);
+    add(account("a driver", Role.COURIER, "its-driver"), Scene.DRIVER);
+    add(account("a cook who was removed", Role.CUSTOMER), Scene.REMOVED_COOK);
+    add(account("a courier who waits for an approval", Role.COURIER), Scene.WAITING_COURIER);
+    add(account("a courier whose approval was withdrawn", Role.COURIER), Scene.WITHDRAWN_COURIER);
   }
 
   private void addWrong() {
@@ -126,6 +126,10 @@ final class Callers {
 
   private void add(Caller caller, Function<Scene, List<String>> headers) {
     all.add(new Entry(caller, headers));
+  }
+
+  private void add(Caller caller, String account) {
+    add(caller, scene -> List.of(SESSION, BEARER + scene.session(account)));
   }
 
   private static Caller guest(String name, String... more) {

@@ -48,6 +48,7 @@ class EveryOperationTest {
     comeBack();
     cookAndCarry();
     runIt();
+    hireAndHandOver();
     watch();
     talk();
     beSomebody();
@@ -121,6 +122,7 @@ class EveryOperationTest {
         new String[] {
           "/kitchen",
           "/courier",
+          "/join",
           "/cluster",
           "/favicon.ico",
           "/assets/grapevine.css",
@@ -249,6 +251,26 @@ class EveryOperationTest {
     post(RESTAURANT + "/broadcasts", HELLO, owner);
   }
 
+  private void hireAndHandOver() {
+    String[] owner = {"Authorization", frontEnd.bearer("owner", Role.RESTAURANT)};
+    String[] driver = {"Authorization", frontEnd.bearer("driver", Role.COURIER)};
+    String invitation = "{\"purpose\":\"STAFF\",\"restaurantId\":\"vine\",\"job\":\"DRIVER\"}";
+    String secret = "{\"secret\":\"" + post("/v1/links", invitation, owner).text("secret") + "\"}";
+    done(frontEnd.post("/v1/links/look", secret));
+    post("/v1/links/use", secret, driver);
+    put(RESTAURANT + "/staff/driver", "{\"job\":\"DRIVER\"}", owner);
+    done(frontEnd.get(RESTAURANT + "/staff", owner));
+    put(RESTAURANT + "/drivers", "{\"drivers\":\"PUBLIC\"}", owner);
+    done(frontEnd.get(RESTAURANT + "/drivers", owner));
+    String order = post("/v1/orders", Basket.order()).header("Location");
+    post(order + "/accept", "", owner);
+    post(order + "/hand-over", "{\"driver\":\"driver\"}", owner);
+    post(order + "/take-back", "", owner);
+    done(frontEnd.get("/v1/deliveries/history", driver));
+    delete(RESTAURANT + "/staff/driver", owner);
+    put("/v1/accounts/driver/approval", "{\"approved\":true}", OPERATOR);
+  }
+
   private void talk() {
     post("/v1/notices", HELLO);
     done(frontEnd.get("/v1/notices"));
@@ -265,6 +287,11 @@ class EveryOperationTest {
     HttpAnswer sent = post("/v1/messages", "{\"to\":\"ann\",\"text\":\"Note\"}", session);
     done(frontEnd.get("/v1/messages", session));
     post("/v1/messages/read", "{\"ids\":[\"" + sent.text("id") + "\"]}", session);
+    put("/v1/sessions", "{}", session);
+    put(
+        "/v1/password",
+        "{\"oldPassword\":\"correct horse\",\"password\":\"battery staple\"}",
+        session);
     delete("/v1/sessions", session);
     delete("/v1/accounts/ann", OPERATOR);
   }
@@ -278,6 +305,8 @@ class EveryOperationTest {
     put(RESTAURANT + "/owner", "{\"account\":\"vine\"}", OPERATOR);
     put(ITEM + "/stock", "{\"portions\":3}", OPERATOR);
     post("/v1/vouchers", "{\"code\":\"LUCKY-7\",\"discountPence\":300,\"limit\":10}", OPERATOR);
+    put("/v1/settings", "{\"business\":\"MARKETPLACE\"}", OPERATOR);
+    done(frontEnd.get("/v1/settings"));
     assertThat(metrics()).contains("grapevine_http_requests_total");
     operateTheCluster();
   }

@@ -10,9 +10,16 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.ApproveCourier;
+import grapevine.ordering.accounts.IssueLink;
+import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.Link;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
+import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderStatus;
@@ -20,6 +27,8 @@ import grapevine.protocol.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,14 +48,27 @@ final class Scene {
   static final String OPERATOR = "boss";
   static final String ANN = "ann";
 
+  static final String MANAGER = "mia";
+  static final String COOK = "kim";
+  static final String DRIVER = "dev";
+  static final String REMOVED_COOK = "rex";
+  static final String WAITING_COURIER = "wes";
+  static final String WITHDRAWN_COURIER = "wyn";
+
   private static final Map<String, Role> ACCOUNTS =
-      Map.of(
-          OWNER, Role.RESTAURANT,
-          OTHER_OWNER, Role.RESTAURANT,
-          COURIER, Role.COURIER,
-          OTHER_COURIER, Role.COURIER,
-          OPERATOR, Role.OPERATOR,
-          ANN, Role.CUSTOMER);
+      Map.ofEntries(
+          Map.entry(OWNER, Role.RESTAURANT),
+          Map.entry(OTHER_OWNER, Role.RESTAURANT),
+          Map.entry(COURIER, Role.COURIER),
+          Map.entry(OTHER_COURIER, Role.COURIER),
+          Map.entry(OPERATOR, Role.OPERATOR),
+          Map.entry(ANN, Role.CUSTOMER),
+          Map.entry(MANAGER, Role.CUSTOMER),
+          Map.entry(COOK, Role.CUSTOMER),
+          Map.entry(DRIVER, Role.COURIER),
+          Map.entry(REMOVED_COOK, Role.CUSTOMER),
+          Map.entry(WAITING_COURIER, Role.COURIER),
+          Map.entry(WITHDRAWN_COURIER, Role.COURIER));
 
   private static final GuestSigner GUESTS = new GuestSigner(RunningFrontEnd.KEY);
   private static final SessionSigner SESSIONS = new SessionSigner(RunningFrontEnd.KEY);
@@ -57,18 +79,43 @@ final class Scene {
   /** Who placed the order. The customer's account has the same id. */
   private final String guestId = GUESTS.newGuest();
 
+  private final Map<String, String> names = new HashMap<>();
   private String orderId;
+
+  /** Whether the request ends the other sessions of its account, so that it needs a twin. */
+  private boolean needsTwin;
 
   Scene(RunningFrontEnd frontEnd, int number) {
     this.frontEnd = frontEnd;
     this.number = number;
+    names.put("name", name());
   }
 
   /** Creates the accounts that take part in all scenes. */
   static void signUp(RunningFrontEnd frontEnd) {
-    ACCOUNTS.forEach(frontEnd::bearer);
+    frontEnd.cluster().raiseLevel();
+    frontEnd.cluster().force(new ChangeSettings(null, null, false, null));
+    ACCOUNTS.keySet().forEach(account -> signUp(frontEnd, account, account));
     frontEnd.cluster().give(FakeCluster.RESTAURANT, OWNER);
     frontEnd.cluster().give("another", OTHER_OWNER);
+  }
+
+  /** Creates an account with the role, the job and the approval of one that is in all scenes. */
+  private static void signUp(RunningFrontEnd frontEnd, String like, String id) {
+    frontEnd.bearer(id, ACCOUNTS.get(like));
+    String at = FakeCluster.RESTAURANT;
+    List<Operation> decisions =
+        switch (like) {
+          case COURIER, OTHER_COURIER -> List.of(new ApproveCourier(id, true));
+          case WITHDRAWN_COURIER ->
+              List.of(new ApproveCourier(id, true), new ApproveCourier(id, false));
+          case MANAGER -> List.of(new SetJob(at, id, Job.MANAGER));
+          case COOK -> List.of(new SetJob(at, id, Job.COOK));
+          case DRIVER -> List.of(new SetJob(at, id, Job.DRIVER));
+          case REMOVED_COOK -> List.of(new SetJob(at, id, Job.COOK), new SetJob(at, id, null));
+          default -> List.of();
+        };
+    decisions.forEach(frontEnd.cluster()::force);
   }
 
   /**
@@ -79,12 +126,23 @@ final class Scene {
    */
   void prepare(Sample sample, boolean isRefused) {
     String path = sample.operation().path();
-    if (path.contains("{name}")) {
+    needsTwin = path.equals("/v1/password");
+    if (path.endsWith("/approval") || path.endsWith("/staff/{name}")) {
+      names.put("name", "courier" + number);
+      frontEnd.bearer("courier" + number, Role.COURIER);
+    } else if (path.contains("{name}")) {
       frontEnd.cluster().signUp(customer(SessionSigner.LIFETIME_MILLIS));
+    }
+    if (path.startsWith("/v1/links/")) {
+      names.put("secret", "secret" + number);
+      long expiry = frontEnd.nowMillis() + SessionSigner.LIFETIME_MILLIS;
+      Link link = new Link(Link.Purpose.OWNER, null, null, null, null, null, expiry);
+      frontEnd.cluster().force(new IssueLink(Link.idOf("secret" + number), link));
     }
     if (path.contains("{orderId}") && orderId == null) {
       orderId = place(path.endsWith("/" + OrderCommandKind.COLLECT.word()) && !isRefused);
-      if (!sample.roles().contains(Role.COURIER.name())) {
+      names.put("orderId", orderId);
+      if (!sample.roles().contains("approved-courier")) {
         frontEnd.cluster().claim(orderId, COURIER);
       }
       frontEnd.cluster().move(orderId, statusFor(sample));
@@ -124,9 +182,9 @@ final class Scene {
         : possible.iterator().next();
   }
 
-  /** The values of names in paths. */
+  /** The values of names in paths, and of fields that no example can know. */
   Map<String, String> names() {
-    return orderId == null ? Map.of("name", name()) : Map.of("name", name(), "orderId", orderId);
+    return names;
   }
 
   /** The customer's guest id with its signature. */
@@ -181,8 +239,15 @@ final class Scene {
    */
   String session(String account) {
     String customerId = account + number;
+    if (needsTwin) {
+      signUp(frontEnd, account, customerId);
+    }
     return SESSIONS.sign(
-        session(account, ACCOUNTS.get(account), customerId, SessionSigner.LIFETIME_MILLIS));
+        session(
+            needsTwin ? customerId : account,
+            ACCOUNTS.get(account),
+            customerId,
+            SessionSigner.LIFETIME_MILLIS));
   }
 
   private String signedUp(Session session) {

@@ -32,7 +32,7 @@ import grapevine.ordering.vouchers.GetVoucher;
   ListReviews.class,
   GetVoucher.class,
   GetTakings.class,
-  Settings.GetSettings.class,
+  Settings.class,
   ReadWatched.class
 })
 public interface Query<A extends Answer> {

@@ -158,6 +158,9 @@ class VocabularyJsonTest {
             new ForcedResult.VoucherChanged("LUCKY", 300),
             new ForcedResult.VoucherTaken("LUCKY"),
             new ForcedResult.NotUnderstood(),
+            new ForcedResult.LinkGone(),
+            new ForcedResult.StaffFull(),
+            new ForcedResult.PasswordChanged(),
             new ForcedResult.AccountGone());
     for (ForcedResult result : results) {
       assertThat(Json.read(Json.bytes(result), ForcedResult.class)).isEqualTo(result);

@@ -3,6 +3,7 @@ package grapevine.frontend.api;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.Viewer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -31,6 +32,9 @@ public final class SessionChecks {
 
   private long changes;
 
+  /** When the sessions expire that this front end has seen renewed, by their ids. */
+  private final BoundedTable<Long> renewed = new BoundedTable<>(ENTRIES_MAX);
+
   /** The ids of sessions and accounts that ended at this front end. */
   private final BoundedTable<Boolean> ended = new BoundedTable<>(ENTRIES_MAX);
 
@@ -45,6 +49,7 @@ public final class SessionChecks {
       if (ended.get(session.id()) != null || ended.get(session.accountId()) != null) {
         throw refusal();
       }
+      noteRenewal(session);
       Check last = valid.get(session.id());
       Long change = changed.get(session.accountId());
       boolean isFresh =
@@ -93,6 +98,19 @@ public final class SessionChecks {
   /** The account's password or rights have changed, so its sessions are checked again. */
   public synchronized void changed(String accountId) {
     changed.put(accountId, ++changes);
+  }
+
+  /** Remembers the session's end, if a renewal has put it off. */
+  public synchronized void noteRenewal(Session session) {
+    if (session.expiresAtMillis() > session.startedAtMillis() + SessionSigner.LIFETIME_MILLIS) {
+      renewed.put(session.id(), expiryMillis(session));
+    }
+  }
+
+  /** When the session expires, with the renewals that this front end has seen. */
+  public synchronized long expiryMillis(Session session) {
+    Long later = renewed.get(session.id());
+    return later == null ? session.expiresAtMillis() : Math.max(later, session.expiresAtMillis());
   }
 
   private static RuntimeException refusal() {

@@ -4,11 +4,21 @@ import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.protocol.Token;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * Who has opened a stream, and may see all that it watches.
  *
  * @param session empty for a guest
  * @param seen what the client had seen when its rights were checked
+ * @param expiryMillis when a session expires, with its renewals
  */
-public record Client(Viewer viewer, Optional<Session> session, Token seen) {}
+public record Client(
+    Viewer viewer, Optional<Session> session, Token seen, ToLongFunction<Session> expiryMillis) {
+  boolean isExpired(long nowMillis) {
+    return session
+        .filter(own -> own.expiresAtMillis() <= nowMillis)
+        .filter(own -> expiryMillis.applyAsLong(own) <= nowMillis)
+        .isPresent();
+  }
+}

@@ -90,9 +90,7 @@ final class LiveStream implements EventStream.Owner {
   }
 
   void check(long nowNanos, long nowMillis) {
-    boolean isExpired =
-        client.session().filter(it -> it.expiresAtMillis() <= nowMillis).isPresent();
-    if (isExpired || (out.isWriting() && nowNanos - sentNanos > STUCK_NANOS)) {
+    if (client.isExpired(nowMillis) || (out.isWriting() && nowNanos - sentNanos > STUCK_NANOS)) {
       close();
     } else if (!out.isWriting() && nowNanos - sentNanos > KEEP_ALIVE_NANOS) {
       sentNanos = nowNanos;

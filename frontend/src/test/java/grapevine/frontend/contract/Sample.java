@@ -76,7 +76,7 @@ public record Sample(
       request.header("Idempotency-Key", "sample-" + number);
     }
     boolean hasBody = List.of("POST", "PUT").contains(operation.method());
-    return request.method(operation.method(), hasBody ? body(number) : null);
+    return request.method(operation.method(), hasBody ? body(names, number) : null);
   }
 
   private String valueOf(String segment, Map<String, String> names) {
@@ -85,17 +85,20 @@ public record Sample(
     return parameter.has("example") ? parameter.text("example") : names.get(name);
   }
 
-  private RequestBody body(int number) {
+  private RequestBody body(Map<String, String> names, int number) {
     if (mediaType.isEmpty()) {
       return RequestBody.create(new byte[0], null);
     }
-    String text = mediaType.endsWith("json") ? Json.text(unique(number)) : body.asText();
+    String text = mediaType.endsWith("json") ? Json.text(unique(names, number)) : body.asText();
     return RequestBody.create(text.getBytes(StandardCharsets.UTF_8), MediaType.get(mediaType));
   }
 
-  /** Names and codes that only one can have become different in each request. */
-  private JsonNode unique(int number) {
+  /** Names, codes and links that only one can have become different in each request. */
+  private JsonNode unique(Map<String, String> names, int number) {
     JsonNode sent = body.deepCopy();
+    if (sent.has("secret")) {
+      ((ObjectNode) sent).put("secret", names.get("secret"));
+    }
     if (operation.declares(ProblemCode.NAME_TAKEN)
         || operation.declares(ProblemCode.VOUCHER_TAKEN)) {
       for (String field : List.of("name", "code")) {

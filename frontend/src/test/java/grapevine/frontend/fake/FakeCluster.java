@@ -10,6 +10,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.tls.ClusterTls;
 import grapevine.frontend.cluster.ReplicaCluster;
+import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.CreateAccount;
@@ -20,6 +21,7 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.messages.MarkRead;
@@ -40,6 +42,8 @@ import grapevine.ordering.state.OperationKind;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,6 +57,12 @@ import java.util.function.LongSupplier;
 public final class FakeCluster implements ReplicaCluster {
   public static final String RESTAURANT = SmallCatalogue.RESTAURANT;
   public static final String ITEM = SmallCatalogue.ITEM;
+
+  /** Of the accounts that {@link #signUp} creates. */
+  public static final String PASSWORD = "correct horse";
+
+  /** At the lowest cost, since a hash names its own. */
+  private static final PasswordHash HASH = cheapHash();
 
   /** The way of a delivery from the kitchen to the door. */
   private static final List<OrderMove> DELIVERY =
@@ -76,6 +86,18 @@ public final class FakeCluster implements ReplicaCluster {
     this.nowMillis = nowMillis;
     names.forEach(name -> replicas.put(name, new FakeReplica(name, state)));
     level.learn(FeatureLevel.KNOWN);
+  }
+
+  private static PasswordHash cheapHash() {
+    byte[] salt = new byte[16];
+    byte[] password = PASSWORD.getBytes(StandardCharsets.UTF_8);
+    byte[] hash = Argon2id.IN_JAVA.hash(password, salt, new Argon2id.Cost(8, 1, 1, 32));
+    Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
+    return new PasswordHash(
+        "$argon2id$v=19$m=8,t=1,p=1$"
+            + base64.encodeToString(salt)
+            + "$"
+            + base64.encodeToString(hash));
   }
 
   /** Tests that need the HTTP port of a replica manager have a plain server in its place. */
@@ -331,7 +353,7 @@ public final class FakeCluster implements ReplicaCluster {
             name.shown(),
             name.key(),
             session.role(),
-            new PasswordHash("none"),
+            HASH,
             session.customerId(),
             nowMillis.getAsLong()));
   }
@@ -346,12 +368,33 @@ public final class FakeCluster implements ReplicaCluster {
     force(new ClaimDelivery(orderId, accountId));
   }
 
+  /** Continues as a cluster that runs with --no-demo: it has no restaurants. */
+  public void dropDemo() {
+    state.install(CatalogueQueries.of(false));
+  }
+
+  /** Agrees on the highest level as a cluster does that has no data yet. */
+  public void beginEmpty() {
+    force(RaiseLevel.ofNewCluster(FeatureLevel.KNOWN));
+  }
+
+  /** Makes a causal update as if it came from another front end. */
+  public void make(Operation operation) {
+    state.make(operation);
+  }
+
+  /** Runs this just before the next forced update is decided, as if it had come in between. */
+  public void beforeNextDecision(Runnable first) {
+    state.beforeNextDecision(first);
+  }
+
   /** Lets the replica managers agree on the highest level, as after an upgrade. */
   public void raiseLevel() {
     force(new RaiseLevel(FeatureLevel.KNOWN));
   }
 
-  private void force(Operation operation) {
+  /** Decides a forced update as if it came from another front end. It must succeed. */
+  public void force(Operation operation) {
     ForcedResult result = Json.read(state.force(operation).result().bytes(), ForcedResult.class);
     if (!(result instanceof ForcedResult.Done)) {
       throw new IllegalStateException(operation + " was refused: " + result);

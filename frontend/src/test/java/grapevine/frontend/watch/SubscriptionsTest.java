@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.ordering.Watched;
 import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Session;
 import grapevine.protocol.Token;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,8 @@ class SubscriptionsTest {
   }
 
   private void watch(Watched thing) {
-    Client client = new Client(Town.OPERATOR, Optional.empty(), Token.EMPTY);
+    Client client =
+        new Client(Town.OPERATOR, Optional.empty(), Token.EMPTY, Session::expiresAtMillis);
     List<Watch> watches = List.of(Watch.changes("it", thing));
     subscriptions.add(
         new LiveStream(new Town(), client, watches, new Screen(), 0).watchers().get(0), 0);

@@ -10,6 +10,7 @@ import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
 import grapevine.ordering.Service;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.RowsInMemory;
 import grapevine.ordering.orders.Order;
@@ -77,7 +78,7 @@ final class Town implements LiveStream.Host {
 
   Screen open(Token seen, Watch... watches) {
     Screen screen = new Screen();
-    Client client = new Client(OPERATOR, Optional.empty(), seen);
+    Client client = new Client(OPERATOR, Optional.empty(), seen, Session::expiresAtMillis);
     LiveStream stream = new LiveStream(this, client, List.of(watches), screen, nanos);
     screen.own(stream);
     for (Watcher watcher : stream.watchers()) {

@@ -1,6 +1,8 @@
 package grapevine.ordering.accounts;
 
 import grapevine.ordering.Answer;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -33,6 +35,11 @@ public enum Permission {
    */
   boolean comesWith(Job job) {
     return job != null && jobs.contains(job);
+  }
+
+  /** All that come with this job. */
+  public static List<Permission> of(Job job) {
+    return Arrays.stream(values()).filter(permission -> permission.comesWith(job)).toList();
   }
 
   /** For those who lack this permission. */

@@ -10,6 +10,7 @@ import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.reviews.ReviewReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
+import java.util.List;
 import java.util.Optional;
 
 /** Answers queries about notices and messages from one committed state. */
@@ -76,7 +77,7 @@ public final class MessageAnswers {
   }
 
   private Answer part(MessageQuery.GetOrderPart get) throws CommittedState.Outdated {
-    Optional<Part> part = orderAnswers.part(get.orderId(), get.viewer()).filter(Part::hasMessages);
+    Optional<Part> part = orderAnswers.part(get.orderId(), get.viewer());
     if (part.isEmpty()) {
       return OrderAnswers.unknown();
     }
@@ -85,7 +86,7 @@ public final class MessageAnswers {
         get.orderId(),
         found.order().restaurantId(),
         found.exactStatus(),
-        part.get().actors(),
+        part.get().hasMessages() ? part.get().actors() : List.of(),
         reviews
             .find(CanonicalHash.callIdOf(get.orderId()).orElseThrow(), get.orderId())
             .orElse(null));

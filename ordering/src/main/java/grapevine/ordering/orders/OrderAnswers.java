@@ -24,6 +24,9 @@ import java.util.function.Function;
  */
 public record OrderAnswers(
     CommittedState committed, OrderReader orders, FactReader facts, OrderMemory memory) {
+  /** The most orders that one page of a customer's list passes over. */
+  private static final int LOOKED_AT_MAX = 500;
+
   /** An order, and the roles in which the viewer may act on it. */
   public record Part(Found found, List<Actor> actors, OrderView view) {
     /** Messages can say how to get in, so a courier has them only while the delivery lasts. */
@@ -93,26 +96,39 @@ public record OrderAnswers(
     return found.isPresent() ? Optional.of(withCourier(found.get())) : found;
   }
 
+  /**
+   * A guest's pages leave out the orders of the account that it became, and do not hint at them.
+   */
   public Answer own(OrderQuery.ListOrders list) throws CommittedState.Outdated {
-    ListCursor after = ListCursor.decodeOrStart(list.cursor());
-    // One more row shows whether there is a next page.
-    List<OperationRow> rows =
-        committed.newest(
-            RowIndex.SUBJECT,
-            Subjects.of(list.customerId()),
-            OperationKind.ORDER,
-            after,
-            list.limit() + 1);
+    ListCursor at = ListCursor.decodeOrStart(list.cursor());
     List<Order> shown = new ArrayList<>();
-    for (OperationRow row : rows.subList(0, Math.min(list.limit(), rows.size()))) {
-      Optional<Found> found = orders.of(row, Optional.of(list.customerId()));
-      if (found.isPresent() && found.get().opensFor(list.loggedIn())) {
+    ListCursor lastShown = at;
+    // One more row shows whether there is a next page.
+    int atOnce = list.limit() + 1;
+    for (int looked = 0; looked < LOOKED_AT_MAX; looked += atOnce) {
+      List<OperationRow> rows =
+          committed.newest(
+              RowIndex.SUBJECT, Subjects.of(list.customerId()), OperationKind.ORDER, at, atOnce);
+      for (OperationRow row : rows) {
+        at = ListCursor.at(row);
+        Optional<Found> found =
+            orders
+                .of(row, Optional.of(list.customerId()))
+                .filter(own -> own.opensFor(list.loggedIn()));
+        if (found.isEmpty()) {
+          continue;
+        }
+        if (shown.size() == list.limit()) {
+          return new OrderQuery.FoundOrders(new OrderPage(shown, lastShown.encode()));
+        }
         shown.add(withCourier(found.get()).order());
+        lastShown = at;
+      }
+      if (rows.size() < atOnce) {
+        return new OrderQuery.FoundOrders(new OrderPage(shown, null));
       }
     }
-    boolean hasMore = rows.size() > list.limit();
-    return new OrderQuery.FoundOrders(
-        new OrderPage(shown, hasMore ? ListCursor.at(rows.get(list.limit() - 1)).encode() : null));
+    return new OrderQuery.FoundOrders(new OrderPage(shown, at.encode()));
   }
 
   private Found withCourier(Found found) throws CommittedState.Outdated {

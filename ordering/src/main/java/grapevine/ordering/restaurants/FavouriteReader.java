@@ -24,7 +24,7 @@ public record FavouriteReader(CommittedState committed) {
   private static final int ROWS_AT_ONCE = 100;
 
   /** Ids of restaurants, the newest favourite first. */
-  List<String> of(String customerId) throws CommittedState.Outdated {
+  List<String> of(String customerId, boolean isLoggedIn) throws CommittedState.Outdated {
     List<String> favourites = new ArrayList<>();
     TreeSet<String> seen = new TreeSet<>();
     ListCursor at = ListCursor.START;
@@ -40,7 +40,8 @@ public record FavouriteReader(CommittedState committed) {
         Optional<SetFavourite> said =
             row.as(SetFavourite.class)
                 // Two customers can have the same fingerprint.
-                .filter(facts -> facts.customerId().equals(customerId));
+                .filter(facts -> facts.customerId().equals(customerId))
+                .filter(facts -> isLoggedIn || facts.byAccount() == null);
         if (said.isPresent() && seen.add(said.get().restaurantId()) && said.get().on()) {
           favourites.add(said.get().restaurantId());
         }

@@ -149,7 +149,7 @@ public record RestaurantAnswers(
 
   private Answer listed(RestaurantQuery.ListFavourites list) throws CommittedState.Outdated {
     List<RestaurantSummary> items = new ArrayList<>();
-    for (String id : favourites.of(list.customerId())) {
+    for (String id : favourites.of(list.customerId(), list.loggedIn() != null)) {
       Optional<Run> run = kitchens.find(id);
       if (run.isPresent()) {
         items.add(summary(run.get(), list.atMillis()));

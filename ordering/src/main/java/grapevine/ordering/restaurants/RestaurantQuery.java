@@ -65,9 +65,18 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
 
   record FoundKitchen(Kitchen kitchen) implements Answer {}
 
-  /** All favourites of a customer, the newest first. They are few, so there are no pages. */
-  record ListFavourites(String customerId, long atMillis)
+  /**
+   * All favourites of a customer, the newest first. They are few, so there are no pages.
+   *
+   * @param loggedIn true to include the changes made with a login; else null, and not written
+   */
+  record ListFavourites(
+      String customerId, long atMillis, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean loggedIn)
       implements RestaurantQuery<FoundRestaurants> {
+    public ListFavourites(String customerId, long atMillis) {
+      this(customerId, atMillis, null);
+    }
+
     public ListFavourites {
       Bounds.required("customerId", customerId, Bounds.ID_CHARS);
     }

@@ -1,8 +1,11 @@
 package grapevine.ordering.restaurants;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
@@ -11,8 +14,16 @@ import java.util.Optional;
 /**
  * Marks or unmarks a customer's favourite restaurant. If there are several, the newest by (lamport,
  * call id) counts.
+ *
+ * @param byAccount true if the customer was logged in. Then the guest id from which the account was
+ *     made does not show the change. Else null, and not written
  */
-public record SetFavourite(String customerId, String restaurantId, boolean on, long atMillis)
+public record SetFavourite(
+    String customerId,
+    String restaurantId,
+    boolean on,
+    long atMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byAccount)
     implements Operation {
   public static final OperationKind KIND = new OperationKind(26, "favourite");
   static final OperationType TYPE =
@@ -21,6 +32,16 @@ public record SetFavourite(String customerId, String restaurantId, boolean on, l
   public SetFavourite {
     Bounds.required("customerId", customerId, Bounds.ID_CHARS);
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+  }
+
+  /** A guest's change. */
+  public SetFavourite(String customerId, String restaurantId, boolean on, long atMillis) {
+    this(customerId, restaurantId, on, atMillis, null);
+  }
+
+  @Override
+  public int level() {
+    return byAccount == null ? FeatureLevel.FIRST : Standing.LEVEL;
   }
 
   private static Optional<IndexEntry> index(IndexedFields fields) {

@@ -15,10 +15,11 @@ public final class AccountRoutes {
     Passwords passwords = new Passwords(Argon2id::fastest, calls.clock());
     new NameApi(calls).addTo(router);
     new AccountApi(calls, operators, passwords).addTo(router);
-    new SessionApi(calls, passwords, signer).addTo(router);
+    LoginAttempts attempts = new LoginAttempts(calls::nowMillis);
+    new SessionApi(calls, passwords, attempts, signer).addTo(router);
     new OwnerApi(calls, operators).addTo(router);
     new StaffApi(calls).addTo(router);
     new LinkApi(calls, operators, signer).addTo(router);
-    new JoinApi(calls, passwords).addTo(router);
+    new JoinApi(calls, passwords, attempts).addTo(router);
   }
 }

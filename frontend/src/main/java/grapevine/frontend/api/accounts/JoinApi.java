@@ -2,7 +2,6 @@ package grapevine.frontend.api.accounts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.ReadRetry;
@@ -29,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
  * Shows what a link allows, and does it. The secret is in the body, so that no log has it. Nobody
  * is logged in by a link: the client logs in afterwards, with the name and the password.
  */
-record JoinApi(CallHandler calls, Passwords passwords) {
+record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
   void addTo(Router router) {
     router
         .post("/v1/links/look", request -> calls.answerGuest(request, JoinApi::look))
@@ -103,7 +102,7 @@ record JoinApi(CallHandler calls, Passwords passwords) {
                     .thenCompose(
                         operation ->
                             ForcedCall.decide(call, new Shape(id, body.name()), operation)
-                                .thenRun(() -> forget(operation, found.link())))
+                                .thenRun(() -> forget(operation, found)))
                     .thenCompose(
                         done ->
                             shown(call, found)
@@ -116,11 +115,9 @@ record JoinApi(CallHandler calls, Passwords passwords) {
   private CompletableFuture<UseLink> operation(ClusterCall call, String id, Link link, Use body) {
     long now = call.nowMillis();
     if (body.password() == null) {
-      String account = CallerRights.requireAccount(call);
-      if (!link.suits(call.viewer().role())) {
-        throw ProblemCode.FIELD_INVALID.refusedAt(
-            "/password",
-            "This link is not for the account that is logged in. Choose a name and a password.");
+      String account = call.viewer().accountId();
+      if (account == null || !link.suits(call.viewer().role())) {
+        throw ProblemCode.FIELD_INVALID.refusedAt("/password", whatIsMissing(link, account));
       }
       return CompletableFuture.completedFuture(new UseLink(id, now, null, account, null));
     }
@@ -144,10 +141,23 @@ record JoinApi(CallHandler calls, Passwords passwords) {
         .thenApply(created -> new UseLink(id, now, created, null, null));
   }
 
-  private void forget(UseLink done, Link link) {
+  private static String whatIsMissing(Link link, String account) {
+    if (link.purpose() == Link.Purpose.RESET) {
+      return "Choose a new password.";
+    }
+    return account == null
+        ? "Choose a name and a password."
+        : "This link is not for the account that is logged in. Choose a name and a password.";
+  }
+
+  private void forget(UseLink done, AccountQuery.FoundLink found) {
     Optional.ofNullable(done.accountId())
-        .or(() -> Optional.ofNullable(link.accountId()))
+        .or(() -> Optional.ofNullable(found.link().accountId()))
         .ifPresent(calls.sessions()::changed);
+    if (found.accountName() != null) {
+      // People try all the passwords that they remember before they ask for a reset.
+      attempts.forgive(UniqueName.parse(found.accountName()));
+    }
   }
 
   private static String idOf(String secret) {

@@ -77,7 +77,7 @@ final class LoginAttempts {
    * @param name empty if no account can have the name
    */
   synchronized Attempt begin(String address, Optional<UniqueName> name) {
-    String byName = "name/" + name.map(UniqueName::alike).orElse("");
+    String byName = keyOf(name);
     Map<String, Integer> limits = new LinkedHashMap<>();
     limits.put(byName, NAME_MAX);
     limits.put("from/" + address, ADDRESS_MAX);
@@ -85,6 +85,15 @@ final class LoginAttempts {
     limits.forEach((key, max) -> require(key, max, now));
     limits.keySet().forEach(key -> add(key, now));
     return new Attempt(byName, limits);
+  }
+
+  /** The account has a new password, so the wrong guesses at the old one no longer count. */
+  synchronized void forgive(Optional<UniqueName> name) {
+    windows.remove(keyOf(name));
+  }
+
+  private static String keyOf(Optional<UniqueName> name) {
+    return "name/" + name.map(UniqueName::alike).orElse("");
   }
 
   private void require(String key, int max, long now) {

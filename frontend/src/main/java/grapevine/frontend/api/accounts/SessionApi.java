@@ -18,14 +18,17 @@ import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.EndSession;
 import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.text.TypedText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -36,11 +39,11 @@ final class SessionApi {
   private final SessionSigner signer;
   private final LoginAttempts attempts;
 
-  SessionApi(CallHandler calls, Passwords passwords, SessionSigner signer) {
+  SessionApi(CallHandler calls, Passwords passwords, LoginAttempts attempts, SessionSigner signer) {
     this.calls = calls;
     this.passwords = passwords;
     this.signer = signer;
-    this.attempts = new LoginAttempts(calls::nowMillis);
+    this.attempts = attempts;
   }
 
   void addTo(Router router) {
@@ -80,6 +83,7 @@ final class SessionApi {
       String expiresAt,
       List<String> restaurants,
       Map<String, Job> jobs,
+      Map<String, List<Permission>> permissions,
       boolean deliversForAll) {}
 
   private CompletableFuture<Reply> logIn(ApiRequest request) {
@@ -141,8 +145,9 @@ final class SessionApi {
     var unused = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
     CallerRights.requireAccount(call);
     Session session = call.customer().session().orElseThrow();
-    return CompletableFuture.completedFuture(
-        loggedIn(200, session.until(call.nowMillis() + SessionSigner.LIFETIME_MILLIS)));
+    Session renewed = session.until(call.nowMillis() + SessionSigner.LIFETIME_MILLIS);
+    calls.sessions().noteRenewal(renewed);
+    return CompletableFuture.completedFuture(loggedIn(200, renewed));
   }
 
   private CompletableFuture<Reply> whoAmI(ClusterCall call) {
@@ -164,6 +169,7 @@ final class SessionApi {
                                 expiresAt,
                                 owned,
                                 viewer.jobs(),
+                                permissions(viewer),
                                 viewer.deliversForAll())))
         .thenApply(me -> calls.renewGuest(Reply.json(200, me), call.request()));
   }
@@ -198,5 +204,12 @@ final class SessionApi {
 
   private static Hash128 endHash(ApiRequest request, Session session) {
     return CanonicalHash.requestHash(request.path(), session.id().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** So that pages need no copy of the table. */
+  private static Map<String, List<Permission>> permissions(Viewer viewer) {
+    Map<String, List<Permission>> byRestaurant = new TreeMap<>();
+    viewer.jobs().forEach((id, job) -> byRestaurant.put(id, Permission.of(job)));
+    return byRestaurant;
   }
 }

@@ -56,7 +56,12 @@ record ClaimApi(CallHandler calls) {
   /** The courier who has the delivery may claim it again at any time, so that retries succeed. */
   private static CompletableFuture<String> claim(ClusterCall call, DeliveryQuery.FoundClaim found) {
     String courier = call.viewer().accountId();
-    if (found.terms() != null && !found.terms().admit(call.viewer(), call.nowMillis())) {
+    // A replica manager that has not executed the rise to level 6 yet names no terms.
+    boolean isAdmitted =
+        found.terms() == null
+            ? call.viewer().deliversForAll()
+            : found.terms().admit(call.viewer(), call.nowMillis());
+    if (!isAdmitted) {
       CallerRights.requireApprovedCourier(call);
       throw ProblemCode.NOT_ALLOWED.refused("This delivery is for the restaurant's own drivers.");
     }

@@ -125,7 +125,12 @@ record DriverApi(CallHandler calls) {
         : unclaimed
             .thenCompose(
                 done ->
-                    call.update(body, new HandOver(found.orderId(), null, by, call.nowMillis())))
+                    // Not the request's own call id: a retried release uses that for a forced
+                    // update, which would replace this one.
+                    call.update(
+                        call.callIdOfStep("hand-over"),
+                        call.requestHash(body),
+                        new HandOver(found.orderId(), null, by, call.nowMillis())))
             .thenApply(acknowledged -> null);
   }
 

@@ -164,7 +164,9 @@ public final class WatchApi {
         all -> {
           Customer customer = call.customer();
           Token seen = call.token().orElseThrow();
-          return streams.open(new Client(call.viewer(), customer.session(), seen), watches);
+          return streams.open(
+              new Client(call.viewer(), customer.session(), seen, calls.sessions()::expiryMillis),
+              watches);
         });
   }
 

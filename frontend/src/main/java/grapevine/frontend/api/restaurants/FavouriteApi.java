@@ -60,11 +60,16 @@ record FavouriteApi(CallHandler calls) {
     long at = calls.nowMillis();
     return call.ask(new RestaurantQuery.GetRestaurant(restaurantId, at))
         .thenCompose(
-            known -> call.update(on, new SetFavourite(call.customer().id(), restaurantId, on, at)));
+            known ->
+                call.update(
+                    on,
+                    new SetFavourite(call.customer().id(), restaurantId, on, at, call.loggedIn())));
   }
 
   private CompletableFuture<List<RestaurantSummary>> favourites(ClusterCall call) {
-    return call.ask(new RestaurantQuery.ListFavourites(call.customer().id(), calls.nowMillis()))
+    return call.ask(
+            new RestaurantQuery.ListFavourites(
+                call.customer().id(), calls.nowMillis(), call.loggedIn()))
         .thenApply(seen -> seen.answer().page().items());
   }
 

@@ -1,0 +1,106 @@
+package grapevine.ordering;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.accounts.ApproveCourier;
+import grapevine.ordering.accounts.ChangePassword;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.IssueLink;
+import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.UseLink;
+import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.cluster.ServiceFee;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.HandOver;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.SetFavourite;
+import org.junit.jupiter.api.Test;
+
+/** Exact JSON of the operations about rights, which are stored for ever and need level 6 (R26). */
+class RightsJsonTest {
+  private static final PasswordHash HASH = new PasswordHash("h");
+  private static final String ORDER = CanonicalHash.orderId(new Hash128(1, 2));
+
+  @Test
+  void decisions_about_accounts_are_written_in_a_fixed_form() {
+    assertStoredAs(
+        new SetJob("r", "a", Job.COOK),
+        "{'op':'set-job','restaurantId':'r','accountId':'a','job':'COOK'}");
+    assertStoredAs(
+        new ApproveCourier("a", false),
+        "{'op':'approve-courier','accountId':'a','approved':false}");
+    assertStoredAs(
+        new ChangePassword("a", HASH, 1, "s"),
+        "{'op':'change-password','accountId':'a','passwordHash':'h','turn':1,'keptSession':'s'}");
+  }
+
+  @Test
+  void links_are_written_in_a_fixed_form() {
+    assertStoredAs(
+        new IssueLink("l", new Link(Link.Purpose.STAFF, "r", Job.DRIVER, null, null, "a", 7)),
+        "{'op':'issue-link','linkId':'l','link':{'purpose':'STAFF','restaurantId':'r','job':'DRIVER',"
+            + "'issuer':'a','expiresAtMillis':7}}");
+    assertStoredAs(
+        new UseLink("l", 5, null, "a", null),
+        "{'op':'use-link','linkId':'l','atMillis':5,'accountId':'a'}");
+  }
+
+  @Test
+  void settings_are_written_without_those_that_stay() {
+    assertStoredAs(
+        new ChangeSettings(null, new ServiceFee(2, 0, 99), true, null),
+        "{'op':'change-settings','serviceFee':{'percent':2,'minPence':0,'maxPence':99},'openToCouriers':true}");
+  }
+
+  @Test
+  void own_drivers_are_written_in_a_fixed_form() {
+    assertStoredAs(
+        new KitchenEdit.SetDrivers("r", Drivers.OWN_FIRST, 5),
+        "{'op':'set-drivers','restaurantId':'r','drivers':'OWN_FIRST','atMillis':5}");
+    assertStoredAs(
+        new HandOver(ORDER, null, Actor.RESTAURANT, 5),
+        "{'op':'hand-over','orderId':'"
+            + ORDER
+            + "','driver':null,'by':'RESTAURANT','atMillis':5}");
+  }
+
+  @Test
+  void new_fields_of_old_operations_need_level_6() {
+    assertStoredAs(
+        new SetFavourite("c", "r", true, 5, true),
+        "{'op':'set-favourite','customerId':'c','restaurantId':'r','on':true,'atMillis':5,'byAccount':true}");
+    assertStoredAs(
+        new OrderCommand(
+            "o", "c", Actor.COURIER, OrderCommandKind.DELIVER, null, 5, null, null, "a"),
+        "{'op':'order-command','orderId':'o','customerId':'c','by':'COURIER','kind':'DELIVER',"
+            + "'reason':null,'atMillis':5,'deliveredBy':'a'}");
+    assertStoredAs(
+        new CreateAccount("a", "Ann", "ann", Role.COURIER, HASH, null, 5, true),
+        "{'op':'create-account','accountId':'a','name':'Ann','key':'ann','role':'COURIER',"
+            + "'passwordHash':'h','guestId':null,'createdAtMillis':5,'approved':true}");
+  }
+
+  @Test
+  void a_rise_to_an_earlier_level_says_nothing_that_its_release_cannot_read() {
+    assertThat(RaiseLevel.ofNewCluster(5)).isEqualTo(new RaiseLevel(5));
+    assertThat(Json.text(RaiseLevel.ofNewCluster(6)))
+        .isEqualTo("{\"op\":\"raise-level\",\"to\":6,\"isNew\":true}");
+  }
+
+  private static void assertStoredAs(Operation operation, String singleQuoted) {
+    String json = singleQuoted.replace('\'', '"');
+    assertThat(Json.text(operation)).isEqualTo(json);
+    assertThat(Json.read(json, Operation.class)).isEqualTo(operation);
+    assertThat(operation.level()).isEqualTo(6);
+  }
+}

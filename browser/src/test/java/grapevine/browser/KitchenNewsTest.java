@@ -178,11 +178,10 @@ class KitchenNewsTest {
     browser.awaitText("[aria-labelledby=pause-title]", "This affects 1 open order.");
     browser.click("#resume");
     browser.awaitGone(open);
-    List<String> days = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
-    days.forEach(day -> browser.type("#hours-" + day, "closed"));
+    browser.type("#hours-line", "closed");
     browser.click("#save-hours");
     browser.find("#hours-said " + open);
-    days.forEach(day -> browser.type("#hours-" + day, "00:00-00:00"));
+    browser.type("#hours-line", "24/7");
     browser.click("#save-hours");
     browser.awaitText("#hours-said", "from now on");
     browser.awaitGone(open);

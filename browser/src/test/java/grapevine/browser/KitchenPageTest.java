@@ -139,11 +139,11 @@ class KitchenPageTest {
     browser.click("#resume");
     browser.awaitText("#pause", "Not paused");
     assertThat(isOpen()).isTrue();
-    browser.type("#hours-mon", "whenever");
+    browser.type("#hours-line", "Mon whenever");
     browser.click("#save-hours");
-    browser.awaitText("#hours-mon-wrong", "Write it like");
+    browser.awaitText("#hours-line-wrong", "Write it like");
     assertThat(browser.complaints()).as("the API has refused it").hasSize(1);
-    browser.type("#hours-mon", "00:00-00:00");
+    browser.type("#hours-line", "24/7");
     browser.click("#save-hours");
     browser.awaitText("#hours-said", "from now on");
     Workers.look(browser, "hours");

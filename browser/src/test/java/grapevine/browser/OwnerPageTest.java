@@ -53,9 +53,7 @@ class OwnerPageTest {
   @Test
   void from_the_first_login_to_a_dish_that_customers_can_judge() {
     open(Browser.PHONE, "Ann", false);
-    for (String day : new String[] {"mon", "tue", "wed", "thu", "fri", "sat", "sun"}) {
-      browser.type("#hours-" + day, "00:00-00:00");
-    }
+    browser.type("#hours-line", "24/7");
     browser.click("#save-hours");
     browser.awaitText("#hours-said", "from now on");
     browser.click("#next");
@@ -167,7 +165,7 @@ class OwnerPageTest {
   @Test
   void dates_last_orders_and_a_pause_until_tomorrow() {
     open(Browser.PHONE, "Cat", true);
-    browser.type("#hours-mon", "12:00-22:00");
+    browser.type("#hours-line", "Mon 12:00-22:00");
     browser.click("#save-hours");
     browser.awaitText("#hours-said", "from now on");
     browser.click("#dates-add");

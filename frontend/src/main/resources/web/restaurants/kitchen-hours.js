@@ -4,9 +4,9 @@ import {affected} from '../orders/kitchen-affected.js';
 import {get, put} from '../shared/api.js';
 import {button, field, fill, h, notice} from '../shared/dom.js';
 import {when} from '../shared/format.js';
+import {hoursLine} from './hours-line.js';
 import {saving} from './kitchen-form.js';
 
-const DAYS = {mon: 'Monday', tue: 'Tuesday', wed: 'Wednesday', thu: 'Thursday', fri: 'Friday', sat: 'Saturday', sun: 'Sunday'};
 const HOUR_MILLIS = 3_600_000;
 
 export async function hoursView({argument: id, leaving}) {
@@ -14,7 +14,7 @@ export async function hoursView({argument: id, leaving}) {
   const part = name => get(`${path}/${name}`, {signal: leaving});
   // Before an upgrade has ended, there are no limits.
   const [hours, pause, slots] = await Promise.all([part('hours'), part('pause'), part('slots').catch(() => null)]);
-  return [h('h1', {}, 'Opening hours'), pausing(`${path}/pause`, pause), [week(`${path}/hours`, hours.hours), slots && limit(`${path}/slots`, slots)]];
+  return [h('h1', {}, 'Opening hours'), pausing(`${path}/pause`, pause), [week(`${path}/hours`, hours), slots && limit(`${path}/slots`, slots)]];
 }
 
 /** How many orders the kitchen can cook in a quarter of an hour. */
@@ -62,29 +62,12 @@ function pausing(path, first) {
 
 export const written = spans => spans.map(([from, to]) => `${from}-${to}`).join(', ');
 
-function week(path, hours) {
-  const fields = Object.entries(DAYS).map(([day, name]) =>
-    [day, field(name, {id: `hours-${day}`, value: written(hours[day]), placeholder: 'closed', autocomplete: 'off'})]);
-  const said = h('div', {id: 'hours-said', 'aria-live': 'polite'});
-  return h('form', {class: 'panel', novalidate: true, onsubmit: async event => {
-    event.preventDefault();
-    fields.forEach(([, input]) => input.say(''));
-    fill(said);
-    try {
-      // The API reads the hours as they were typed.
-      const now = await put(path, {hours: Object.fromEntries(fields.map(([day, input]) => [day, input.input.value]))});
-      fields.forEach(([day, input]) => (input.input.value = written(now.hours[day])));
-      fill(said, notice('good', h('p', {}, 'Saved. These hours apply from now on.')), affected(now));
-    } catch (problem) {
-      const wrong = fields.find(([day]) => problem.document?.pointer?.startsWith(`/hours/${day}`))?.[1];
-      if (wrong) {
-        wrong.say(problem.message);
-        wrong.input.focus();
-      } else {
-        fill(said, notice('bad', h('p', {}, problem.message)));
-      }
-    }
-  }}, h('h2', {}, 'The week'), h('p', {class: 'hint'}, 'London time, such as 12:00-14:30, 17:00-22:00. Past midnight: 18:00-02:00.'),
-  h('div', {class: 'week'}, fields.map(([, input]) => input)), said,
-  h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main', id: 'save-hours'}, 'Save the week')));
+function week(path, {hours, line}) {
+  const typed = hoursLine(Object.values(hours).flat().length > 0 ? line : '');
+  return saving({
+    id: 'hours', label: 'Save the week',
+    fields: () => ({'/hours': typed}),
+    read: () => ({hours: typed.input.value}),
+    save: async wanted => ['Saved. These hours apply from now on.', affected(await put(path, wanted))],
+  }, h('h2', {}, 'The week'), typed);
 }

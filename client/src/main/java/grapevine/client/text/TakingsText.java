@@ -63,7 +63,7 @@ public final class TakingsText {
     lines.add(
         screen.bill(hasFees ? "Dishes in it" : "Dishes and service fees", screen.money(dishes)));
     lines.add(screen.bill("Delivery fees in it", screen.money(delivery)));
-    if (hasFees) {
+    if (service > 0) {
       lines.add(screen.bill("Service fees in it", screen.money(service)));
     }
     lines.add(screen.bill("Tips in it", screen.money(tips)));

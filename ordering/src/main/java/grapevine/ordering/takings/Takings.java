@@ -17,6 +17,7 @@ import java.util.TreeMap;
 /**
  * What a restaurant took in a time. Only completed orders count; the others are only numbers.
  *
+ * @param serviceFeePence null, and then not written, below feature level 6
  * @param open orders that are not finished yet
  * @param lost orders that expired, or were rejected, cancelled or not delivered
  * @param services one entry for each service with completed orders
@@ -26,16 +27,14 @@ public record Takings(
     int orders,
     long totalPence,
     long tipPence,
-    long deliveryFeePence,
-    long discountPence,
-    int open,
+    long deliveryFeePence, @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Long serviceFeePence, long discountPence, int open,
     int lost,
     List<OfService> services,
     List<Dish> dishes) {
   /** Menus can change every day, so their number is limited. */
   public static final int DISHES_MAX = 2_000;
 
-  public static final Takings NONE = new Takings(0, 0, 0, 0, 0, 0, 0, List.of(), List.of());
+  public static final Takings NONE = new Takings(0, 0, 0, 0, 0L, 0, 0, 0, List.of(), List.of());
 
   private static final Comparator<Dish> MOST_SOLD =
       Comparator.comparingLong(Dish::quantity).reversed().thenComparing(Dish::name);
@@ -82,15 +81,21 @@ public record Takings(
     }
   }
 
-  /** The same with the first dishes only. */
+  /**
+ * Below feature level 6, they are what the other parts leave of the total. Null if dishes may be missing from the list.
+ */
+private Long serviceFees() {
+  if (serviceFeePence != null || dishes.size() >= DISHES_MAX) {
+    return serviceFeePence;
+  }
+  long dishesPence = dishes.stream().mapToLong(Dish::totalPence).sum();
+  return totalPence + discountPence - dishesPence - deliveryFeePence - tipPence;
+}
+
+/** The same with the first dishes only. */
   public Takings withTop(int count) {
     return new Takings(
-        orders,
-        totalPence,
-        tipPence,
-        deliveryFeePence,
-        discountPence,
-        open,
+        orders, totalPence, tipPence, deliveryFeePence, serviceFeePence, discountPence, open,
         lost,
         services,
         dishes.subList(0, Math.min(count, dishes.size())));
@@ -105,7 +110,8 @@ public record Takings(
     private final Map<String, Dish> dishes = new TreeMap<>();
     private long tipPence;
     private long deliveryFeePence;
-    private long discountPence;
+    private Long serviceFeePence = 0L;
+ private long discountPence;
     private int open;
     private int lost;
 
@@ -117,7 +123,8 @@ public record Takings(
       }
       tipPence += order.tipPence();
       deliveryFeePence += order.deliveryFeePence();
-      discountPence += order.discountPence();
+      addServiceFees(order.serviceFeePence());
+ discountPence += order.discountPence();
       count(order.service(), 1, order.totalPence());
       order.lines().stream().filter(line -> line.quantity() > 0).map(Dish::of).forEach(this::count);
       return this;
@@ -128,13 +135,18 @@ public record Takings(
       lost += other.lost;
       tipPence += other.tipPence;
       deliveryFeePence += other.deliveryFeePence;
-      discountPence += other.discountPence;
+      addServiceFees(other.serviceFees());
+ discountPence += other.discountPence;
       other.services.forEach(one -> count(one.service, one.orders, one.totalPence));
       other.dishes.forEach(this::count);
       return this;
     }
 
-    private void count(Dish sold) {
+    private void addServiceFees(Long pence) {
+ serviceFeePence = pence == null || serviceFeePence == null ? null : Long.valueOf(serviceFeePence + pence);
+}
+
+private void count(Dish sold) {
       dishes.merge(sold.key(), sold, Dish::plus);
     }
 
@@ -153,12 +165,7 @@ public record Takings(
       return new Takings(
           byService.stream().mapToInt(OfService::orders).sum(),
           byService.stream().mapToLong(OfService::totalPence).sum(),
-          tipPence,
-          deliveryFeePence,
-          discountPence,
-          open,
-          lost,
-          byService,
+          tipPence, deliveryFeePence, serviceFeePence, discountPence, open, lost, byService,
           sold.subList(0, Math.min(DISHES_MAX, sold.size())));
     }
   }

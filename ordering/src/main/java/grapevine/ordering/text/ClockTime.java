@@ -60,6 +60,16 @@ record ClockTime(int minute, Style style) {
     return Optional.of(new ClockTime(hour * 60 + minutes, style));
   }
 
+  /** @param written as {@link #written} gives it */
+  static ClockTime of(String written) {
+    return new ClockTime(parse(written).orElseThrow().minute, Style.NAMED);
+  }
+
+  /** Whether it says which half of the day it is in. */
+  boolean isSure() {
+    return isNamed() || style == Style.OF_24_HOURS;
+  }
+
   boolean isNamed() {
     return style == Style.NAMED;
   }

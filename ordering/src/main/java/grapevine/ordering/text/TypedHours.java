@@ -17,7 +17,7 @@ public final class TypedHours {
   /** The days as the API writes them. */
   public static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
 
-  private static final Pattern DAY =
+  static final Pattern DAY =
       Pattern.compile(
           "mon(?:days?)?|tues?(?:days?)?|wed(?:s|nesdays?)?|thu(?:rs?)?(?:days?)?|fri(?:days?)?"
               + "|sat(?:urdays?)?|sun(?:days?)?");
@@ -31,8 +31,11 @@ public final class TypedHours {
           "weekends", "sat-sun",
           "weekend", "sat-sun");
 
+  /** Matches any word for several days. */
+ static final String GROUP = String.join("|", new TreeSet<>(GROUPS.keySet()));
+
   private static final Pattern AND = Pattern.compile(" ?(?:[,&]| and ) ?(?:and )?");
-  private static final Pattern TO = Pattern.compile(" ?(?:-| to | till | until ) ?");
+  static final Pattern TO = Pattern.compile(" ?(?:-| to | till | until ) ?");
   private static final Pattern ALL_DAY =
       Pattern.compile("(?:open )?(?:all day|24 ?(?:h|hours?)|24/7)");
   private static final List<String> WHOLE_DAY = List.of("00:00", "00:00");
@@ -85,7 +88,7 @@ public final class TypedHours {
       if (ends.length != 2) {
         throw malformed();
       }
-      spans.add(span(ends[0], ends[1]));
+      spans.add(spans.isEmpty() ? span(ends[0], ends[1]) : next(spans.get(spans.size() - 1), ends[0], ends[1]));
     }
     return spans;
   }
@@ -100,6 +103,33 @@ public final class TypedHours {
     List<String> span = meant(from.get(), to.get());
     // Forms that cannot say 24:00 make people write the last minute of the day.
     return span.equals(List.of("00:00", "23:59")) ? WHOLE_DAY : span;
+  }
+
+  /** After lunch, "5-10" is in the evening. */
+  private static List<String> next(List<String> before, String opens, String closes) {
+    ClockTime from = ClockTime.parse(opens).orElseThrow(TypedHours::malformed);
+    ClockTime to = ClockTime.parse(closes).orElseThrow(TypedHours::malformed);
+    int closed = ClockTime.of(before.get(1)).minute();
+    boolean isEvening =
+        from.isOpen() && !to.isSure() && from.minute() < closed && closed <= from.opposite().minute();
+    return isEvening ? nearest(new ClockTime(from.opposite().minute(), ClockTime.Style.NAMED), to) : span(opens, closes);
+  }
+
+  /**
+   * A span with another end. Who opens in the morning can mean either half of the day by "11".
+   *
+   * @param opens in the API's form
+   */
+  static List<String> till(String opens, String closes) {
+    ClockTime from = ClockTime.of(opens);
+    ClockTime to = ClockTime.parse(closes).orElseThrow(TypedHours::malformed);
+    if (to.isSure()) {
+      return written(from, to);
+    }
+    if (from.minute() < ClockTime.HALF_DAY) {
+      throw new IllegalArgumentException("Before or after noon? Add am or pm.");
+    }
+    return nearest(from, to);
   }
 
   private static List<String> meant(ClockTime from, ClockTime to) {
@@ -153,7 +183,7 @@ public final class TypedHours {
     return DAY.matcher(text).matches() ? DAYS.indexOf(text.substring(0, 3)) : -1;
   }
 
-  private static String lowerCase(String typed) {
+  static String lowerCase(String typed) {
     return TypedText.narrow(typed).toLowerCase(Locale.ROOT);
   }
 

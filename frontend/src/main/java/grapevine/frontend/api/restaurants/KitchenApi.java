@@ -225,7 +225,8 @@ record KitchenApi(CallHandler calls) {
   private static Map<String, Object> hours(Kitchen kitchen) {
     Map<String, Object> shown = of(kitchen);
     shown.put("hours", kitchen.hours().toTemplate());
-    shown.put("dates", kitchen.hours().datesToTemplate());
+    shown.put("line", TypedWeek.written(kitchen.hours().toTemplate()));
+ shown.put("dates", kitchen.hours().datesToTemplate());
     shown.put("lastOrdersMinutes", kitchen.hours().lastOrdersMinutes());
     return shown;
   }

@@ -39,13 +39,13 @@ public final class KitchenRequest {
 
   /**
    * Hours like {@code {"mon-thu": [["17:00", "00:30"]]}}. A day's spans can also be one text, as
-   * people type it: {@code {"Monday": "12-2:30pm, 5pm-10pm"}}. Days that are left out are closed.
+   * people type it: {@code {"Monday": "12-2:30pm, 5pm-10pm"}}. So can the whole week; see {@link TypedWeek}. Days that are left out are closed.
    *
    * @param dates like {@code {"2026-12-25": []}}; left out if they stay as they are
    * @param lastOrdersMinutes how long before closing; 0 for none, left out if it stays as it is
    */
   public record Hours(
-      Map<String, Object> hours, Map<String, Object> dates, Integer lastOrdersMinutes) {
+      Object hours, Map<String, Object> dates, Integer lastOrdersMinutes) {
     public OpeningHours onto(OpeningHours now) {
       Map<String, List<List<String>>> special =
           dates == null ? now.datesToTemplate() : template(DATES, dates);
@@ -75,15 +75,14 @@ public final class KitchenRequest {
     }
 
     private static Map<String, List<List<String>>> template(
-        String pointer, Map<String, Object> sent) {
+        String pointer, Map<?, ?> sent) {
       Map<String, List<List<String>>> template = new LinkedHashMap<>();
-      sent.forEach((days, spans) -> template.put(days, spansOf(pointer, days, spans)));
+      sent.forEach((days, spans) -> template.put(days.toString(), spansOf(pointer, days.toString(), spans)));
       return template;
     }
 
     private OpeningHours parsed() {
-      require(hours != null && !hours.isEmpty(), HOURS, "List the days when it opens.");
-      OpeningHours parsed = read(HOURS, () -> OpeningHours.ofTemplate(template(HOURS, hours)));
+      OpeningHours parsed = read(HOURS, () -> OpeningHours.ofTemplate(week()));
       for (List<OpeningHours.Span> day : parsed.week()) {
         require(
             day.size() <= Bounds.SPANS_A_DAY,
@@ -93,6 +92,14 @@ public final class KitchenRequest {
       Optional<String> overlap = parsed.overlappingDay();
       require(overlap.isEmpty(), HOURS, "Two spans overlap on " + overlap.orElse("no day") + ".");
       return parsed;
+    }
+
+    private Map<String, List<List<String>>> week() {
+      if (hours instanceof String line) {
+        return TypedWeek.read(Bounds.optional("The line", line, Bounds.TEXT_CHARS));
+      }
+      require(hours instanceof Map<?, ?> days && !days.isEmpty(), HOURS, "List the days when it opens.");
+      return template(HOURS, (Map<?, ?>) hours);
     }
 
     private static List<List<String>> spansOf(String parent, String days, Object sent) {

@@ -149,32 +149,9 @@ public record TakingsApi(CallHandler calls) {
         .with("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
   }
 
-  private record ShownTakings(
-      String restaurantId,
-      String from,
-      String to,
-      @JsonUnwrapped Takings takings,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Long serviceFeePence) {
+  private record ShownTakings(String restaurantId, String from, String to, @JsonUnwrapped Takings takings) {
     static ShownTakings of(String restaurantId, Days days, Takings all) {
-      return new ShownTakings(
-          restaurantId,
-          days.from.date().toString(),
-          days.to.date().toString(),
-          all.withTop(DISHES_SHOWN),
-          serviceFees(all));
-    }
-
-    /** What the other parts leave of the total. Null if dishes may be missing from the list. */
-    private static Long serviceFees(Takings all) {
-      if (all.dishes().size() >= Takings.DISHES_MAX) {
-        return null;
-      }
-      long dishes = all.dishes().stream().mapToLong(Takings.Dish::totalPence).sum();
-      return all.totalPence()
-          + all.discountPence()
-          - dishes
-          - all.deliveryFeePence()
-          - all.tipPence();
+      return new ShownTakings(restaurantId, days.from.date().toString(), days.to.date().toString(), all.withTop(DISHES_SHOWN));
     }
   }
 

@@ -1,0 +1,32 @@
+package grapevine.frontend.api.restaurants;
+
+/**
+ * {@code POST /v1/hours/reading}: says how a line of opening hours would be saved. A page asks while
+ * somebody types, so a line that cannot be read is an answer, not a refusal.
+ */
+record HoursReadingApi(CallHandler calls) {
+  void addTo(Router router) {
+    router.post("/v1/hours/reading", calls.endpoint(HoursReadingApi::answer));
+  }
+
+  record Typed(String line) {
+    Typed {
+      Bounds.required("line", line, Bounds.TEXT_CHARS);
+    }
+  }
+
+  /** One of the two is null. */
+  private record Reading(Map<String, List<List<String>>> hours, String issue) {}
+
+  private static CompletableFuture<Reply> answer(ClusterCall call) {
+    return CompletableFuture.completedFuture(Reply.json(200, read(call.body(Typed.class).line())));
+  }
+
+  private static Reading read(String line) {
+    try {
+      return new Reading(new KitchenRequest.Hours(line, null, null).onto(OpeningHours.never()).toTemplate(), null);
+    } catch (RequestRefused refused) {
+      return new Reading(null, refused.problem().detail());
+    }
+  }
+}

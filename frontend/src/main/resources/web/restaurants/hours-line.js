@@ -1,0 +1,41 @@
+// One field for the opening hours of a week. Below it stands how the API reads what was typed.
+
+import {ask} from '../shared/api.js';
+import {field, fill, h} from '../shared/dom.js';
+
+const DAYS = {mon: 'Monday', tue: 'Tuesday', wed: 'Wednesday', thu: 'Thursday', fri: 'Friday', sat: 'Saturday', sun: 'Sunday'};
+const TYPING_MILLIS = 400;
+
+/** A field as in dom.js. Its value can be sent as `hours`. */
+export function hoursLine(line = '') {
+  const element = field('Days and hours', {id: 'hours-line', value: line, maxlength: 1000, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'},
+    'Like “Tue-Sun 5pm-10:30pm, Fri Sat till 11pm” or “Mon-Fri 12-2, 5-10; Sat 12-11”. Days that you leave out are closed.');
+  const reading = h('div', {id: 'hours-read', 'aria-live': 'polite'});
+  let timer = null;
+  const read = async () => {
+    const typed = element.input.value;
+    const {hours, issue} = typed.trim() ? await ask('/v1/hours/reading', {line: typed}).catch(problem => ({issue: problem.message})) : {};
+    if (typed === element.input.value) {
+      element.say(issue);
+      fill(reading, hours && table(hours));
+    }
+  };
+  element.input.addEventListener('input', () => {
+    clearTimeout(timer);
+    timer = setTimeout(read, TYPING_MILLIS);
+  });
+  element.append(reading);
+  read();
+  return element;
+}
+
+const table = hours => h('table', {}, h('caption', {class: 'hint'}, 'Read like this, in UK time'),
+  h('tbody', {}, Object.entries(DAYS).map(([day, name]) =>
+    h('tr', {'data-day': day}, h('th', {scope: 'row'}, name), h('td', {}, hours[day].map(spoken).join(', ') || 'closed')))));
+
+function spoken([from, to]) {
+  if (to === '00:00') {
+    return from === to ? 'all day' : `${from} to midnight`;
+  }
+  return `${from} to ${to}${to <= from ? ' the next day' : ''}`;
+}

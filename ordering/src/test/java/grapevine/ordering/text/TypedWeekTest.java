@@ -1,0 +1,66 @@
+package grapevine.ordering.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TypedWeekTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Tue-Sun 5pm-10:30pm, Fri Sat till 11pm | Tue-Thu 17:00-22:30; Fri-Sat 17:00-23:00; Sun 17:00-22:30
+          Mon-Fri 12-2, 5-10; Sat 12-11 | Mon-Fri 12:00-14:00, 17:00-22:00; Sat 12:00-23:00
+          Mon 12-3 and 6-1 | Mon 12:00-15:00, 18:00-01:00
+          Mon 12-2, 7-11am | Mon 12:00-14:00, 07:00-11:00
+          Monday to Friday: 9am \u2013 5 p.m. Sat. 10-4 | Mon-Fri 09:00-17:00; Sat 10:00-16:00
+          Open daily from noon till midnight | Mon-Sun 12:00-00:00
+          5pm-10pm weekdays, 12-11 on Sat & Sun | Mon-Fri 17:00-22:00; Sat-Sun 12:00-23:00
+          Mon, Wed and Fri 18:00-02:00 | Mon 18:00-02:00; Wed 18:00-02:00; Fri 18:00-02:00
+          every day 5pm-10pm (closed Mondays) | Tue-Sun 17:00-22:00
+          daily 5pm-10pm except Tue | Mon 17:00-22:00; Wed-Sun 17:00-22:00
+          Closed Mon, Tue-Sun 5pm-10pm | Tue-Sun 17:00-22:00
+          Mon closed Tue-Sun 5pm-10pm | Tue-Sun 17:00-22:00
+          Mon closed, Tue-Sun 5pm-10pm | Tue-Sun 17:00-22:00
+          daily 5pm-10pm, Sun 12-9 | Mon-Sat 17:00-22:00; Sun 12:00-21:00
+          Fri-Sat 12-2, 5-10, Sat until 1 | Fri 12:00-14:00, 17:00-22:00; Sat 12:00-14:00, 17:00-01:00
+          Open 24/7 | Mon-Sun 00:00-00:00
+          Closed | closed
+          """)
+  void a_line_is_read_as_people_mean_it_and_written_so_that_it_reads_the_same(String typed, String meant) {
+    assertThat(TypedWeek.written(TypedWeek.read(typed))).isEqualTo(meant);
+    assertThat(TypedWeek.read(meant)).isEqualTo(TypedWeek.read(typed));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Tue-Sun 5-10 | Before or after noon? Write 05:00-10:00 or 17:00-22:00.
+          daily 9am-5pm, Fri till 11 | Add am or pm
+          Mon-Thu 5pm-10pm, Fri till 11pm | When does Fri open?
+          daily 5pm-10pm, Sun 12-2 | Sun is named twice
+          Fri 5pm-11pm, daily 5pm-10pm | Fri is named twice
+          5pm-10pm | On which days
+          closed Mon, Tue, Wed 5pm-10pm | On which days
+          Mon-Fri 12-2; 5pm-10pm | On which days
+          Mon 12-2, Tue | The hours are missing
+          Mon 5pm-late | Write it like
+          Mon 12-2, not in August | Write it like
+          ; | Say on which days
+          """)
+  void what_is_unclear_gets_a_message_and_no_guess(String typed, String message) {
+    assertThatIllegalArgumentException().isThrownBy(() -> TypedWeek.read(typed)).withMessageContaining(message);
+  }
+
+  @Test
+  void the_longest_line_of_days_is_answered_too() {
+    assertThat(TypedWeek.read("mon ".repeat(245) + "12-2").get("mon")).hasSize(1);
+    assertThatIllegalArgumentException().isThrownBy(() -> TypedWeek.read("closed " + "mon,".repeat(245) + "x"));
+  }
+}

@@ -942,6 +942,33 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/hours/reading:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [kitchen]
+      summary: See how a line of opening hours is read
+      x-roles: [anybody]
+      description: Writes nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, additionalProperties: false, required: [line], properties: {line: {type: string, minLength: 1, maxLength: 1000}}}
+            example: {line: 'Tue-Sun 5pm-10:30pm, Fri Sat till 11pm'}
+      responses:
+        '200':
+          description: The week, or why the line cannot be read.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/HoursReading'}}}
+        '400': {$ref: '#/components/responses/BadBody'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
   '/v1/restaurants/{restaurantId}/pause':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -3605,9 +3632,10 @@ components:
       required: [hours]
       properties:
         hours:
-          type: object
+          type: [object, string]
           minProperties: 1
-          description: "The whole week, in London time. Days that are absent are closed. Days and times can also be written as people do: {'Mon-Fri': '9-5'}."
+          maxLength: 1000
+          description: "The whole week, in London time. Days that are absent are closed. Days and times can also be written as people do: {'Mon-Fri': '9-5'}, or in one line: 'Mon-Fri 12-2, 5-10; Sat 12-11'."
           additionalProperties:
             anyOf:
               - {type: string}
@@ -3631,6 +3659,7 @@ components:
       required: [restaurantId, hours]
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
+        line: {type: string, description: 'The week in one line, which can be sent back as hours'}
         dates: {$ref: '#/components/schemas/Dates'}
         lastOrdersMinutes: {type: [integer, 'null']}
         affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
@@ -3646,6 +3675,14 @@ components:
             fri: {$ref: '#/components/schemas/Spans'}
             sat: {$ref: '#/components/schemas/Spans'}
             sun: {$ref: '#/components/schemas/Spans'}
+    HoursReading:
+      type: object
+      additionalProperties: false
+      required: [hours, issue]
+      properties:
+        hours: {type: [object, 'null'], description: 'By day, from mon to sun. Null if there is an issue', additionalProperties: {$ref: '#/components/schemas/Spans'}}
+        issue: {type: [string, 'null'], description: 'For the person who typed the line'}
+
     PauseRequest:
       type: object
       additionalProperties: false
@@ -3915,7 +3952,7 @@ components:
         totalPence: {type: integer, minimum: 0}
         tipPence: {type: integer, minimum: 0}
         deliveryFeePence: {type: integer, minimum: 0}
-        serviceFeePence: {type: integer, minimum: 0, description: 'Absent if 2,000 or more different dishes were sold'}
+        serviceFeePence: {type: integer, minimum: 0, description: 'Below feature level 6, absent if 2,000 or more different dishes were sold'}
         discountPence: {type: integer, minimum: 0}
         open: {type: integer, minimum: 0, description: 'Orders that are not finished yet'}
         lost: {type: integer, minimum: 0, description: 'Orders that expired, or were rejected, cancelled or not delivered'}

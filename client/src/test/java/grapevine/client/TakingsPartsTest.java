@@ -41,12 +41,13 @@ class TakingsPartsTest {
   }
 
   @Test
-void a_service_fee_of_nothing_has_no_line() {
-  show("\"serviceFeePence\":0,");
-  assertThat(client.out).contains("Dishes in it").doesNotContainIgnoringCase("service fees");
-}
+  void a_service_fee_of_nothing_has_no_line() {
+    show("\"serviceFeePence\":0,");
+    assertThat(client.out).contains("Dishes in it").doesNotContainIgnoringCase("service fees");
+  }
 
-@Test void service_fees_that_are_not_known_stay_with_the_dishes() {
+  @Test
+  void service_fees_that_are_not_known_stay_with_the_dishes() {
     show("");
     assertThat(client.out)
         .containsSubsequence("Dishes and service fees", "92.89")

@@ -115,6 +115,7 @@ class EveryOperationTest {
       done(frontEnd.get(path));
     }
     done(frontEnd.post("/v1/quotes", Basket.quote("chana", "1")));
+    done(frontEnd.post("/v1/hours/reading", "{\"line\":\"Mon 9-5\"}"));
   }
 
   private void openPages() throws IOException {

@@ -27,7 +27,11 @@ public record Takings(
     int orders,
     long totalPence,
     long tipPence,
-    long deliveryFeePence, @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Long serviceFeePence, long discountPence, int open,
+    long deliveryFeePence,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        Long serviceFeePence,
+    long discountPence,
+    int open,
     int lost,
     List<OfService> services,
     List<Dish> dishes) {
@@ -82,20 +86,27 @@ public record Takings(
   }
 
   /**
- * Below feature level 6, they are what the other parts leave of the total. Null if dishes may be missing from the list.
- */
-private Long serviceFees() {
-  if (serviceFeePence != null || dishes.size() >= DISHES_MAX) {
-    return serviceFeePence;
+   * Below feature level 6, they are what the other parts leave of the total. Null if dishes may be
+   * missing from the list.
+   */
+  private Long serviceFees() {
+    if (serviceFeePence != null || dishes.size() >= DISHES_MAX) {
+      return serviceFeePence;
+    }
+    long dishesPence = dishes.stream().mapToLong(Dish::totalPence).sum();
+    return totalPence + discountPence - dishesPence - deliveryFeePence - tipPence;
   }
-  long dishesPence = dishes.stream().mapToLong(Dish::totalPence).sum();
-  return totalPence + discountPence - dishesPence - deliveryFeePence - tipPence;
-}
 
-/** The same with the first dishes only. */
+  /** The same with the first dishes only. */
   public Takings withTop(int count) {
     return new Takings(
-        orders, totalPence, tipPence, deliveryFeePence, serviceFeePence, discountPence, open,
+        orders,
+        totalPence,
+        tipPence,
+        deliveryFeePence,
+        serviceFeePence,
+        discountPence,
+        open,
         lost,
         services,
         dishes.subList(0, Math.min(count, dishes.size())));
@@ -111,7 +122,7 @@ private Long serviceFees() {
     private long tipPence;
     private long deliveryFeePence;
     private Long serviceFeePence = 0L;
- private long discountPence;
+    private long discountPence;
     private int open;
     private int lost;
 
@@ -124,7 +135,7 @@ private Long serviceFees() {
       tipPence += order.tipPence();
       deliveryFeePence += order.deliveryFeePence();
       addServiceFees(order.serviceFeePence());
- discountPence += order.discountPence();
+      discountPence += order.discountPence();
       count(order.service(), 1, order.totalPence());
       order.lines().stream().filter(line -> line.quantity() > 0).map(Dish::of).forEach(this::count);
       return this;
@@ -136,17 +147,18 @@ private Long serviceFees() {
       tipPence += other.tipPence;
       deliveryFeePence += other.deliveryFeePence;
       addServiceFees(other.serviceFees());
- discountPence += other.discountPence;
+      discountPence += other.discountPence;
       other.services.forEach(one -> count(one.service, one.orders, one.totalPence));
       other.dishes.forEach(this::count);
       return this;
     }
 
     private void addServiceFees(Long pence) {
- serviceFeePence = pence == null || serviceFeePence == null ? null : Long.valueOf(serviceFeePence + pence);
-}
+      serviceFeePence =
+          pence == null || serviceFeePence == null ? null : Long.valueOf(serviceFeePence + pence);
+    }
 
-private void count(Dish sold) {
+    private void count(Dish sold) {
       dishes.merge(sold.key(), sold, Dish::plus);
     }
 
@@ -165,7 +177,13 @@ private void count(Dish sold) {
       return new Takings(
           byService.stream().mapToInt(OfService::orders).sum(),
           byService.stream().mapToLong(OfService::totalPence).sum(),
-          tipPence, deliveryFeePence, serviceFeePence, discountPence, open, lost, byService,
+          tipPence,
+          deliveryFeePence,
+          serviceFeePence,
+          discountPence,
+          open,
+          lost,
+          byService,
           sold.subList(0, Math.min(DISHES_MAX, sold.size())));
     }
   }

@@ -60,7 +60,9 @@ record ClockTime(int minute, Style style) {
     return Optional.of(new ClockTime(hour * 60 + minutes, style));
   }
 
-  /** @param written as {@link #written} gives it */
+  /**
+   * @param written as {@link #written} gives it
+   */
   static ClockTime of(String written) {
     return new ClockTime(parse(written).orElseThrow().minute, Style.NAMED);
   }

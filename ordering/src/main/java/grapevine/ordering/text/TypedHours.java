@@ -32,7 +32,7 @@ public final class TypedHours {
           "weekend", "sat-sun");
 
   /** Matches any word for several days. */
- static final String GROUP = String.join("|", new TreeSet<>(GROUPS.keySet()));
+  static final String GROUP = String.join("|", new TreeSet<>(GROUPS.keySet()));
 
   private static final Pattern AND = Pattern.compile(" ?(?:[,&]| and ) ?(?:and )?");
   static final Pattern TO = Pattern.compile(" ?(?:-| to | till | until ) ?");
@@ -88,7 +88,10 @@ public final class TypedHours {
       if (ends.length != 2) {
         throw malformed();
       }
-      spans.add(spans.isEmpty() ? span(ends[0], ends[1]) : next(spans.get(spans.size() - 1), ends[0], ends[1]));
+      spans.add(
+          spans.isEmpty()
+              ? span(ends[0], ends[1])
+              : next(spans.get(spans.size() - 1), ends[0], ends[1]));
     }
     return spans;
   }
@@ -111,8 +114,13 @@ public final class TypedHours {
     ClockTime to = ClockTime.parse(closes).orElseThrow(TypedHours::malformed);
     int closed = ClockTime.of(before.get(1)).minute();
     boolean isEvening =
-        from.isOpen() && !to.isSure() && from.minute() < closed && closed <= from.opposite().minute();
-    return isEvening ? nearest(new ClockTime(from.opposite().minute(), ClockTime.Style.NAMED), to) : span(opens, closes);
+        from.isOpen()
+            && !to.isSure()
+            && from.minute() < closed
+            && closed <= from.opposite().minute();
+    return isEvening
+        ? nearest(new ClockTime(from.opposite().minute(), ClockTime.Style.NAMED), to)
+        : span(opens, closes);
   }
 
   /**

@@ -1,6 +1,18 @@
 package grapevine.ordering.text;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the opening hours of a whole week from one line, as on a shop's door: "Tue-Sun 5pm-10:30pm,
@@ -27,7 +39,9 @@ public final class TypedWeek {
   private static final Pattern TILL = Pattern.compile("(?:'?till?|until|to) (.+)");
   private static final String EXAMPLE = "Write it like Tue-Sun 5pm-10:30pm, Fri Sat till 11pm.";
 
-  /** @param among how many days were named together with this one */
+  /**
+   * @param among how many days were named together with this one
+   */
   private record Day(List<List<String>> spans, int among) {}
 
   private final Map<Integer, Day> week = new TreeMap<>();
@@ -87,8 +101,7 @@ public final class TypedWeek {
     List<String> hours = Stream.of(DAYS.split(part, -1)).map(TypedWeek::bare).toList();
     boolean areDaysFirst = hours.get(0).isEmpty();
     if (!areDaysFirst && !hours.get(days.size()).isEmpty()) {
-      throw new IllegalArgumentException(
-          "On which days? Some hours have none. " + EXAMPLE);
+      throw new IllegalArgumentException("On which days? Some hours have none. " + EXAMPLE);
     }
     for (int i = 0; i < days.size(); i++) {
       set(days.get(i), hours.get(areDaysFirst ? i + 1 : i));
@@ -113,7 +126,10 @@ public final class TypedWeek {
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          days.stream().map(TypedWeek::name).collect(Collectors.joining(", ")) + ": " + e.getMessage(), e);
+          days.stream().map(TypedWeek::name).collect(Collectors.joining(", "))
+              + ": "
+              + e.getMessage(),
+          e);
     }
   }
 

@@ -31,7 +31,8 @@ class TypedWeekTest {
           Open 24/7 | Mon-Sun 00:00-00:00
           Closed | closed
           """)
-  void a_line_is_read_as_people_mean_it_and_written_so_that_it_reads_the_same(String typed, String meant) {
+  void a_line_is_read_as_people_mean_it_and_written_so_that_it_reads_the_same(
+      String typed, String meant) {
     assertThat(TypedWeek.written(TypedWeek.read(typed))).isEqualTo(meant);
     assertThat(TypedWeek.read(meant)).isEqualTo(TypedWeek.read(typed));
   }
@@ -55,12 +56,15 @@ class TypedWeekTest {
           ; | Say on which days
           """)
   void what_is_unclear_gets_a_message_and_no_guess(String typed, String message) {
-    assertThatIllegalArgumentException().isThrownBy(() -> TypedWeek.read(typed)).withMessageContaining(message);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> TypedWeek.read(typed))
+        .withMessageContaining(message);
   }
 
   @Test
   void the_longest_line_of_days_is_answered_too() {
     assertThat(TypedWeek.read("mon ".repeat(245) + "12-2").get("mon")).hasSize(1);
-    assertThatIllegalArgumentException().isThrownBy(() -> TypedWeek.read("closed " + "mon,".repeat(245) + "x"));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> TypedWeek.read("closed " + "mon,".repeat(245) + "x"));
   }
 }

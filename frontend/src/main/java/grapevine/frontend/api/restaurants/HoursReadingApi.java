@@ -1,8 +1,19 @@
 package grapevine.frontend.api.restaurants;
 
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.OpeningHours;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
 /**
- * {@code POST /v1/hours/reading}: says how a line of opening hours would be saved. A page asks while
- * somebody types, so a line that cannot be read is an answer, not a refusal.
+ * {@code POST /v1/hours/reading}: says how a line of opening hours would be saved. A page asks
+ * while somebody types, so a line that cannot be read is an answer, not a refusal.
  */
 record HoursReadingApi(CallHandler calls) {
   void addTo(Router router) {
@@ -24,7 +35,8 @@ record HoursReadingApi(CallHandler calls) {
 
   private static Reading read(String line) {
     try {
-      return new Reading(new KitchenRequest.Hours(line, null, null).onto(OpeningHours.never()).toTemplate(), null);
+      return new Reading(
+          new KitchenRequest.Hours(line, null, null).onto(OpeningHours.never()).toTemplate(), null);
     } catch (RequestRefused refused) {
       return new Reading(null, refused.problem().detail());
     }

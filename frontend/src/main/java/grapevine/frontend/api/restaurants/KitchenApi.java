@@ -18,6 +18,7 @@ import grapevine.ordering.restaurants.Kitchen;
 import grapevine.ordering.restaurants.KitchenDish;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.text.TypedWeek;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -226,7 +227,7 @@ record KitchenApi(CallHandler calls) {
     Map<String, Object> shown = of(kitchen);
     shown.put("hours", kitchen.hours().toTemplate());
     shown.put("line", TypedWeek.written(kitchen.hours().toTemplate()));
- shown.put("dates", kitchen.hours().datesToTemplate());
+    shown.put("dates", kitchen.hours().datesToTemplate());
     shown.put("lastOrdersMinutes", kitchen.hours().lastOrdersMinutes());
     return shown;
   }

@@ -8,6 +8,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.restaurants.DeliveryTerms.Band;
 import grapevine.ordering.restaurants.DeliveryTerms.Zone;
 import grapevine.ordering.text.TypedHours;
+import grapevine.ordering.text.TypedWeek;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,13 +40,13 @@ public final class KitchenRequest {
 
   /**
    * Hours like {@code {"mon-thu": [["17:00", "00:30"]]}}. A day's spans can also be one text, as
-   * people type it: {@code {"Monday": "12-2:30pm, 5pm-10pm"}}. So can the whole week; see {@link TypedWeek}. Days that are left out are closed.
+   * people type it: {@code {"Monday": "12-2:30pm, 5pm-10pm"}}. So can the whole week; see {@link
+   * TypedWeek}. Days that are left out are closed.
    *
    * @param dates like {@code {"2026-12-25": []}}; left out if they stay as they are
    * @param lastOrdersMinutes how long before closing; 0 for none, left out if it stays as it is
    */
-  public record Hours(
-      Object hours, Map<String, Object> dates, Integer lastOrdersMinutes) {
+  public record Hours(Object hours, Map<String, Object> dates, Integer lastOrdersMinutes) {
     public OpeningHours onto(OpeningHours now) {
       Map<String, List<List<String>>> special =
           dates == null ? now.datesToTemplate() : template(DATES, dates);
@@ -74,10 +75,10 @@ public final class KitchenRequest {
       }
     }
 
-    private static Map<String, List<List<String>>> template(
-        String pointer, Map<?, ?> sent) {
+    private static Map<String, List<List<String>>> template(String pointer, Map<?, ?> sent) {
       Map<String, List<List<String>>> template = new LinkedHashMap<>();
-      sent.forEach((days, spans) -> template.put(days.toString(), spansOf(pointer, days.toString(), spans)));
+      sent.forEach(
+          (days, spans) -> template.put(days.toString(), spansOf(pointer, days.toString(), spans)));
       return template;
     }
 
@@ -98,7 +99,10 @@ public final class KitchenRequest {
       if (hours instanceof String line) {
         return TypedWeek.read(Bounds.optional("The line", line, Bounds.TEXT_CHARS));
       }
-      require(hours instanceof Map<?, ?> days && !days.isEmpty(), HOURS, "List the days when it opens.");
+      require(
+          hours instanceof Map<?, ?> days && !days.isEmpty(),
+          HOURS,
+          "List the days when it opens.");
       return template(HOURS, (Map<?, ?>) hours);
     }
 

@@ -17,6 +17,6 @@ public final class RestaurantRoutes {
     new StockApi(calls, operators).addTo(router);
     new KitchenApi(calls).addTo(router);
     new HoursReadingApi(calls).addTo(router);
- new MenuFileApi(calls).addTo(router);
+    new MenuFileApi(calls).addTo(router);
   }
 }

@@ -1,6 +1,5 @@
 package grapevine.frontend.api.takings;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
@@ -149,9 +148,14 @@ public record TakingsApi(CallHandler calls) {
         .with("Content-Disposition", "attachment; filename=\"" + name + ".csv\"");
   }
 
-  private record ShownTakings(String restaurantId, String from, String to, @JsonUnwrapped Takings takings) {
+  private record ShownTakings(
+      String restaurantId, String from, String to, @JsonUnwrapped Takings takings) {
     static ShownTakings of(String restaurantId, Days days, Takings all) {
-      return new ShownTakings(restaurantId, days.from.date().toString(), days.to.date().toString(), all.withTop(DISHES_SHOWN));
+      return new ShownTakings(
+          restaurantId,
+          days.from.date().toString(),
+          days.to.date().toString(),
+          all.withTop(DISHES_SHOWN));
     }
   }
 

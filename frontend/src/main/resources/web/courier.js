@@ -1,12 +1,16 @@
 // The couriers' page.
 
 import {loginForm, whoIsIn} from './accounts/login.js';
+import {waitingView} from './deliveries/approval.js';
+import {historyView} from './deliveries/history.js';
 import {jobsView} from './deliveries/jobs.js';
 import {talkView} from './orders/talk-view.js';
 import {account, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {h, notice} from './shared/dom.js';
-import {go, start} from './shared/router.js';
+import {deliversForAll, drivesFor, knowRights, onRights} from './shared/rights.js';
+import {go, place, start} from './shared/router.js';
+import {follow} from './shared/stream-lists.js';
 
 const main = document.getElementById('main');
 
@@ -15,17 +19,43 @@ async function loginView({again}) {
   return [
     h('h1', {}, 'Courier'), whoIsIn(again),
     me && notice('warn', h('p', {}, `${me.name} is not a courier. Log in with a courier's account, or sign up for one.`)),
-    h('p', {class: 'soft'}, 'Sign up with a name and a password, and you can deliver at once.'),
+    h('p', {class: 'soft'}, 'If a restaurant has sent you a link, open that. Otherwise sign up here: you may then have to wait for an approval.'),
     loginForm({role: 'COURIER', done: again}),
   ];
 }
 
-const forCouriers = view => context => account()?.role === 'COURIER' ? view(context) : loginView(context);
+const forCouriers = view => async context => {
+  if (account()?.role !== 'COURIER') {
+    return loginView(context);
+  }
+  await knowRights();
+  return context.leaving.aborted ? null : view(context);
+};
+
+/** The id of the account whose deliveries this page has shown last. */
+let worker = null;
+
+function workView(context) {
+  if (deliversForAll() || drivesFor().length > 0) {
+    worker = account()?.id;
+    return jobsView(context);
+  }
+  return waitingView(context, worker === account()?.id);
+}
+
+/** The messages and the note may hold the address, so the view ends with the delivery. */
+function deliveryTalk(context) {
+  const leave = () => go('#/', {replace: true});
+  const close = follow('claimed', {list: orders => orders.some(order => order.id === context.argument) || leave(), refused: leave});
+  context.leaving.addEventListener('abort', close, {once: true});
+  return talkView(context);
+}
 
 document.querySelector('.skip').addEventListener('click', event => {
   event.preventDefault();
   main.focus();
 });
 startBanner(document.getElementById('banner'));
-start(main, {'': forCouriers(jobsView), order: forCouriers(talkView)}, 'Grapevine');
+start(main, {'': forCouriers(workView), finished: forCouriers(historyView), order: forCouriers(deliveryTalk)}, 'Grapevine');
 onSession((me, why) => why && go('#/'));
+onRights(() => place().name === '' && go(location.hash || '#/', {replace: true}));

@@ -1,4 +1,4 @@
-// The restaurants' page: login, choice of the restaurant, and its views.
+// The restaurants' page: login, choice of the restaurant, and those of its views that the account may use.
 
 import {loginForm, whoIsIn} from './accounts/login.js';
 import {startAccepting} from './orders/kitchen-accept.js';
@@ -8,49 +8,73 @@ import {watch} from './orders/kitchen-watch.js';
 import {talkView} from './orders/talk-view.js';
 import {datesView} from './restaurants/kitchen-dates.js';
 import {dishView} from './restaurants/kitchen-dish.js';
-import {hoursView} from './restaurants/kitchen-hours.js';
+import {driversChoice} from './restaurants/kitchen-drivers.js';
+import {hoursView, pauseView} from './restaurants/kitchen-hours.js';
 import {fileView} from './restaurants/kitchen-menu-file.js';
 import {menuView} from './restaurants/kitchen-menu.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
+import {staffView} from './restaurants/kitchen-staff.js';
 import {termsView} from './restaurants/kitchen-terms.js';
 import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
-import {field, fill, h, notice} from './shared/dom.js';
+import {button, field, fill, h, notice} from './shared/dom.js';
+import {word} from './shared/format.js';
 import {openingOf} from './shared/opening.js';
+import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, place, start} from './shared/router.js';
 import {ledgerView} from './takings/ledger.js';
 
 const main = document.getElementById('main');
-const WORKING = ['RESTAURANT', 'OPERATOR'];
-const VIEWS = [['inbox', 'Orders'], ['menu', 'Menu'], ['hours', 'Hours'], ['terms', 'Delivery'], ['profile', 'Profile'], ['ledger', 'Past']];
-/** Views that belong to one of those. */
-const PARTS = {dish: 'menu', file: 'menu'};
+/** The views of one restaurant, with the permission that each needs. A view has a tab, or is part of one that has. */
+const VIEWS = new Map([
+  ['inbox', {tab: 'Orders', needs: 'COOK', show: inboxView}],
+  ['menu', {tab: 'Menu', needs: 'COOK', show: menuView}],
+  ['dish', {partOf: 'menu', needs: 'MANAGE', show: dishView}],
+  ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
+  ['hours', {tab: 'Hours', needs: 'COOK', show: allHours}],
+  ['terms', {tab: 'Delivery', needs: 'MANAGE', show: allTerms}],
+  ['profile', {tab: 'Profile', needs: 'MANAGE', show: profileView}],
+  ['staff', {tab: 'Staff', needs: 'HIRE', show: staffView}],
+  ['ledger', {tab: 'Past', needs: 'COOK', show: ledgerView}],
+]);
+
+/** What the last view of a restaurant was made for: {accountId, id, permissions, hasWorked}. */
+let shown = null;
+
+const permissionsAt = id => ['COOK', 'MANAGE', 'HIRE'].filter(permission => may(permission, id)).join();
 
 async function startView({again}) {
   const me = account();
-  if (!me || !WORKING.includes(me.role)) {
+  if (!me) {
     return [
-      h('h1', {}, 'Kitchen'), whoIsIn(again),
-      me && notice('warn', h('p', {}, `${me.name} has no restaurant. Log in with a restaurant's account.`)),
-      h('p', {class: 'soft'}, 'Operators create the accounts for restaurants.'),
+      h('h1', {}, 'Kitchen'),
+      h('p', {class: 'soft'}, 'Owners get their account by a link from the operator, and staff by a link from the owner.'),
       loginForm({canSignUp: false, done: again}),
     ];
   }
-  return [h('h1', {}, 'Kitchen'), whoIsIn(again), me.role === 'OPERATOR' ? byId() : await own()];
+  await askRights();
+  const all = (await Promise.all(kitchens().map(known))).filter(Boolean);
+  return [h('h1', {}, 'Kitchen'), whoIsIn(again), all.length > 0 ? restaurants(all) : none(me, again), me.role === 'OPERATOR' && byId()];
 }
 
-async function own() {
-  const {restaurants} = await get('/v1/sessions');
-  const all = (await Promise.all(restaurants.map(known))).filter(Boolean);
-  if (all.length === 0) {
+const mayOpen = () => account()?.role === 'RESTAURANT';
+
+const restaurants = all => [
+  h('ul', {class: 'plain', id: 'restaurants'}, all.map(each => h('li', {class: 'panel'},
+    h('h2', {}, h('a', {href: address('inbox', each.id)}, each.name)),
+    h('p', {class: 'soft'}, each.openNow ? 'Open' : openingOf(each), jobAt(each.id) && ` · Your job: ${word(jobAt(each.id))}`)))),
+  mayOpen() && h('p', {}, h('a', {href: address('open')}, 'Open another restaurant')),
+];
+
+function none(me, again) {
+  if (mayOpen()) {
     return [notice('info', h('p', {}, 'Your account has no restaurant yet. Do you want to open one?'),
       h('p', {}, 'If yours is on Grapevine already, ask an operator to assign it to you.')), openingForm()];
   }
-  return [
-    h('ul', {class: 'plain', id: 'restaurants'}, all.map(each => h('li', {class: 'panel'},
-      h('h2', {}, h('a', {href: address('inbox', each.id)}, each.name)),
-      h('p', {class: 'soft'}, each.openNow ? 'Open' : openingOf(each))))),
-    h('p', {}, h('a', {href: address('open')}, 'Open another restaurant')),
+  return me.role !== 'OPERATOR' && [
+    notice('warn', h('p', {}, `${me.name} works in no kitchen. Ask the owner for a link, or log in with another account.`),
+      drivesFor().length > 0 && h('p', {}, 'Drivers find their work on ', h('a', {href: '/courier'}, 'the page for deliveries'), '.')),
+    loginForm({canSignUp: false, done: again}),
   ];
 }
 
@@ -75,26 +99,69 @@ function byId() {
   }}, id, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Open')));
 }
 
-/** Shows links to the views of the current restaurant. */
+/** Shows the tabs of the current restaurant, and follows its orders. */
 function links() {
-  const {name, argument} = place();
-  const here = PARTS[name] ?? name;
-  const isAt = VIEWS.some(([view]) => view === here) && account();
-  fill(document.getElementById('views'), isAt && VIEWS.map(([view, label]) =>
-    h('a', {href: address(view, argument), 'aria-current': view === here ? 'page' : null}, label)));
-  main.classList.toggle('whole', Boolean(isAt) && name === 'inbox');
-  if (isAt || !account()) {
-    watch(isAt ? argument : '');
+  const {name, argument: id} = place();
+  const isAt = VIEWS.has(name) && may('COOK', id);
+  const here = VIEWS.get(name)?.partOf ?? name;
+  fill(document.getElementById('views'), isAt && [...VIEWS].filter(([, {tab, needs}]) => tab && may(needs, id)).map(([view, {tab}]) =>
+    h('a', {href: address(view, id), 'aria-current': view === here ? 'page' : null}, tab)));
+  document.getElementById('account-link').hidden = !account();
+  main.classList.toggle('whole', isAt && name === 'inbox');
+  if (VIEWS.has(name) || !account()) {
+    watch(isAt ? id : '');
   }
 }
 
-const forOwners = view => context => WORKING.includes(account()?.role) ? view(context) : startView(context);
+const loggedIn = view => async context => {
+  if (!account()) {
+    return startView(context);
+  }
+  await knowRights();
+  return view(context);
+};
+
+const permitted = ({needs, show}) => loggedIn(async context => {
+  const id = context.argument;
+  const before = shown?.accountId === account()?.id && shown?.id === id ? shown : null;
+  shown = null;
+  // The restaurant may have been opened, or the job given, a moment ago.
+  if (!may(needs, id)) {
+    await askRights();
+  }
+  if (context.leaving.aborted) {
+    return null;
+  }
+  shown = {accountId: account()?.id, id, permissions: permissionsAt(id), hasWorked: before?.hasWorked || may('COOK', id)};
+  links();
+  return may(needs, id) ? show(context) : notPermitted(shown, context);
+});
+
+function notPermitted({id, hasWorked}, {again}) {
+  if (may('COOK', id)) {
+    return [h('h1', {}, 'Not part of your job'),
+      notice('warn', h('p', {}, `Your job here is: ${word(jobAt(id))}. Ask the owner if you need this page.`)),
+      h('p', {}, h('a', {class: 'button', href: address('inbox', id)}, 'To the orders'))];
+  }
+  return [h('h1', {}, hasWorked ? 'You no longer work in this kitchen' : 'You do not work in this kitchen'),
+    notice('bad', h('p', {}, hasWorked && 'The owner or an operator has ended your job here, so this page shows no more orders. ',
+      'If that is a mistake, ask the owner for a link.')),
+    h('p', {class: 'actions'}, button('Try again', again), h('a', {class: 'button quiet', href: '#/'}, 'Back to the start')), whoIsIn(again)];
+}
 
 /** The week and the dates that differ from it. The owner of a new restaurant reads what comes next. */
 async function allHours(context) {
+  if (!may('MANAGE', context.argument)) {
+    return pauseView(context);
+  }
   const [[title, ...week], dates] = await Promise.all([hoursView(context), datesView(context)]);
   return [title, context.query.get('next') && notice('info', h('p', {}, 'Your restaurant is closed until you say when it opens. Then ',
     h('a', {href: address('menu', context.argument), id: 'next'}, 'add your dishes'), '.')), week, dates];
+}
+
+async function allTerms(context) {
+  const [[title, ...terms], drivers] = await Promise.all([termsView(context), driversChoice(context)]);
+  return [title, drivers, terms];
 }
 
 document.querySelector('.skip').addEventListener('click', event => {
@@ -109,15 +176,15 @@ startAccepting();
 startBanner(document.getElementById('banner'));
 start(main, {
   '': startView,
-  inbox: forOwners(inboxView),
-  open: forOwners(openView),
-  menu: forOwners(menuView),
-  dish: forOwners(dishView),
-  file: forOwners(fileView),
-  hours: forOwners(allHours),
-  terms: forOwners(termsView),
-  profile: forOwners(profileView),
-  ledger: forOwners(ledgerView),
-  order: forOwners(talkView),
+  open: loggedIn(openView),
+  order: loggedIn(talkView),
+  ...Object.fromEntries([...VIEWS].map(([name, view]) => [name, permitted(view)])),
 }, 'Grapevine');
 onSession((me, why) => why && go('#/'));
+onRights(() => {
+  // A change at another restaurant must not throw away what somebody is typing.
+  if (shown && shown.permissions !== permissionsAt(shown.id)) {
+    may('COOK', shown.id) || watch('');
+    go(location.hash);
+  }
+});

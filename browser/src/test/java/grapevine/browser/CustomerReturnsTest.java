@@ -31,17 +31,21 @@ class CustomerReturnsTest {
     Customer.sayWhere(browser);
     browser.type(".for-dish", "No sesame");
     browser.type("#deliver-note", "Nut allergy");
+    browser.type("#deliver-doorNote", "Gate 4711");
     browser.click("#place");
     Customer.placed(browser);
 
     browser.click("#reorder");
     browser.find("#again");
     assertThat(value("#deliver-note")).isEqualTo("Nut allergy");
+    assertThat(value("#deliver-doorNote")).isEqualTo("Gate 4711");
     assertThat(value(".for-dish")).isEqualTo("No sesame");
     browser.find("#deliver-note").sendKeys(", severe");
     browser.click("#place:enabled");
     Customer.placed(browser);
-    browser.awaitText("aside", "Note: Nut allergy, severe");
+    browser.awaitText("aside", "For the kitchen: Nut allergy, severe");
+    browser.awaitText("aside", "For the door: Gate 4711");
+    assertThat(browser.run("return localStorage.getItem('grapevine.doorNote')")).isNull();
     browser.awaitText("aside", "No sesame");
   }
 

@@ -19,7 +19,7 @@ final class StreamTap {
           if (!String(url).includes('/v1/events?')) {
             return real(url, options);
           }
-          tap.asked.push({url, signal: options.signal});
+          tap.asked.push({url, signal: options.signal, headers: options.headers});
           const answer = tap.refuse(url) ?? await real(url, options);
           if (!answer.ok) {
             return answer;

@@ -42,6 +42,22 @@ final class Workers {
     done(() -> Customer.send("PUT", owner, "{\"account\":\"%s\"}".formatted(name), OPERATOR));
   }
 
+  /** Lets a new person join the restaurant by a link. */
+  static void employ(String frontEnd, String name, String job) {
+    String wanted =
+        "{\"purpose\":\"STAFF\",\"restaurantId\":\"%s\",\"job\":\"%s\"}"
+            .formatted(Customer.RESTAURANT, job);
+    String secret =
+        done(() -> Customer.post(frontEnd + "/v1/links", wanted, OPERATOR)).path("secret").asText();
+    String use =
+        "{\"secret\":\"%s\",\"name\":\"%s\",\"password\":\"%s\"}".formatted(secret, name, PASSWORD);
+    done(() -> Customer.post(frontEnd + "/v1/links/use", use));
+  }
+
+  static void putAsOperator(String url, String json) {
+    done(() -> Customer.send("PUT", url, json, OPERATOR));
+  }
+
   /** Logs in and returns the header with the session. */
   static String[] session(String frontEnd, String name) {
     String login = "{\"name\":\"%s\",\"password\":\"%s\"}".formatted(name, PASSWORD);

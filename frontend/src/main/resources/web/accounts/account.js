@@ -2,6 +2,7 @@
 
 import {account} from '../shared/api.js';
 import {h} from '../shared/dom.js';
+import {kitchens, recheckRights} from '../shared/rights.js';
 import {address, go} from '../shared/router.js';
 import {loginForm, whoIsIn} from './login.js';
 
@@ -16,10 +17,11 @@ export async function accountView({again, leaving}) {
       loginForm({done: () => leaving.aborted || go(address('orders'))}),
     ];
   }
-  const work = WORK[me.role];
+  await recheckRights();
+  const work = new Set([WORK[me.role], kitchens().length > 0 && WORK.RESTAURANT].filter(Boolean));
   return [
     h('h1', {}, 'Your account'), whoIsIn(again),
     h('ul', {}, h('li', {}, h('a', {href: address('orders')}, 'Your orders')), h('li', {}, h('a', {href: address('favourites')}, 'Your favourites')),
-      work && h('li', {}, h('a', {href: work[0]}, work[1]))),
+      [...work].map(([href, label]) => h('li', {}, h('a', {href}, label)))),
   ];
 }

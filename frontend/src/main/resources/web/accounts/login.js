@@ -2,6 +2,7 @@
 
 import {account, logIn, logOut, signUp} from '../shared/api.js';
 import {button, field, h, notice} from '../shared/dom.js';
+import {changePassword, forgotten} from './password.js';
 
 /**
  * A form to log in or sign up.
@@ -40,11 +41,11 @@ export function loginForm({role = null, canSignUp = true, done}) {
   const form = h('form', {class: 'panel login', onsubmit: event => {
     event.preventDefault();
     work(logIn);
-  }}, name, password, said, h('p', {class: 'actions'}, buttons));
+  }}, name, password, said, h('p', {class: 'actions'}, buttons), forgotten());
   return form;
 }
 
-/** Shows who is logged in, with a button to log out. */
+/** Shows who is logged in, with buttons to log out and to change the password. */
 export function whoIsIn(done) {
   const me = account();
   return me && h('p', {class: 'who'}, 'Logged in as ', h('strong', {}, me.name), ' ',
@@ -55,5 +56,6 @@ export function whoIsIn(done) {
         // This browser has dropped the session anyway, and it expires by itself.
       }
       done?.();
-    }, {class: 'quiet'}));
+    }, {class: 'quiet'}),
+    button('Change password', changePassword, {class: 'quiet', id: 'change-password', 'aria-haspopup': 'dialog'}));
 }

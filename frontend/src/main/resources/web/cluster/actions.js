@@ -136,7 +136,8 @@ export class Actions {
     if (this.#rights) {
       $('operator').replaceChildren(
         el('p', {}, `Logged in as ${this.#rights.name}. Use the controls on the cards. The front end logs each action.`),
-        el('button', {type: 'button', id: 'log-out', onclick: () => this.#logOut()}, 'Log out'));
+        el('button', {type: 'button', id: 'log-out', onclick: () => this.#logOut()}, 'Log out'),
+        el('p', {class: 'soft'}, 'Passwords are changed on ', el('a', {href: '/#/account'}, 'the page of your account'), ', which also says what to do if one is forgotten.'));
       return;
     }
     const name = el('input', {id: 'operator-name', autocomplete: 'username', required: true});

@@ -1,30 +1,26 @@
-// The deliveries that any courier may claim, and the courier's own, live.
+// The deliveries that the courier may claim, and the courier's own, live.
 
 import {whoIsIn} from '../accounts/login.js';
 import {profileOf} from '../orders/basket-lines.js';
-import {cards, commander, linesOf, liveLine, withReason} from '../orders/cards.js';
+import {cards, commander, contact, deliverTo, linesOf, liveLine, withReason} from '../orders/cards.js';
 import {mapLink} from '../places/map.js';
 import {account} from '../shared/api.js';
-import {call} from '../shared/dish-facts.js';
 import {button, fill, h, notice} from '../shared/dom.js';
-import {distance, money, plural, statusText, typed, when} from '../shared/format.js';
+import {distance, isOver, money, plural, statusText, typed, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
+import {deliversForAll, drivesFor, recheckRights} from '../shared/rights.js';
 import {address, failure} from '../shared/router.js';
 import {follow} from '../shared/stream-lists.js';
 import {areaChoice, chosenArea, inWords, nothingIn} from './area.js';
 import {onPressed, press, pressed, send} from './offline-queue.js';
 
 export async function jobsView({leaving, again}) {
-  const area = chosenArea();
   const live = liveLine();
   const said = h('div', {id: 'said', 'aria-live': 'assertive'});
   const refused = h('div');
+  const watch = (name, view) => leaving.addEventListener('abort', follow(name, view), {once: true});
   const own = list('Yours', 'mine', 'You have none. Claim one that is available.', 'You have more. They appear when you finish these.');
-  const free = list('Available', 'free', area ? nothingIn(area) : 'None at the moment. New ones appear here.',
-    area ? 'These are the nearest. There are more further away.' : 'These are the newest. There are more: choose an area to see those near you.',
-    areaChoice(area, again, leaving));
   const mine = cards(order => ownCard(order), () => own.items);
-  const offers = cards(order => offer(order, said), () => free.items);
   onPressed((id, answer, problem) => {
     const card = mine.card(id);
     if (answer || problem) {
@@ -36,27 +32,62 @@ export async function jobsView({leaving, again}) {
     }
   }, leaving);
   send();
-  const closing = [
-    follow('claimed', {
-      list: (orders, hasMore) => (mine.show(orders), own.count(hasMore)),
-      refused: problem => {
-        mine.show([]);
-        own.refuse();
-        fill(refused, failure(problem, again));
-      },
-    }),
-    follow(area ? `offers:${area.postcode}:${area.metres}` : 'offers', {
-      list: (orders, hasMore) => ((area ? offers.showSorted : offers.show)(orders), free.count(hasMore)),
-      state: live.say,
-      refused: problem => {
-        offers.show([]);
-        live.say('refused');
-        free.refuse(notice('bad', h('p', {}, area && `Deliveries ${inWords(area)} cannot be shown. `, problem.message)));
-      },
-    }),
-  ];
-  leaving.addEventListener('abort', () => closing.forEach(close => close()), {once: true});
-  return [h('h1', {}, 'Deliveries'), live, refused, said, h('div', {class: 'columns'}, own.element, free.element), whoIsIn(again)];
+  watch('claimed', {
+    list: (orders, hasMore) => (mine.show(orders), own.count(hasMore)),
+    state: state => {
+      live.say(state);
+      state === 'live' && recheckRights();
+    },
+    refused: problem => {
+      mine.show([]);
+      own.refuse();
+      live.say('refused');
+      fill(refused, failure(problem, again));
+    },
+  });
+  return [h('h1', {}, 'Deliveries'), live, refused, said,
+    h('div', {class: 'columns'}, own.element, drivesFor().length > 0 && ownOffers(watch, said), deliversForAll() && publicOffers(watch, said, {leaving, again})),
+    whoIsIn(again)];
+}
+
+/** What the driver's own restaurants offer, wherever they are. */
+function ownOffers(watch, said) {
+  const ids = drivesFor();
+  const free = list(`From your ${ids.length > 1 ? 'restaurants' : 'restaurant'}`, 'ours', 'None at the moment. New ones appear here.',
+    'These are the newest. There are more.');
+  const offers = cards(order => offer(order, said), () => free.items);
+  const lists = new Map();
+  const show = (id, orders, hasMore) => {
+    lists.set(id, {orders, hasMore});
+    offers.show([...lists.values()].flatMap(each => each.orders));
+    free.count([...lists.values()].some(each => each.hasMore));
+  };
+  ids.forEach(id => watch(`own:${id}`, {
+    list: (orders, hasMore) => show(id, orders, hasMore),
+    refused: problem => {
+      show(id, [], false);
+      fill(said, notice('bad', h('p', {}, problem.message)));
+    },
+  }));
+  return free.element;
+}
+
+/** What other restaurants offer to all couriers. */
+function publicOffers(watch, said, {leaving, again}) {
+  const area = chosenArea();
+  const ours = drivesFor();
+  const free = list(ours.length > 0 ? 'From other restaurants' : 'Available', 'free', area ? nothingIn(area) : 'None at the moment. New ones appear here.',
+    area ? 'These are the nearest. There are more further away.' : 'These are the newest. There are more: choose an area to see those near you.',
+    areaChoice(area, again, leaving));
+  const offers = cards(order => offer(order, said), () => free.items);
+  watch(area ? `offers:${area.postcode}:${area.metres}` : 'offers', {
+    list: (orders, hasMore) => ((area ? offers.showSorted : offers.show)(orders.filter(order => !ours.includes(order.restaurantId))), free.count(hasMore)),
+    refused: problem => {
+      offers.show([]);
+      free.refuse(notice('bad', h('p', {}, area && `Deliveries ${inWords(area)} cannot be shown. `, problem.message)));
+    },
+  });
+  return free.element;
 }
 
 function tell(said, answer) {
@@ -129,8 +160,9 @@ function ownCard(first) {
   const state = h('span', {class: 'soft small', role: 'status'});
   const open = h('p', {class: 'open', role: 'status'});
   const wrong = h('div', {'aria-live': 'assertive'});
-  const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, pickUpFrom(first), deliverTo(first),
-    first.note && h('p', {class: 'typed'}, h('strong', {}, first.note)), actions,
+  const way = deliverTo(first).filter(Boolean);
+  const from = pickUpFrom(first);
+  const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, actions,
     h('div', {class: 'row'}, h('details', {}, h('summary', {}, dishes(first)), linesOf(first)),
       h('a', {href: address('order', first.id)}, 'Messages', h('span', {class: 'unseen'}, ` about the order ${first.number}`))));
   const doing = (command, body) => press(first.id, command, body);
@@ -144,6 +176,8 @@ function ownCard(first) {
     fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be, as soon as there is a connection.`);
     if (shown !== status) {
       shown = status;
+      // The address goes when the courier says that it is over, also without a connection.
+      isOver(status) || status === LATER.release ? way.forEach(line => line.remove()) : from.after(...way);
       fill(actions, steps({...now, status}, doing));
     }
   };
@@ -163,8 +197,6 @@ function ownCard(first) {
   };
 }
 
-const contact = phone => phone && [' · ', call(phone)];
-
 /** The restaurant's own address, or its place on the map. It arrives a moment later. */
 function pickUpFrom(order) {
   const line = h('p', {class: 'way'}, 'Pick up: ', h('bdi', {}, order.restaurantName));
@@ -176,12 +208,6 @@ function pickUpFrom(order) {
     }
   });
   return line;
-}
-
-function deliverTo(order) {
-  const to = order.deliverTo;
-  return to && h('p', {class: 'way'}, 'To: ', h('bdi', {}, to.name), ', ',
-    mapLink([to.line1, to.line2, order.postcode].filter(Boolean).join(', ')), contact(to.phone));
 }
 
 function steps(order, doing) {

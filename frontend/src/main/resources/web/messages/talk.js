@@ -1,6 +1,6 @@
 // The messages about an order, and the form to write one.
 
-import {account, get, newKey, post} from '../shared/api.js';
+import {get, newKey, post} from '../shared/api.js';
 import {button, field, fill, h, notice} from '../shared/dom.js';
 import {when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
@@ -80,16 +80,16 @@ export function customerTalk(path, leaving) {
     list, writing(path, look));
 }
 
-const OURS = {RESTAURANT: 'restaurant', COURIER: 'courier', OPERATOR: 'operator'};
 const NAMES_FOR_WORKERS = {customer: 'Customer', restaurant: 'Restaurant', courier: 'Courier', operator: 'Operator'};
 
 /**
  * The messages about one order, for the restaurant, the courier and operators.
  *
+ * @param ours the reader's role: restaurant, courier or operator
  * @param heard called with the id of the newest message that is shown
  */
-export function workerTalk(path, leaving, isReader, heard = undefined) {
-  const {list, look} = messageList(path, leaving, NAMES_FOR_WORKERS, role => role === OURS[account()?.role], heard);
+export function workerTalk(path, leaving, ours, heard = undefined) {
+  const {list, look} = messageList(path, leaving, NAMES_FOR_WORKERS, role => role === ours, heard);
   return h('section', {class: 'panel', 'aria-labelledby': 'talk'}, h('h2', {id: 'talk'}, 'Messages'), list,
-    isReader ? h('p', {class: 'soft'}, 'Operators can read messages but not write them.') : writing(path, look));
+    ours === 'operator' ? h('p', {class: 'soft'}, 'Operators can read messages but not write them.') : writing(path, look));
 }

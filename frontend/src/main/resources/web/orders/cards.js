@@ -1,9 +1,11 @@
 // Orders as cards that are updated in place, because text that somebody is typing into a card must not get lost.
 
-import {newKey, post} from '../shared/api.js';
-import {facts} from '../shared/dish-facts.js';
+import {mapLink} from '../places/map.js';
+import {account, newKey, post} from '../shared/api.js';
+import {call, facts} from '../shared/dish-facts.js';
 import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
 import {clock, dishName, typed, when} from '../shared/format.js';
+import {cooksAt} from '../shared/rights.js';
 
 /** Longer than cooking and delivering usually take. */
 const EARLY_MILLIS = 90 * 60_000;
@@ -137,6 +139,25 @@ export const withChoices = line => `${dishName(line)}${line.choices.length ? ` (
 /** The newest event with the order's status. */
 export const lastStep = order => order.events.filter(event => event.status === order.status).pop();
 
+/** The role in which the reader takes part in an order: restaurant, courier, or operator, who only helps out. */
+export const roleIn = order => cooksAt(order.restaurantId) ? 'restaurant' : account()?.role === 'OPERATOR' ? 'operator' : 'courier';
+
+/** Whether only the restaurant's own people may deliver it. Then the kitchen can report their steps. */
+export const isInHouse = order => order.handedOver === true || order.drivers === 'OWN';
+
+export const contact = phone => phone && [' · ', call(phone)];
+
+export const doorNoteOf = ({doorNote}) => doorNote ? h('p', {class: 'typed door'}, h('strong', {}, 'At the door: ', h('bdi', {}, doorNote))) : null;
+
+/** What somebody needs who takes the order to the door. Some programs send one note for kitchen and door. */
+export function deliverTo(order) {
+  const to = order.deliverTo;
+  return [
+    to && h('p', {class: 'way'}, 'To: ', h('bdi', {}, to.name), ', ', mapLink([to.line1, to.line2, order.postcode].filter(Boolean).join(', ')), contact(to.phone)),
+    order.doorNote === undefined && order.note ? h('p', {class: 'typed'}, h('strong', {}, order.note)) : doorNoteOf(order),
+  ];
+}
+
 /** Who comes for a delivery, or when it has left. Empty if there is nothing to say. */
 export function courierOf(order) {
   const name = order.courierName ? typed(order.courierName) : null;
@@ -147,7 +168,10 @@ export function courierOf(order) {
   if (order.service !== 'DELIVERY' || !['ACCEPTED', 'PREPARING', 'READY'].includes(order.status)) {
     return '';
   }
-  return order.courier ? `${name ?? 'A courier'} comes for it` : 'No courier yet';
+  if (!order.courier) {
+    return order.drivers === 'OWN' ? 'No driver yet' : 'No courier yet';
+  }
+  return isInHouse(order) ? `${name ?? 'Your driver'} takes it` : `${name ?? 'A courier'} comes for it`;
 }
 
 /** When the food is promised, as long as that is still to come. */

@@ -1,13 +1,15 @@
-// The form for name, address and note. Its content is kept for a reload and the next order.
+// The form for name, address and notes. Its content is kept for a reload and the next order.
 
 import {get} from '../shared/api.js';
 import {field, h} from '../shared/dom.js';
+import {isBelowLevel} from '../shared/frontends.js';
 import {read, write} from '../shared/store.js';
 
 const TYPING_MILLIS = 400;
+const DOOR_NOTE_LEVEL = 6;
 
 /** Fills the next form from an earlier order. What that order does not say stays as it is: a collection has no address. */
-export function offerDetails({service, postcode, deliverTo: to, note}) {
+export function offerDetails({service, postcode, deliverTo: to, note, doorNote}) {
   const isDelivery = service === 'DELIVERY';
   if (to) {
     write('details', {...read('details', {}), name: to.name, ...(to.phone && {phone: to.phone}), ...(isDelivery && {line1: to.line1, line2: to.line2})});
@@ -18,9 +20,12 @@ export function offerDetails({service, postcode, deliverTo: to, note}) {
   if (note) {
     write('note', note);
   }
+  if (doorNote) {
+    write('doorNote', doorNote);
+  }
 }
 
-/** Has element, postcode(), correct(postcode), service(kind), and read(): {deliverTo, note}, or null if something is missing. */
+/** Has element, postcode(), correct(postcode), service(kind), and read(): {deliverTo, note, doorNote}, or null if something is missing. */
 export function deliveryForm(service, moved) {
   const kept = read('details', {});
   const addresses = h('datalist', {id: 'addresses'});
@@ -30,8 +35,8 @@ export function deliveryForm(service, moved) {
   const line1 = text('Address', 'line1', {required: true, list: 'addresses', autocomplete: 'address-line1'});
   const line2 = text('Flat (optional)', 'line2', {autocomplete: 'address-line2'});
   const phone = text('Phone (optional)', 'phone', {type: 'tel', autocomplete: 'tel'});
-  const note = field('Note for the restaurant (optional)', {tag: 'textarea', id: 'deliver-note', rows: 2});
-  note.input.value = read('note', '');
+  const note = noteField('note', 'Note for the kitchen (optional)', 'Allergies, or how you like it');
+  const doorNote = noteField('doorNote', 'Note for the door (optional)', 'Gate code, or which bell to ring');
   // The sources of the suggestions require this credit.
   const credit = h('p', {class: 'soft small'});
   const legend = h('legend');
@@ -40,14 +45,13 @@ export function deliveryForm(service, moved) {
   const keep = () => write('details', Object.fromEntries(
     Object.entries(inputs).map(([key, each]) => [key, each.input.value.trim()])));
   Object.values(inputs).forEach(each => each.input.addEventListener('change', keep));
-  note.input.addEventListener('input', () => write('note', note.input.value));
   followPostcode(postcode.input, found => {
     addresses.replaceChildren(...found.addresses.map(value => h('option', {value})));
     credit.textContent = (found.attributions ?? []).join(' · ');
   }, moved);
   let isDelivery = true;
   const form = {
-    element: h('fieldset', {class: 'panel'}, legend, h('div', {class: 'fields'}, name, phone, where, addresses), credit, note),
+    element: h('fieldset', {class: 'panel'}, legend, h('div', {class: 'fields'}, name, phone, where, addresses), credit, note, doorNote),
     postcode: () => postcode.input.value.trim(),
     correct: meant => {
       postcode.input.value = meant;
@@ -56,14 +60,14 @@ export function deliveryForm(service, moved) {
     service: kind => {
       isDelivery = kind === 'DELIVERY';
       legend.textContent = isDelivery ? 'Where to' : 'Who collects it';
-      [...where, credit].forEach(each => (each.hidden = !isDelivery));
+      [...where, credit, doorNote].forEach(each => (each.hidden = !isDelivery));
       // Disabled, because required fields would block the form even while hidden.
       where.forEach(each => (each.input.disabled = !isDelivery));
     },
     read: () => {
       keep();
       const value = each => each.input.value.trim();
-      const typed = value(note) ? {note: value(note)} : {};
+      const typed = notes(value(note), isDelivery ? value(doorNote) : null);
       // The API needs an address, also where there is none.
       const address = isDelivery ? {line1: value(line1), ...(value(line2) && {line2: value(line2)})} : {line1: 'Collection'};
       const to = {name: value(name), ...address, ...(value(phone) && {phone: value(phone)})};
@@ -72,6 +76,19 @@ export function deliveryForm(service, moved) {
   };
   form.service(service);
   return form;
+}
+
+function noteField(key, label, placeholder) {
+  const note = field(label, {tag: 'textarea', id: `deliver-${key}`, rows: 2, placeholder, value: read(key, '')});
+  note.input.addEventListener('input', () => write(key, note.input.value));
+  return note;
+}
+
+/** An empty note for the door is sent too: without one, the courier would get the kitchen's. Before an upgrade has ended, there is only one. */
+function notes(kitchen, door) {
+  const isOne = door === null || isBelowLevel(DOOR_NOTE_LEVEL);
+  const note = isOne ? [kitchen, door].filter(Boolean).join('\n') : kitchen;
+  return {...(note && {note}), ...(!isOne && {doorNote: door})};
 }
 
 // The browser's own check accepts blank text.

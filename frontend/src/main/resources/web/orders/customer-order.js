@@ -16,6 +16,8 @@ import {justPlaced} from './placing.js';
 
 const STEPS = ['PLACED', 'ACCEPTED', 'PREPARING', 'READY', 'OUT_FOR_DELIVERY', 'COMPLETED'];
 const SHORT = {PLACED: 'Placed', ACCEPTED: 'Accepted', PREPARING: 'Preparing', READY: 'Ready', OUT_FOR_DELIVERY: 'On its way', COMPLETED: 'Completed'};
+/** These say who delivers, and their words name who has done it. */
+const OF_DRIVERS = ['HANDED_OVER', 'TAKEN_BACK'];
 // Also after a refusal, when the connection is fine.
 const LIVE = {live: 'Live: this page updates by itself.', waiting: 'No updates at the moment: trying again …'};
 
@@ -98,6 +100,7 @@ function progressOf(order) {
       'aria-current': index === at && step !== 'COMPLETED' ? 'step' : null,
     }, SHORT[step]))),
     !isOver(order.status) && expected(order),
+    !isOver(order.status) && order.handedOver && h('p', {id: 'own-driver'}, 'The restaurant brings it to you itself.'),
   ];
 }
 
@@ -114,7 +117,7 @@ function expected({status, arrival, readyAt, service}) {
 }
 
 function trouble(order) {
-  const last = lastOf(order.events);
+  const last = lastOf(order.events.filter(event => !OF_DRIVERS.includes(event.status)));
   if (isOver(order.status) && order.status !== 'COMPLETED') {
     const reason = lastOf(order.events.filter(event => event.status === order.status))?.reason;
     return reason ? notice('bad', h('p', {class: 'typed'}, `Reason: ${reason}`)) : null;
@@ -136,7 +139,7 @@ function pending(order) {
 }
 
 const happened = event => h('li', {class: 'typed'}, h('time', {datetime: event.at}, when(event.at)),
-  ` ${statusText(event.status)}`, event.by !== 'system' && ` (by the ${event.by})`, event.reason && `: ${event.reason}`);
+  ` ${statusText(event.status)}`, event.by !== 'system' && !OF_DRIVERS.includes(event.status) && ` (by the ${event.by})`, event.reason && `: ${event.reason}`);
 
 function commands(path, order, actions, leaving) {
   const said = h('div', {'aria-live': 'assertive'});
@@ -175,7 +178,8 @@ function receipt(order, phone) {
       h('span', {}, money(line.linePence))))),
     sums(order),
     to && h('p', {class: 'small'}, order.service === 'DELIVERY' ? ['To ', parts(to.name, to.line1, to.line2, order.postcode)] : ['For ', parts(to.name)]),
-    order.note && h('p', {class: 'small typed'}, 'Note: ', h('bdi', {}, order.note)),
+    order.note && h('p', {class: 'small typed'}, order.doorNote === undefined ? 'Note: ' : 'For the kitchen: ', h('bdi', {}, order.note)),
+    order.doorNote ? h('p', {class: 'small typed'}, 'For the door: ', h('bdi', {}, order.doorNote)) : null,
     h('p', {class: 'soft small'}, 'Placed ', h('time', {datetime: order.placedAt}, when(order.placedAt)), ' · ', h('code', {id: 'order-id'}, order.id)),
   ];
 }

@@ -1,8 +1,9 @@
 // The kitchen's board: new orders first, and below them what is being cooked.
 
 import {listen} from '../messages/unread.js';
-import {account, get} from '../shared/api.js';
+import {get} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
+import {cooksAt} from '../shared/rights.js';
 import {address, failure, go} from '../shared/router.js';
 import {cards, liveLine} from './cards.js';
 import {acceptBar, promised, settings} from './kitchen-accept.js';
@@ -64,12 +65,12 @@ export async function inboxView({argument: id, leaving}) {
     bar.count();
   }, leaving);
   const [fresh, ...rest] = columns;
-  const isOwner = account()?.role !== 'OPERATOR';
+  const isWorker = cooksAt(id);
   return [
     h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live), refused, cut,
     closedNotice(path, restaurant, leaving),
-    !isOwner && notice('info', h('p', {}, 'You are watching as an operator. Only the owner can answer orders.')),
-    lost.element, fresh.element, isOwner && bar.element, fresh.list,
+    !isWorker && notice('info', h('p', {}, 'You are watching as an operator. Only the owner and the staff can answer orders.')),
+    lost.element, fresh.element, isWorker && bar.element, fresh.list,
     h('div', {class: 'columns'}, rest.map(each => h('div', {}, each.element, each.list))),
     later.element,
   ];

@@ -2,11 +2,11 @@
 
 import {workerTalk} from '../messages/talk.js';
 import {markHeard} from '../messages/unread.js';
-import {account} from '../shared/api.js';
 import {call} from '../shared/dish-facts.js';
 import {answerOf, button, field, fill, h, notice, parts, select} from '../shared/dom.js';
 import {isOver, money, plural, statusText, when} from '../shared/format.js';
-import {commander, courierOf, dueAt, linesOf, startCooking, withChoices, withReason} from './cards.js';
+import {commander, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, withChoices, withReason} from './cards.js';
+import {deliverySteps} from './kitchen-delivery.js';
 import {printOrder} from './kitchen-print.js';
 
 const DELAY_MINUTES = 10;
@@ -31,6 +31,8 @@ export function openOrder(first, minutes) {
   const actions = h('div');
   // The stream can be faster than the answer, and have brought a later step.
   const command = commander(first.id, said, answer => answer.events.length >= now.events.length && show(answer));
+  const role = roleIn(first);
+  const delivery = role === 'restaurant' ? deliverySteps(command, true) : null;
   let now = first;
   let status = '';
   let details = '';
@@ -38,15 +40,16 @@ export function openOrder(first, minutes) {
     now = order;
     fill(state, statusText(order.status), order.wantedAt && `, for ${when(order.wantedAt)}`, dueAt(order) && `, to be ready by ${when(dueAt(order))}`,
       courierOf(order) && `. ${courierOf(order)}`);
-    const newer = JSON.stringify([order.lines, order.note, order.deliverTo]);
+    const newer = JSON.stringify([order.lines, order.note, order.doorNote, order.deliverTo]);
     if (details !== newer) {
       details = newer;
       fill(facts, content(order));
     }
+    delivery?.show(order);
     const which = order.status + order.lines.map(line => line.quantity);
     if (status !== which) {
       status = which;
-      fill(actions, account()?.role === 'OPERATOR' ? stopping(order, command) : commands(order, command, () => now, minutes));
+      fill(actions, role === 'operator' ? stopping(order, command) : commands(order, command, () => now, minutes));
     }
   };
   show(first);
@@ -54,10 +57,10 @@ export function openOrder(first, minutes) {
   const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
     h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${first.service === 'DELIVERY' ? 'Delivery' : 'Collection'}`),
       button('Back to the list', () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
-    state, actions, said, facts,
+    state, actions, delivery, said, facts,
     h('p', {class: 'actions'}, button('Print for the kitchen', () => printOrder(now, false), {class: 'quiet', 'data-do': 'print'}),
       button('Print for the bag', () => printOrder(now, true), {class: 'quiet', 'data-do': 'print-bag'})),
-    workerTalk(path, leaving.signal, account()?.role === 'OPERATOR', message => markHeard(first.id, message)));
+    workerTalk(path, leaving.signal, role, message => markHeard(first.id, message)));
   const closed = answerOf(dialog).finally(() => leaving.abort());
   return {id: first.id, show, order: () => now, closed};
 }
@@ -69,6 +72,7 @@ function content(order) {
     order.note && h('p', {class: 'typed'}, h('strong', {}, 'Note: ', h('bdi', {}, order.note))),
     linesOf(order),
     to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, to.line1, to.line2, order.postcode) : parts(to.name), to.phone && [' · ', call(to.phone)]),
+    doorNoteOf(order),
     h('p', {class: 'soft small'}, `${money(order.totalPence)} · Placed `, h('time', {datetime: order.placedAt}, when(order.placedAt))),
   ];
 }

@@ -2,7 +2,7 @@
 
 import {h, parts} from '../shared/dom.js';
 import {clock, money} from '../shared/format.js';
-import {dueAt, withChoices} from './cards.js';
+import {doorNoteOf, dueAt, isInHouse, withChoices} from './cards.js';
 
 // Always with the date: nobody knows when paper is read.
 const DATED = new Intl.DateTimeFormat('en-GB',
@@ -39,16 +39,21 @@ function kitchen(order) {
     h('p', {}, h('bdi', {}, order.deliverTo?.name)),
     order.mentionsAllergy && h('p', {class: 'warned'}, 'Allergy'),
     order.note && h('p', {class: 'typed warned'}, order.note),
+    order.mentionsAllergy && doorNoteOf(order),
     h('ul', {}, order.lines.map(line => h('li', {}, dish(line), line.ordered > line.quantity && h('strong', {}, ` (was ${line.ordered})`),
       line.note && h('p', {class: 'typed warned'}, line.note)))),
   ];
 }
 
+/** Couriers read the bag, so it has the kitchen's note only if that is known to be the order's only one. */
+const isNoteForBag = order => order.service === 'COLLECTION' || (isInHouse(order) && order.doorNote === undefined);
+
 function bag(order) {
   const to = order.deliverTo;
   return [
     to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, to.line1, to.line2, order.postcode, to.phone) : parts(to.name, to.phone)),
-    order.note && h('p', {class: 'typed'}, order.note),
+    doorNoteOf(order),
+    isNoteForBag(order) && order.note && h('p', {class: 'typed'}, order.note),
     h('table', {}, h('tbody', {}, order.lines.map(line => amount(dish(line), line.linePence)),
       [['Voucher', -order.discountPence], ['Delivery', order.deliveryFeePence], ['Service', order.serviceFeePence], ['Tip', order.tipPence]]
         .filter(([, pence]) => pence !== 0).map(([label, pence]) => amount(label, pence)),

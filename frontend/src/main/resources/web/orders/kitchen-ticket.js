@@ -1,10 +1,11 @@
 // An order on the kitchen's board: only what tells it apart and the next step. The rest opens with its number.
 
-import {account} from '../shared/api.js';
 import {button, fill, h} from '../shared/dom.js';
 import {clockLeft, plural, typed, when} from '../shared/format.js';
+import {cooksAt} from '../shared/rights.js';
 import {commander, courierOf, dueAt, startCooking, withChoices} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
+import {deliverySteps} from './kitchen-delivery.js';
 
 const MINUTE_MILLIS = 60_000;
 const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
@@ -21,10 +22,12 @@ export function ticket(first, board) {
   const what = h('p', {class: 'what'});
   const courier = h('p', {class: 'courier'});
   const marks = h('p', {class: 'marks'});
+  const isWorker = cooksAt(first.restaurantId);
+  const delivery = isWorker ? deliverySteps(command, false) : null;
   const element = h('li', {class: 'ticket', 'data-order': first.id},
     h('div', {class: 'top'}, box,
       button(first.number, () => board.open(now), {class: 'number', 'data-do': 'open', 'aria-haspopup': 'dialog'}), time, action),
-    what, h('p', {class: 'whose'}, nameAndPhone(first)), courier, marks, said);
+    what, h('p', {class: 'whose'}, nameAndPhone(first)), courier, marks, delivery, said);
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
@@ -32,7 +35,9 @@ export function ticket(first, board) {
     (now.mentionsAllergy || talk.mentionsAllergy) && h('strong', {class: 'mark bad'}, 'Allergy'),
     talk.unread > 0 && h('strong', {class: 'mark warn'}, plural(talk.unread, 'new message')),
     now.wantedAt && h('strong', {class: 'mark'}, `For ${when(now.wantedAt)}`),
-    now.note && h('span', {class: 'mark'}, now.note));
+    now.note && h('span', {class: 'mark'}, now.note),
+    // The allergy may have been written into the wrong field.
+    now.mentionsAllergy && now.doorNote ? h('span', {class: 'mark'}, `At the door: ${typed(now.doorNote)}`) : null);
   const tick = () => {
     const until = now.answerBy ? Date.parse(now.answerBy) - Date.now() : null;
     // An order for later has days.
@@ -59,7 +64,7 @@ export function ticket(first, board) {
       now = order;
       const isNew = order.status === 'PLACED';
       element.classList.toggle('new', isNew);
-      box.hidden = !isNew || account()?.role === 'OPERATOR';
+      box.hidden = !isNew || !isWorker;
       const text = dishes(order);
       if (what.textContent !== text) {
         what.textContent = text;
@@ -67,11 +72,12 @@ export function ticket(first, board) {
       what.classList.toggle('noted', order.lines.some(line => line.note));
       courier.textContent = courierOf(order);
       courier.classList.toggle('claimed', Boolean(order.courier));
+      delivery?.show(order);
       mark();
       tick();
       if (shown !== order.status) {
         shown = order.status;
-        fill(action, account()?.role === 'OPERATOR' ? null : next(order, command, () => board.promised(now)));
+        fill(action, isWorker && next(order, command, () => board.promised(now)));
       }
     },
   };

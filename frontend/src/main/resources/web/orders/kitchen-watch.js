@@ -1,6 +1,7 @@
 // Follows the open orders of the restaurant that this page works for. It goes on in every view, so that a new order
 // is noticed while somebody edits the menu.
 
+import {recheckRights} from '../shared/rights.js';
 import {follow} from '../shared/stream-lists.js';
 
 const NONE = {orders: null, hasMore: false, later: [], hasMoreLater: false};
@@ -18,6 +19,9 @@ export function watch(id) {
     const change = now => {
       Object.assign(watched, now);
       tell();
+      if (now.state === 'live' || now.state === 'refused') {
+        recheckRights();
+      }
     };
     const refused = problem => {
       watched.close();

@@ -115,7 +115,7 @@ export function justPlaced(id) {
 /** Forgets everything about the order, so that the next one starts empty. */
 function ended(mine) {
   if (read('placing')?.key === mine.key) {
-    ['placing', 'checkout', 'missing', 'note'].forEach(forget);
+    ['placing', 'checkout', 'missing', 'note', 'doorNote'].forEach(forget);
     empty();
   }
 }

@@ -1,20 +1,20 @@
 // One order with its dishes and messages, for the restaurant and the courier.
 
 import {workerTalk} from '../messages/talk.js';
-import {account, get} from '../shared/api.js';
+import {get} from '../shared/api.js';
 import {button, h} from '../shared/dom.js';
 import {statusText} from '../shared/format.js';
-import {linesOf} from './cards.js';
+import {doorNoteOf, linesOf, roleIn} from './cards.js';
 
 export async function talkView({argument: id, leaving}) {
   const path = `/v1/orders/${encodeURIComponent(id)}`;
   const order = await get(path, {signal: leaving});
-  const isOperator = account()?.role === 'OPERATOR';
   return [
     h('h1', {}, `Order ${order.number} at ${order.restaurantName}`),
     h('p', {class: 'soft'}, `${statusText(order.status)} · `, h('code', {}, order.id)),
-    h('section', {class: 'panel', 'aria-label': 'What was ordered'}, linesOf(order), order.note && h('p', {class: 'typed'}, `Note: ${order.note}`)),
-    workerTalk(path, leaving, isOperator),
+    h('section', {class: 'panel', 'aria-label': 'What was ordered'}, linesOf(order),
+      order.note && order.note !== order.doorNote && h('p', {class: 'typed'}, `Note: ${order.note}`), doorNoteOf(order)),
+    workerTalk(path, leaving, roleIn(order)),
     h('p', {}, button('Back', () => history.back(), {class: 'quiet'})),
   ];
 }

@@ -32,6 +32,13 @@ function limit(path, {perQuarter}) {
   }, h('h2', {}, 'How much you can cook'), most);
 }
 
+/** For cooks, who may pause but not change the hours. */
+export async function pauseView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}/pause`;
+  return [h('h1', {}, 'Opening hours'), pausing(path, await get(path, {signal: leaving})),
+    h('p', {class: 'soft'}, 'The owner and the managers change the hours.')];
+}
+
 function pausing(path, first) {
   const state = h('p', {id: 'pause', role: 'status'});
   const said = h('div', {'aria-live': 'assertive'});

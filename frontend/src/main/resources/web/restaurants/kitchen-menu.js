@@ -5,6 +5,7 @@ import {allergensOf} from '../shared/dish-facts.js';
 import {button, fill, h, notice} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {momentOf} from '../shared/opening.js';
+import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 
 export async function menuView({argument: id, leaving}) {
@@ -14,16 +15,17 @@ export async function menuView({argument: id, leaving}) {
   // Only the customers' menu says how many portions are left.
   const portions = new Map(menu.categories.flatMap(category => category.items).map(dish => [dish.id, dish.portionsLeft ?? null]));
   const said = h('div', {id: 'said', 'aria-live': 'polite'});
+  const isManager = may('MANAGE', id);
   const rows = dishes.items.map(dish => row(`${path}/${encodeURIComponent(dish.id)}`, {...dish, portionsLeft: portions.get(dish.id)}, said,
-    address('dish', id, {dish: dish.id})));
+    isManager && address('dish', id, {dish: dish.id})));
   return [
     h('h1', {}, 'Menu'),
     h('p', {class: 'soft'}, 'Changes apply to new orders. Orders that were placed keep their prices.'),
-    h('p', {class: 'actions'}, dishes.added < dishes.addedMax && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'New dish'),
+    isManager && h('p', {class: 'actions'}, dishes.added < dishes.addedMax && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'New dish'),
       h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Menu from a file')),
     h('p', {class: 'soft small'}, `You have ${plural(rows.length, 'dish', 'dishes')}.`,
-      dishes.added >= dishes.addedMax && ` You cannot add more than ${dishes.addedMax} one by one. Read the menu from a file instead.`), said,
-    rows.length === 0 ? notice('info', h('p', {}, 'There are no dishes yet. Add the first one, or read your menu from a file.')) : h('table', {class: 'dishes'},
+      isManager && dishes.added >= dishes.addedMax && ` You cannot add more than ${dishes.addedMax} one by one. Read the menu from a file instead.`), said,
+    rows.length === 0 ? notice('info', h('p', {}, 'There are no dishes yet.', isManager && ' Add the first one, or read your menu from a file.')) : h('table', {class: 'dishes'},
       h('thead', {}, h('tr', {}, ['Dish', 'Price', 'In stock', 'Portions left', 'On the menu'].map(name => h('th', {scope: 'col'}, name)))),
       h('tbody', {}, rows)),
   ];
@@ -41,9 +43,10 @@ async function report(said, work, done) {
   }
 }
 
+/** @param editor the address of the dish's form; false for cooks, who only say what is left */
 function row(path, dish, said, editor) {
   let now = dish;
-  const name = h('th', {scope: 'row'}, h('a', {href: editor}, dish.name), h('span', {class: 'soft small'}, ` ${dish.category}`),
+  const name = h('th', {scope: 'row'}, editor ? h('a', {href: editor}, dish.name) : dish.name, h('span', {class: 'soft small'}, ` ${dish.category}`),
     allergensOf(dish) === null && h('span', {class: 'tag warn'}, 'Allergens not stated'));
   const price = number(`Price of ${dish.name} in pounds`, {value: (dish.pricePence / 100).toFixed(2), step: '0.01', max: 1000, required: true, 'data-price': dish.id});
   const portions = number(`Portions of ${dish.name} left, empty for no limit`, {value: dish.portionsLeft ?? '', step: '1', max: 100000,
@@ -80,8 +83,8 @@ function row(path, dish, said, editor) {
     now = await put(path, {onMenu: isOn});
   }, `${dish.name} is ${isOn ? 'on' : 'off'} the menu.`));
   return h('tr', {'data-dish': dish.id}, name,
-    h('td', {}, form(price, 'Save', `the price of ${dish.name}`, save)), h('td', {}, stock, ' ', tomorrow, back),
-    h('td', {}, form(portions, 'Set', `how many portions of ${dish.name} are left`, limit)), h('td', {}, listed));
+    h('td', {}, editor ? form(price, 'Save', `the price of ${dish.name}`, save) : money(dish.pricePence)), h('td', {}, stock, ' ', tomorrow, back),
+    h('td', {}, form(portions, 'Set', `how many portions of ${dish.name} are left`, limit)), h('td', {}, editor ? listed : listed.textContent));
 }
 
 const number = (label, attributes) =>

@@ -14,11 +14,14 @@ const WAIT_MILLIS = 250;
 const WAIT_MILLIS_MAX = 4_000;
 // Front ends accept eight, and a stream also sends the id of its last event.
 const TOKENS_MAX = 7;
+/** A session lasts twelve hours, so a page can be without a connection for eleven before it is logged out. */
+const RENEW_MILLIS = 3_600_000;
+const RENEW_LOOK_MILLIS = 120_000;
 const SAFE = new Set(['GET', 'HEAD']);
 /** In place of a guest who has logged out, so that a cookie that is still there does not bring them back. */
 const LEFT = '';
 /** Stored data that belongs to one person. Logging out removes it. */
-const PERSONAL = ['details', 'note', 'placing', 'basket', 'checkout', 'missing', 'postcode'];
+const PERSONAL = ['details', 'note', 'doorNote', 'placing', 'basket', 'checkout', 'missing', 'postcode'];
 
 /** A refusal, or a missing answer. The message is shown to the user. */
 export class Problem extends Error {
@@ -61,12 +64,17 @@ export function onSession(listener) {
   sessionListeners.add(listener);
 }
 
+const loggedInId = () => read('session')?.account.id;
+let toldId = loggedInId();
+
 function sessionChanged(why = '') {
+  toldId = loggedInId();
   renewCookie();
   sessionListeners.forEach(listener => listener(account(), why));
 }
 
-onChange(['session'], () => sessionChanged('elsewhere'));
+// A renewal in another tab changes nothing that this one shows.
+onChange(['session'], () => toldId !== loggedInId() && sessionChanged('elsewhere'));
 
 const lossListeners = new Set();
 
@@ -299,7 +307,7 @@ export async function logIn(name, password) {
     // Logging out needs to know whether this browser's guest belongs to the account.
     write('guestId', (await get('/v1/sessions')).customerId);
     const session = await ask('/v1/sessions', {name, password});
-    write('session', session);
+    write('session', {...session, renewedAt: Date.now()});
   } catch (problem) {
     if (before) {
       write('session', before);
@@ -308,6 +316,28 @@ export async function logIn(name, password) {
   }
   sessionChanged();
 }
+
+/** Keeps the session alive while a page is open. The stream changes over to the new one by itself. */
+async function renewSession() {
+  const before = read('session');
+  if (!account() || Math.abs(Date.now() - (before.renewedAt ?? 0)) < RENEW_MILLIS) {
+    return;
+  }
+  try {
+    const {json} = await call('PUT', '/v1/sessions', undefined, {patience: 0});
+    // Somebody may have logged out in the meantime.
+    if (read('session')?.session === before.session) {
+      write('session', {...json, renewedAt: Date.now()});
+    }
+  } catch {
+    // It tries again soon, and the banner reports connection problems.
+  }
+}
+
+setInterval(renewSession, RENEW_LOOK_MILLIS);
+// Timers stand still while a tablet sleeps.
+document.addEventListener('visibilitychange', renewSession);
+window.addEventListener('load', renewSession);
 
 let signing = null;
 

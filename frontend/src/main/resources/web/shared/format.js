@@ -63,6 +63,8 @@ const STATUSES = {
   COMPLETED: 'Completed',
   DELAYED: 'Will take longer',
   SHORTENED: 'Dishes were taken off',
+  HANDED_OVER: 'The restaurant will bring it to you itself',
+  TAKEN_BACK: 'The restaurant is finding another driver',
   EXPIRED: 'Expired: the restaurant did not answer',
   REJECTED: 'Declined by the restaurant',
   CANCELLED: 'Cancelled',

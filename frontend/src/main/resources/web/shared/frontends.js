@@ -12,6 +12,11 @@ let current = location.origin;
 const listeners = new Set();
 let connection = {state: 'fine', frontEnd: current};
 
+let level = Infinity;
+
+/** Whether an upgrade is under way that has not reached this feature level yet. */
+export const isBelowLevel = needed => level < needed;
+
 /** The base URL for the next call. */
 export function base() {
   return current;
@@ -77,6 +82,7 @@ async function refresh() {
       const cluster = await answer.json();
       const urls = cluster.frontEnds.map(frontEnd => originOf(frontEnd.url)).filter(Boolean);
       write('frontEnds', [...new Set(urls)].slice(0, KNOWN_MAX));
+      level = cluster.level ?? level;
       answered(from);
     }
   } catch {

@@ -8,6 +8,8 @@ import {listen, renew} from './stream-tabs.js';
 /** If the stream has not caught up by then, somebody else's change may have won, and only a new list can tell. */
 const CATCH_UP_MILLIS = 15_000;
 const LEFT_MAX = 100;
+/** A restaurant's offers to its own drivers behave like all offers. */
+const KINDS = {own: 'offers'};
 const lists = new Set();
 
 onCommand(answer => [...lists].forEach(list => answer.events ? list.answered(answer) : list.claimed(answer)));
@@ -20,7 +22,8 @@ onCommand(answer => [...lists].forEach(list => answer.events ? list.answered(ans
  * @return a function that ends it
  */
 export function follow(watch, view) {
-  const list = new OrderList(watch.split(':')[0], view);
+  const [kind] = watch.split(':');
+  const list = new OrderList(KINDS[kind] ?? kind, view);
   const close = () => {
     lists.delete(list);
     list.forgetAnswers();

@@ -6,6 +6,7 @@ import {get, withQuery} from '../shared/api.js';
 import {button, field, fill, h, notice} from '../shared/dom.js';
 import {dishName, money, plural, statusText, when} from '../shared/format.js';
 import {today} from '../shared/opening.js';
+import {may} from '../shared/rights.js';
 import {progress} from '../shared/router.js';
 
 const DAY_MILLIS = 86_400_000;
@@ -13,7 +14,7 @@ const MONTH_DAYS = 31;
 
 export function ledgerView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
-  return [h('h1', {}, 'Past orders'), finding(path, leaving), takings(path, leaving)];
+  return [h('h1', {}, 'Past orders'), finding(path, leaving), may('MANAGE', id) && takings(path, leaving)];
 }
 
 function finding(path, leaving) {

@@ -1,0 +1,46 @@
+// Changes the password of whoever is logged in.
+
+import {account, put} from '../shared/api.js';
+import {answerOf, button, field, fill, h, notice} from '../shared/dom.js';
+
+/** Grapevine has nobody's email address, so a person has to help. */
+export const forgotten = () => h('p', {class: 'hint forgotten'},
+  'Forgotten your password? Ask the operator of this site for a link with which you choose a new one.');
+
+export function changePassword() {
+  const old = field('Your password now', {id: 'old-password', type: 'password', required: true, autocomplete: 'current-password'});
+  const next = field('New password', {id: 'new-password', type: 'password', required: true, autocomplete: 'new-password'},
+    'Use at least 8 characters. Three words are easy to remember.');
+  const shown = h('label', {class: 'choice'},
+    h('input', {type: 'checkbox', onchange: event => (next.input.type = event.target.checked ? 'text' : 'password')}), 'Show the new password');
+  const said = h('div', {'aria-live': 'assertive'});
+  const press = h('button', {type: 'submit', class: 'main', id: 'save-password'}, 'Change it');
+  const close = label => button(label, () => dialog.close(), {class: 'quiet', 'data-do': 'close'});
+  const save = async () => {
+    [old, next].forEach(each => each.say(''));
+    fill(said);
+    try {
+      await put('/v1/password', {oldPassword: old.input.value, password: next.input.value});
+      const done = close('Close');
+      fill(form, notice('good', h('p', {}, 'Your password is changed. You are logged out on all other devices.')), done);
+      done.focus();
+    } catch (problem) {
+      const wrong = {'/oldPassword': old, '/password': next}[problem.document?.pointer];
+      wrong ? wrong.say(problem.message) : fill(said, notice('bad', h('p', {}, problem.message)));
+      wrong?.input.focus();
+    }
+  };
+  const form = h('form', {onsubmit: async event => {
+    event.preventDefault();
+    if (press.getAttribute('aria-busy') !== 'true') {
+      press.setAttribute('aria-busy', 'true');
+      await save();
+      press.removeAttribute('aria-busy');
+    }
+  }},
+  // Tells a password manager which of its entries changes.
+  h('input', {hidden: true, autocomplete: 'username', value: account()?.name}),
+  old, next, shown, said, h('p', {class: 'actions'}, press, close('Cancel')), forgotten());
+  const dialog = h('dialog', {'aria-labelledby': 'password-title'}, h('h2', {id: 'password-title'}, 'Change your password'), form);
+  return answerOf(dialog);
+}

@@ -1,0 +1,54 @@
+// The deliveries that a courier has finished, with the tips of each day. It shows nothing of the customers.
+
+import {lastStep} from '../orders/cards.js';
+import {get, withQuery} from '../shared/api.js';
+import {button, fill, h, notice} from '../shared/dom.js';
+import {clock, money, plural, statusText} from '../shared/format.js';
+import {dayOf, today} from '../shared/opening.js';
+
+const PAGE = 50;
+
+export async function historyView({leaving}) {
+  const days = h('div', {id: 'days'});
+  const more = h('div', {'aria-live': 'polite'});
+  const finished = new Map();
+  const load = async cursor => {
+    const page = await get(withQuery('/v1/deliveries/history', {limit: PAGE, cursor}), {signal: leaving});
+    page.items.forEach(order => finished.set(order.id, brief(order)));
+    const all = byDay([...finished.values()]);
+    fill(days, all.map(([date, deliveries], index) => day(date, deliveries, Boolean(page.nextCursor) && index === all.length - 1)));
+    const older = page.nextCursor && button('Show older ones', () => load(page.nextCursor).catch(
+      problem => fill(more, notice('bad', h('p', {}, problem.message)), older)), {id: 'older'});
+    fill(more, older ?? (finished.size === 0 && h('p', {}, 'You have not finished a delivery yet.')));
+  };
+  await load(null);
+  return [h('h1', {}, 'Finished deliveries'), h('p', {class: 'soft small'}, 'A day ends at 04:00 in London.'), days, more];
+}
+
+/** Only an order that has arrived brings its tip. */
+const brief = order => ({
+  id: order.id, number: order.number, restaurantName: order.restaurantName, status: order.status,
+  at: Date.parse(lastStep(order)?.at ?? order.placedAt), tipPence: order.status === 'COMPLETED' ? order.tipPence : 0,
+});
+
+/** [date, deliveries] for each day, the newest first. */
+function byDay(deliveries) {
+  const days = new Map();
+  for (const each of deliveries.sort((one, other) => other.at - one.at)) {
+    const date = today(each.at);
+    (days.get(date) ?? days.set(date, []).get(date)).push(each);
+  }
+  return [...days];
+}
+
+/** @param isCut whether more of this day may be on the next page */
+function day(date, deliveries, isCut) {
+  const tips = deliveries.reduce((sum, each) => sum + each.tipPence, 0);
+  const arrived = deliveries.filter(each => each.status === 'COMPLETED').length;
+  return h('section', {class: 'panel editor'},
+    h('div', {class: 'row'}, h('h2', {}, dayOf(`${date}T12:00Z`, new Date(`${today()}T12:00Z`))),
+      h('strong', {class: 'tips'}, isCut && 'At least ', `${plural(arrived, 'delivery', 'deliveries')}, ${money(tips)} in tips`)),
+    h('ul', {class: 'plain'}, deliveries.map(each => h('li', {class: 'line', 'data-finished': each.id},
+      h('span', {}, `${clock(each.at)} · ${each.number} · `, h('bdi', {}, each.restaurantName)),
+      h('span', {}, each.status !== 'COMPLETED' ? statusText(each.status) : each.tipPence > 0 ? `Tip ${money(each.tipPence)}` : 'No tip')))));
+}

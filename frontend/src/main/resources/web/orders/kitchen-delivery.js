@@ -1,0 +1,81 @@
+// The kitchen's part in a delivery: it hands the order to one of its drivers, takes it out itself, or takes it back.
+
+import {account, get} from '../shared/api.js';
+import {answerOf, button, confirmed, fill, h, notice} from '../shared/dom.js';
+import {typed} from '../shared/format.js';
+import {may} from '../shared/rights.js';
+import {address, progress} from '../shared/router.js';
+import {deliverTo, isInHouse, withReason} from './cards.js';
+
+const IN_KITCHEN = ['ACCEPTED', 'PREPARING', 'READY'];
+
+/**
+ * Returns an element with show(order).
+ *
+ * @param command (name, body) => whether it was done
+ * @param isOpened whether it is in the order's dialog, which has the address already, and room for rare steps
+ */
+export function deliverySteps(command, isOpened) {
+  const element = h('div', {class: 'delivering'});
+  let shown = '';
+  element.show = order => {
+    const which = JSON.stringify([order.status, order.courier, isInHouse(order), order.doorNote]);
+    if (shown !== which) {
+      shown = which;
+      fill(element, order.service === 'DELIVERY' && steps(order, command, isOpened));
+    }
+  };
+  return element;
+}
+
+function steps(order, command, isOpened) {
+  const isOurs = Boolean(order.courier) && isInHouse(order);
+  const isOut = order.status === 'OUT_FOR_DELIVERY';
+  const main = (label, name, work = () => command(name)) => button(label, work, {class: 'main', 'data-do': name});
+  const quiet = (label, name, work) => button(label, work, {class: 'quiet', 'data-do': name});
+  const hand = quiet(order.courier ? 'Another driver' : 'Hand to a driver', 'hand-over', () => handOver(order, command));
+  const way = !isOpened && order.courier === account()?.id && (isOut || order.status === 'READY') && deliverTo(order);
+  if (isOut) {
+    const failed = withReason(`fail-${isOpened ? 'opened-' : ''}${order.id}`, 'Could not deliver', 'Why not?', reason => command('fail', {reason}));
+    return [way, (isOurs || isOpened) && h('p', {class: 'actions'}, isOurs && [main('Delivered', 'deliver'), failed.open], isOpened && hand), isOurs && failed.form];
+  }
+  const takeOut = async () => await command('hand-over') && command('pick-up');
+  return IN_KITCHEN.includes(order.status) && [way, h('p', {class: 'actions'},
+    order.status === 'READY' && (order.courier ? isOurs && main('It has left', 'pick-up') : main('I take it out', 'take-out', takeOut)),
+    (isOpened || !order.courier) && hand,
+    order.courier && quiet('Take it back', 'take-back', async () => await maySnatch(order) && command('take-back')))];
+}
+
+/** A courier who has claimed the delivery may be on the way already. */
+const maySnatch = order => !order.courier || isInHouse(order)
+  || confirmed(`Take ${order.number} from ${typed(order.courierName ?? 'the courier')}?`,
+    'They have claimed this delivery. It disappears from their page.', 'Take it', 'Leave it');
+
+async function handOver(order, command) {
+  const body = await maySnatch(order) && await chosenDriver(order);
+  if (body) {
+    await command('hand-over', body);
+  }
+}
+
+/** Asks who takes the order. Returns the body of the hand-over, or null. */
+async function chosenDriver(order) {
+  let chosen = null;
+  const choice = (label, body, attributes) => button(label, () => {
+    chosen = body;
+    dialog.close();
+  }, attributes);
+  const drivers = h('div', {}, progress());
+  const dialog = h('dialog', {'aria-labelledby': 'who-drives'}, h('h2', {id: 'who-drives'}, `Who takes ${order.number}?`), drivers,
+    h('p', {class: 'actions'}, choice('I do', {}, {'data-do': 'myself'}), choice('Back', null, {class: 'quiet'})));
+  // Asked each time, because somebody may have joined a minute ago.
+  get(`/v1/restaurants/${encodeURIComponent(order.restaurantId)}/staff`).then(({items}) => {
+    const names = items.filter(person => person.job === 'DRIVER').map(person => person.name);
+    fill(drivers, names.length > 0
+      ? h('p', {class: 'actions'}, names.map(name => choice(h('bdi', {}, name), {driver: name}, {class: 'main', 'data-driver': name})))
+      : h('p', {}, 'The restaurant has no drivers yet. ',
+        may('HIRE', order.restaurantId) ? h('a', {href: address('staff', order.restaurantId)}, 'Invite one') : 'The owner can invite them.'));
+  }, problem => fill(drivers, notice('bad', h('p', {}, problem.message))));
+  await answerOf(dialog);
+  return chosen;
+}

@@ -1,0 +1,37 @@
+// Who is offered a restaurant's deliveries.
+
+import {get, put} from '../shared/api.js';
+import {h, notice} from '../shared/dom.js';
+import {may} from '../shared/rights.js';
+import {address} from '../shared/router.js';
+import {saving} from './kitchen-form.js';
+
+const PATIENCE_MILLIS = 3_000;
+const CHOICES = [
+  ['OWN', 'Only our own drivers'],
+  ['OWN_FIRST', 'Our own drivers first; public couriers too if nobody has it 15 minutes after it came in'],
+  ['PUBLIC', 'Public couriers and our own drivers, whoever is first'],
+];
+
+export async function driversChoice({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}/drivers`;
+  let drivers;
+  try {
+    ({drivers} = await get(path, {signal: leaving, patience: PATIENCE_MILLIS}));
+  } catch (problem) {
+    // The fees below it also work while an upgrade is under way.
+    return notice('warn', h('p', {}, 'You cannot choose who delivers at the moment. ', problem.message));
+  }
+  const choices = h('fieldset', {}, h('legend', {}, 'Offer our deliveries to'), CHOICES.map(([value, label]) =>
+    h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'drivers', value, checked: value === drivers}), label)));
+  return saving({
+    id: 'drivers', label: 'Save who delivers',
+    read: () => ({drivers: choices.querySelector(':checked').value}),
+    save: async (wanted, key) => {
+      await put(path, wanted, {key});
+      return 'Saved. This applies to new orders.';
+    },
+  }, h('h2', {}, 'Who delivers'), choices,
+  h('p', {class: 'hint'}, 'You can always hand an order to one of your drivers, or take it out yourself. ',
+    may('HIRE', id) && h('a', {href: address('staff', id)}, 'Invite drivers')));
+}

@@ -1,0 +1,97 @@
+// Who works at a restaurant: the owner invites people, changes their jobs, and removes them.
+
+import {get, post, put, remove} from '../shared/api.js';
+import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {typed, word} from '../shared/format.js';
+import {linkBox} from '../shared/link-box.js';
+import {address} from '../shared/router.js';
+import {saving} from './kitchen-form.js';
+
+const JOBS = {
+  COOK: 'answers and cooks orders, says what has run out, and pauses',
+  MANAGER: 'also changes the menu, prices and hours, and sees the takings',
+  DRIVER: 'delivers, and sees an address only until the order is delivered',
+};
+
+const aJob = job => `a ${job.toLowerCase()}`;
+
+export async function staffView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
+  const [restaurant, {items}] = await Promise.all([get(path, {signal: leaving}), get(`${path}/staff`, {signal: leaving})]);
+  const pathOf = name => `${path}/staff/${encodeURIComponent(name)}`;
+  const people = peopleList(items, pathOf, () => get(`${path}/staff`, {signal: leaving}));
+  return [h('h1', {}, 'Staff'), people.element, inviting(restaurant), takingOn(id, pathOf, people.show)];
+}
+
+/** Returns {element, show(people)}. */
+function peopleList(first, pathOf, ask) {
+  const list = h('ul', {class: 'plain', id: 'people'});
+  const said = h('div', {id: 'people-said', 'aria-live': 'polite', tabindex: -1});
+  let now = first;
+  const show = people => {
+    now = people;
+    fill(list, people.length === 0 ? h('li', {class: 'soft'}, 'Nobody yet. Everybody you invite gets a name and a password of their own.') : people.map(row));
+  };
+  const change = async (work, done) => {
+    try {
+      show((await work()).items);
+      fill(said, done && notice('good', h('p', {}, done)));
+    } catch (problem) {
+      show(now);
+      fill(said, notice('bad', h('p', {}, problem.message)));
+    }
+    // The row that had the focus is replaced.
+    done && said.focus();
+  };
+  const row = ({name, job}) => {
+    const jobs = h('select', {'aria-label': `Job of ${name}`, onchange: () => (save.hidden = jobs.value === job)},
+      Object.keys(JOBS).map(value => h('option', {value, selected: value === job}, word(value))));
+    // Not on change: with a keyboard, each job on the way would be given.
+    const save = button('Save', () => change(() => put(pathOf(name), {job: jobs.value}), `${typed(name)} is ${aJob(jobs.value)} now.`),
+      {class: 'main', hidden: true, 'data-do': 'save', 'aria-label': `Save the job of ${name}`});
+    const dismiss = async () => {
+      const text = `Their open pages stop within seconds.${job === 'DRIVER' ? ' Take back the orders that they still have.' : ''}`;
+      if (await confirmed(`Remove ${typed(name)}?`, text, 'Remove', 'Keep')) {
+        await change(() => remove(pathOf(name)), `${typed(name)} no longer works here.`);
+      }
+    };
+    return h('li', {class: 'person', 'data-person': name}, h('strong', {}, h('bdi', {}, name)), h('span', {class: 'field'}, jobs), save,
+      button('Remove', dismiss, {class: 'quiet', 'data-do': 'remove', 'aria-label': `Remove ${name}`}));
+  };
+  show(first);
+  return {
+    show,
+    element: h('section', {class: 'panel editor'},
+      h('div', {class: 'row'}, h('h2', {}, 'Who works here'), button('Refresh', () => change(ask), {class: 'quiet tiny', id: 'refresh-people'})), list, said),
+  };
+}
+
+function inviting({id, name}) {
+  const jobs = h('fieldset', {}, h('legend', {}, 'Their job'), Object.entries(JOBS).map(([value, does], index) => h('label', {class: 'choice'},
+    h('input', {type: 'radio', name: 'job', value, checked: index === 0}), h('span', {}, h('strong', {}, word(value)), `: ${does}`))));
+  return saving({
+    id: 'invite', label: 'Make a link',
+    read: () => ({purpose: 'STAFF', restaurantId: id, job: jobs.querySelector(':checked').value}),
+    save: async (wanted, key) => [`Send this link to the new ${wanted.job.toLowerCase()}.`,
+      linkBox(await post('/v1/links', wanted, {key}), `Join ${typed(name)} as ${aJob(wanted.job)}.`)],
+  }, h('h2', {}, 'Invite somebody'), jobs);
+}
+
+function takingOn(id, pathOf, show) {
+  const name = field('The courier’s name', {id: 'courier-name', required: true, autocomplete: 'off', autocapitalize: 'off'},
+    'The name with which they log in. Check it with them: your drivers see your customers’ addresses.');
+  return saving({
+    id: 'take-on', label: 'Take on as a driver',
+    read() {
+      const wanted = name.input.value.trim();
+      name.say(wanted ? '' : 'This is required.');
+      return wanted || null;
+    },
+    save: async (wanted, key) => {
+      show((await put(pathOf(wanted), {job: 'DRIVER'}, {key})).items);
+      name.input.value = '';
+      return `${typed(wanted)} is one of your drivers now.`;
+    },
+  }, h('h2', {}, 'Take on a courier who has signed up'), name,
+  h('p', {class: 'hint'}, h('a', {href: address('terms', id)}, 'Choose whether public couriers deliver for you too')));
+}

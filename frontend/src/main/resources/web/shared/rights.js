@@ -1,0 +1,61 @@
+// What the account may do now. Pages use it to leave out what the API would refuse. It can change during a session.
+
+import {account, get} from './api.js';
+
+const NONE = {accountId: null, restaurants: [], jobs: new Map(), permissions: new Map(), deliversForAll: false};
+const listeners = new Set();
+let known = NONE;
+let asked = 0;
+let answered = 0;
+
+const mine = () => known.accountId === account()?.id ? known : NONE;
+
+/** Asks what the account may do, and tells the listeners if that has changed. */
+export async function askRights() {
+  const turn = ++asked;
+  const me = await get('/v1/sessions');
+  if (turn < answered || !me.account) {
+    return;
+  }
+  answered = turn;
+  const before = mine();
+  // A front end of an earlier release names only the restaurants, and lets every courier deliver.
+  const {restaurants, jobs = {}, permissions = {}, deliversForAll = me.account.role === 'COURIER'} = me;
+  known = {accountId: me.account.id, restaurants, jobs: new Map(Object.entries(jobs)), permissions: new Map(Object.entries(permissions)),
+    deliversForAll, text: JSON.stringify([restaurants, jobs, deliversForAll])};
+  if (before !== NONE && before.text !== known.text) {
+    listeners.forEach(listener => listener());
+  }
+}
+
+/** Asks unless the rights are known. The functions below say no until then. */
+export const knowRights = () => mine() === NONE ? askRights() : Promise.resolve();
+
+/**
+ * For a stream that has opened or was refused. A front end ends a stream when its user's rights change, so no page has to poll.
+ * If this gets no answer, the stream has failed too, and it is called again.
+ */
+export const recheckRights = () => askRights().catch(() => {});
+
+export function onRights(listener) {
+  listeners.add(listener);
+}
+
+/** MANAGER, COOK or DRIVER; undefined for somebody who has no job there. */
+export const jobAt = id => mine().jobs.get(id);
+
+const mayAsInsider = (permission, id) => mine().restaurants.includes(id) || (mine().permissions.get(id) ?? []).includes(permission);
+
+/** @param permission COOK, MANAGE or HIRE */
+export const may = (permission, id) => account()?.role === 'OPERATOR' || mayAsInsider(permission, id);
+
+/** Whether the account answers this restaurant's orders. Operators of other restaurants only watch. */
+export const cooksAt = id => mayAsInsider('COOK', id);
+
+/** The ids of the restaurants in whose kitchens the account works. */
+export const kitchens = () => [...new Set([...mine().restaurants, ...mine().jobs.keys()])].filter(cooksAt);
+
+/** The ids of the restaurants whose own driver the account is. */
+export const drivesFor = () => [...mine().jobs.keys()].filter(id => jobAt(id) === 'DRIVER');
+
+export const deliversForAll = () => mine().deliversForAll;

@@ -71,6 +71,7 @@ tags:
   - {name: scarce, description: 'Names, claims, limited portions and vouchers, which need a majority of the replica managers'}
   - {name: talk, description: 'Messages, notices and reviews'}
   - {name: accounts, description: 'Accounts, sessions, staff and links'}
+  - {name: office, description: 'What operators look for in the whole cluster'}
   - {name: operation, description: 'For operators, scripts and load balancers'}
 paths:
   /v1/restaurants:
@@ -1834,6 +1835,107 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/restaurants:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [office]
+      summary: Find restaurants by name, address, phone, postcode or id (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        A page looks at up to 1,000 restaurants, also those that are off the lists.
+      parameters:
+        - {$ref: '#/components/parameters/Said'}
+        - {$ref: '#/components/parameters/Cursor'}
+      responses:
+        '200':
+          description: What was found.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SoughtRestaurants'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/accounts:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [office]
+      summary: Find accounts by a part of their name, and couriers by their approval (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        A page looks at up to 1,000 accounts, the one that changed last first. Deleted accounts are left out.
+      parameters:
+        - {$ref: '#/components/parameters/Said'}
+        - {name: approval, in: query, schema: {enum: [APPROVED, WAITING, WITHDRAWN]}}
+        - {$ref: '#/components/parameters/Cursor'}
+      responses:
+        '200':
+          description: What was found.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SoughtAccounts'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/orders:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [office]
+      summary: Find orders by number, name, street, phone, postcode, restaurant or id (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        A page looks at up to 1,000 orders of up to 200 restaurants, restaurant by restaurant, and the newest of each first.
+        An id finds its order whatever the other parameters say.
+      parameters:
+        - {$ref: '#/components/parameters/Said'}
+        - {$ref: '#/components/parameters/OfRestaurant'}
+        - {name: days, in: query, description: 'How many times 24 hours to look back', schema: {type: integer, minimum: 1, maximum: 366, default: 1}}
+        - {$ref: '#/components/parameters/Cursor'}
+      responses:
+        '200':
+          description: What was found.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SoughtOrders'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/stuck:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [office]
+      summary: Open orders that need help (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        UNANSWERED: the restaurant has not answered for three minutes. NO_COURIER: the delivery is ready, and nobody has it. LATE: any other
+        order whose `arrival.to` has passed. A page looks at up to 200 orders of up to 200 restaurants, the oldest of each first.
+      parameters:
+        - {name: reason, in: query, required: true, schema: {enum: [UNANSWERED, NO_COURIER, LATE]}, example: LATE}
+        - {$ref: '#/components/parameters/Cursor'}
+      responses:
+        '200':
+          description: What was found.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SoughtOrders'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/accounts:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
@@ -2558,6 +2660,7 @@ components:
     PostcodePrefix: {name: prefix, in: query, required: true, description: 'The start of a postcode: letters, digits and spaces', schema: {type: string, maxLength: 8}, example: DH1}
     Cuisine: {name: cuisine, in: query, schema: {type: string, maxLength: 100}}
     Search: {name: q, in: query, description: 'Words from names, headings, dishes, their diets and cuisines', schema: {type: string, maxLength: 100}}
+    Said: {name: q, in: query, description: 'What somebody says on the phone. Without it, everything matches', schema: {type: string, maxLength: 100}, example: ann}
     OpenNow: {name: openNow, in: query, schema: {type: boolean, default: false}}
     Sort: {name: sort, in: query, schema: {enum: [distance, rating, fee], default: distance}}
     OrdersStatus: {name: status, in: query, schema: {enum: [open, later, all], default: open},
@@ -4246,6 +4349,44 @@ components:
         name: {type: string}
         role: {$ref: '#/components/schemas/Role'}
         customerId: {$ref: '#/components/schemas/Id', description: 'The customer whose orders belong to the account'}
+    Looked: {type: integer, minimum: 0, description: 'How many this page has looked at. It can have no items although more pages follow'}
+    SoughtRestaurants:
+      type: object
+      additionalProperties: false
+      required: [items, nextCursor, looked]
+      properties:
+        items: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/SoughtRestaurant'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+        looked: {$ref: '#/components/schemas/Looked'}
+    SoughtRestaurant:
+      type: object
+      additionalProperties: false
+      required: [id, name, address, postcode, phone, listed, owner]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        address: {type: [string, 'null']}
+        postcode: {type: [string, 'null']}
+        phone: {type: [string, 'null']}
+        listed: {type: boolean}
+        owner: {type: [string, 'null'], description: The name of the account}
+    SoughtAccounts:
+      type: object
+      additionalProperties: false
+      required: [items, nextCursor, looked]
+      properties:
+        items: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/ListedAccount'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+        looked: {$ref: '#/components/schemas/Looked'}
+    SoughtOrders:
+      type: object
+      additionalProperties: false
+      required: [items, nextCursor, looked, restaurantsLeft]
+      properties:
+        items: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/Order'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+        looked: {$ref: '#/components/schemas/Looked'}
+        restaurantsLeft: {type: integer, minimum: 0, description: 'How many are still to be looked at. For UNANSWERED, all count as one'}
     AccountPage:
       type: object
       additionalProperties: false

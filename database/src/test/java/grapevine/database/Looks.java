@@ -66,6 +66,9 @@ final class Looks {
     all.add(new AccountQuery.ListAccounts(null, LIMIT, null));
     Universe.LINKS.forEach(link -> all.add(new AccountQuery.GetLink(link, Universe.NOW)));
     all.add(new Settings.GetSettings());
+    all.add(new OfficeQuery.SeekAccounts("", null, null));
+    all.add(new OfficeQuery.SeekRestaurants("", Universe.RESTAURANTS.get(0)));
+    all.add(new OfficeQuery.SeekStuck(Stuck.UNANSWERED, Universe.NOW, null));
     all.add(new MessageQuery.ListNotices(LIMIT, null));
     all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW));
     OfferArea durham = new OfferArea(new Position(54.77, -1.57), OfferArea.METRES_USUAL);
@@ -120,6 +123,7 @@ final class Looks {
     all.add(new AccountQuery.GetOwner(restaurant));
     all.add(new AccountQuery.ListStaff(restaurant));
     all.add(new RestaurantQuery.GetDrivers(restaurant));
+    all.add(new OfficeQuery.SeekOrders("", restaurant, 0, null));
     all.add(new RestaurantQuery.GetStock(restaurant, List.of()));
     all.add(new ListReviews(restaurant, LIMIT, null));
     all.add(new RestaurantQuery.GetRestaurant(restaurant, Universe.NOW));

@@ -19,6 +19,7 @@ import grapevine.frontend.api.cluster.MetricsApi;
 import grapevine.frontend.api.deliveries.DeliveryApi;
 import grapevine.frontend.api.events.WatchApi;
 import grapevine.frontend.api.messages.MessageRoutes;
+import grapevine.frontend.api.office.OfficeApi;
 import grapevine.frontend.api.orders.OrderRoutes;
 import grapevine.frontend.api.orders.ShownOrder;
 import grapevine.frontend.api.places.OpenDataQueries;
@@ -78,6 +79,7 @@ final class PublicApi {
     new ReviewApi(calls).addTo(router);
     new VoucherApi(calls, operators).addTo(router);
     new TakingsApi(calls).addTo(router);
+    new OfficeApi(calls, operators).addTo(router);
     new MetricsApi(loop, metrics, key).addTo(router);
     new ContractApi().addTo(router);
     new WebPages().addTo(router);

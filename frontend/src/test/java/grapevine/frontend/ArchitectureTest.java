@@ -27,6 +27,7 @@ class ArchitectureTest {
           Map.entry("deliveries", List.of("orders", "places")),
           Map.entry("events", List.of("deliveries", "orders")),
           Map.entry("messages", List.of()),
+          Map.entry("office", List.of("accounts", "orders")),
           Map.entry("orders", List.of("places")),
           Map.entry("places", List.of()),
           Map.entry("restaurants", List.of("orders", "places")),

@@ -6,6 +6,7 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -33,6 +34,7 @@ import grapevine.ordering.vouchers.GetVoucher;
   GetVoucher.class,
   GetTakings.class,
   Settings.class,
+  OfficeQuery.class,
   ReadWatched.class
 })
 public interface Query<A extends Answer> {

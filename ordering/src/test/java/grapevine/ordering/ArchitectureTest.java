@@ -31,7 +31,7 @@ class ArchitectureTest {
           List.of("reviews", "vouchers"),
           List.of("restaurants"),
           List.of("orders"),
-          List.of("deliveries", "messages", "takings"));
+          List.of("deliveries", "messages", "office", "takings"));
 
   @Test
   void a_feature_uses_only_the_features_that_it_is_built_on() {

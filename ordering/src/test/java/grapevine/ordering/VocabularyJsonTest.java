@@ -6,6 +6,7 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Approval;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
@@ -16,6 +17,8 @@ import grapevine.ordering.cluster.RetireProcess;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.office.Stuck;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.BasketLine;
@@ -251,6 +254,10 @@ class VocabularyJsonTest {
             new OrderQuery.GetOrder("o-1", "c"),
             new OrderQuery.GetOrder("o-1", new Viewer("a-1", "a-1", Role.COURIER)),
             new OrderQuery.ListOrders("c", 20, null),
+            new OfficeQuery.SeekRestaurants("", null),
+            new OfficeQuery.SeekAccounts("ann", Approval.WAITING, null),
+            new OfficeQuery.SeekOrders("ann", "r", 7, null),
+            new OfficeQuery.SeekStuck(Stuck.LATE, 7, null),
             new AccountQuery.GetName(NameKind.RESTAURANT, "Chana House"),
             new DeliveryQuery.GetClaim("o-1"),
             new OrderQuery.GetAdjustment("o-1"),

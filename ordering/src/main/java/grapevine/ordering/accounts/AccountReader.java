@@ -137,7 +137,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     return new AccountQuery.FoundAccounts(new AccountPage(found, next));
   }
 
-  private static Account accountIn(OperationRow row) {
+  public static Account accountIn(OperationRow row) {
     Fact fact = Json.readOwn(row.body().bytes(), Fact.class);
     String id = AccountFacts.accountOf(fact.key()).orElseThrow();
     byte[] value = Json.bytes(fact.value());

@@ -15,6 +15,8 @@ import grapevine.ordering.deliveries.DeliveryAnswers;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.messages.MessageAnswers;
 import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.office.OfficeAnswers;
+import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.orders.BasketAnswers;
 import grapevine.ordering.orders.OrderAnswers;
 import grapevine.ordering.orders.OrderQueries;
@@ -103,6 +105,11 @@ record QueryAnswers(
     }
     if (query instanceof MessageQuery<?> asked) {
       return new MessageAnswers(committed, reader, orders, reviews).answer(asked);
+    }
+    if (query instanceof OfficeQuery<?> asked) {
+      return new OfficeAnswers(
+              committed, facts, orders, kitchens, memory.profiled(), catalogue.catalogue())
+          .answer(asked);
     }
     if (query instanceof PlaceQuery<?> asked) {
       return places.answer(asked);

@@ -78,10 +78,13 @@ public final class CommittedState {
         rows.add(row);
       }
     }
-    // Recent rows can replace rows of the table. So read as many more rows as there are recent
-    // ones.
-    long enough = (long) limit + view.recent().size();
-    addUnreplaced(tables().newest(index, key, kind, after, enough), rows);
+    List<OperationRow> written = tables().newest(index, key, kind, after, limit);
+    // Recent rows can replace rows of the table. That is rare; then as many more rows are read as
+    // there are recent ones.
+    if (written.size() == limit && written.stream().anyMatch(this::isReplaced)) {
+      written = tables().newest(index, key, kind, after, (long) limit + view.recent().size());
+    }
+    addUnreplaced(written, rows);
     rows.sort(NEWEST_FIRST);
     return rows.subList(0, Math.min(limit, rows.size()));
   }
@@ -145,10 +148,14 @@ public final class CommittedState {
 
   private void addUnreplaced(List<OperationRow> written, List<OperationRow> rows) {
     for (OperationRow row : written) {
-      if (view.recent().find(row.callId(), view.sequence()).isEmpty()) {
+      if (!isReplaced(row)) {
         rows.add(row);
       }
     }
+  }
+
+  private boolean isReplaced(OperationRow written) {
+    return view.recent().find(written.callId(), view.sequence()).isPresent();
   }
 
   private WrittenRows tables() throws Outdated {

@@ -17,6 +17,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountPage;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Approval;
 import grapevine.ordering.accounts.ApproveCourier;
@@ -35,7 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/accounts}: signing up, and listing, approving and deleting accounts. */
-record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwords) {
+public record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwords) {
   void addTo(Router router) {
     router
         .post("/v1/accounts", calls.firstWrite(this::create))
@@ -69,7 +70,7 @@ record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwor
   /**
    * @param approval null, and then not written, for all but couriers
    */
-  private record Listed(
+  record Listed(
       @JsonUnwrapped Shown account,
       String createdAt,
       boolean deleted,
@@ -78,7 +79,7 @@ record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwor
 
   record Decision(@JsonProperty(required = true) boolean approved) {}
 
-  private record Page(List<Listed> items, String nextCursor) {}
+  public record Page(List<Listed> items, String nextCursor) {}
 
   private record Deleted(String id, String name, boolean deleted) {}
 
@@ -138,7 +139,7 @@ record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwor
         request,
         call -> {
           operators.require(call);
-          return call.show(query, AccountApi::page);
+          return call.show(query, found -> page(found.page()));
         });
   }
 
@@ -207,9 +208,8 @@ record AccountApi(CallHandler calls, OperatorRights operators, Passwords passwor
     return new Shown(account.id(), account.name(), account.role(), account.customerId());
   }
 
-  private static Page page(AccountQuery.FoundAccounts found) {
-    return new Page(
-        found.page().items().stream().map(AccountApi::listed).toList(), found.page().nextCursor());
+  public static Page page(AccountPage page) {
+    return new Page(page.items().stream().map(AccountApi::listed).toList(), page.nextCursor());
   }
 
   private static Listed listed(Account account) {

@@ -1,0 +1,133 @@
+package grapevine.frontend.api.office;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.accounts.AccountApi;
+import grapevine.frontend.api.orders.ShownOrder;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.accounts.Approval;
+import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.office.Stuck;
+import grapevine.ordering.text.TypedText;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** {@code /v1/office}: operators look for restaurants, accounts and orders in the whole cluster. */
+public record OfficeApi(CallHandler calls, OperatorRights operators) {
+  private static final int DAYS_MAX = 366;
+
+  public void addTo(Router router) {
+    router
+        .get("/v1/office/restaurants", this::restaurants, "q", "cursor")
+        .get("/v1/office/accounts", this::accounts, "q", "approval", "cursor")
+        .get("/v1/office/orders", this::orders, "q", "restaurantId", "days", "cursor")
+        .get("/v1/office/stuck", this::stuck, "reason", "cursor");
+  }
+
+  private record Restaurants(List<OfficeQuery.Entry> items, String nextCursor, int looked) {}
+
+  private record Accounts(@JsonUnwrapped AccountApi.Page page, int looked) {}
+
+  private record Orders(@JsonUnwrapped ShownOrder.Page page, int looked, int restaurantsLeft) {}
+
+  private CompletableFuture<Reply> restaurants(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    return answer(
+        request,
+        new OfficeQuery.SeekRestaurants(text(parameters), Paging.cursor(parameters)),
+        seen ->
+            new Restaurants(
+                seen.answer().items(), seen.answer().nextCursor(), seen.answer().looked()));
+  }
+
+  private CompletableFuture<Reply> accounts(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    Approval approval = choice(parameters, "approval", Approval.values()).orElse(null);
+    return answer(
+        request,
+        new OfficeQuery.SeekAccounts(text(parameters), approval, Paging.cursor(parameters)),
+        seen -> new Accounts(AccountApi.page(seen.answer().page()), seen.answer().looked()));
+  }
+
+  private CompletableFuture<Reply> orders(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    String restaurantId = bounded(parameters, "restaurantId", Bounds.ID_CHARS).orElse(null);
+    long since =
+        calls.nowMillis() - TimeUnit.DAYS.toMillis(parameters.number("days", 1, 1, DAYS_MAX));
+    return answer(
+        request,
+        new OfficeQuery.SeekOrders(
+            text(parameters), restaurantId, since, Paging.cursor(parameters)),
+        OfficeApi::shown);
+  }
+
+  private CompletableFuture<Reply> stuck(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    Stuck reason =
+        choice(parameters, "reason", Stuck.values())
+            .orElseThrow(() -> refusal("reason", Stuck.values()));
+    return answer(
+        request,
+        new OfficeQuery.SeekStuck(reason, calls.nowMillis(), Paging.cursor(parameters)),
+        OfficeApi::shown);
+  }
+
+  private <A extends Answer> CompletableFuture<Reply> answer(
+      ApiRequest request, OfficeQuery<A> query, Function<ClusterCall.Seen<A>, Object> body) {
+    return calls.answer(
+        request,
+        call -> {
+          operators.require(call);
+          return call.whenOn(OfficeQuery.LEVEL)
+              .thenCompose(ready -> call.ask(query))
+              .thenApply(seen -> Reply.json(200, body.apply(seen)));
+        });
+  }
+
+  private static Orders shown(ClusterCall.Seen<OfficeQuery.SoughtOrders> seen) {
+    OfficeQuery.SoughtOrders found = seen.answer();
+    return new Orders(
+        ShownOrder.of(found.page(), seen.durability()), found.looked(), found.restaurantsLeft());
+  }
+
+  private static String text(QueryParameters parameters) {
+    return bounded(parameters, "q", Bounds.NAME_CHARS).orElse("").strip();
+  }
+
+  private static Optional<String> bounded(QueryParameters parameters, String name, int charsMax) {
+    Optional<String> text = parameters.text(name);
+    if (text.filter(sent -> TypedText.length(sent) > charsMax).isPresent()) {
+      throw QueryParameters.refusal(name + " has at most " + charsMax + " characters.");
+    }
+    return text;
+  }
+
+  private static <E extends Enum<E>> Optional<E> choice(
+      QueryParameters parameters, String name, E[] choices) {
+    return parameters
+        .text(name)
+        .map(
+            sent ->
+                Arrays.stream(choices)
+                    .filter(each -> each.name().equals(sent))
+                    .findFirst()
+                    .orElseThrow(() -> refusal(name, choices)));
+  }
+
+  private static RequestRefused refusal(String name, Enum<?>[] choices) {
+    return QueryParameters.refusal(name + " must be one of " + Arrays.toString(choices) + ".");
+  }
+}

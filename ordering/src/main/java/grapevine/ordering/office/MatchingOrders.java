@@ -1,0 +1,74 @@
+package grapevine.ordering.office;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.text.SoughtText;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Finds orders by number, name, street, phone or postcode. Only a match has its events read. */
+final class MatchingOrders extends OrderWalk<OperationRow> {
+  private static final int ORDERS_MAX = 1_000;
+
+  private final CommittedState committed;
+  private final OrderAnswers orders;
+  private final long sinceMillis;
+  private final Optional<String> number;
+  private final SoughtText text;
+
+  MatchingOrders(CommittedState committed, OrderAnswers orders, OfficeQuery.SeekOrders query) {
+    super(ORDERS_MAX);
+    this.committed = committed;
+    this.orders = orders;
+    this.sinceMillis = query.sinceMillis();
+    this.number = OrderNumber.parse(query.text());
+    this.text = new SoughtText(query.text());
+  }
+
+  @Override
+  List<OperationRow> next(String restaurantId, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    long list = Subjects.ofRestaurant(restaurantId);
+    ListCursor from = after == null ? ListCursor.START : after;
+    return committed.newest(RowIndex.AUDIENCE, list, OperationKind.ORDER, from, limit).stream()
+        .takeWhile(row -> row.indexEntry().atMillis() >= sinceMillis)
+        .toList();
+  }
+
+  @Override
+  ListCursor placeOf(OperationRow row) {
+    return ListCursor.at(row);
+  }
+
+  @Override
+  Optional<Order> sought(OperationRow row) throws CommittedState.Outdated {
+    String id = CanonicalHash.orderId(Hash128.of(row.callId()));
+    boolean isMeant =
+        number.isPresent()
+            ? number.get().equals(OrderNumber.of(id))
+            : row.as(PlaceOrder.class).filter(this::matches).isPresent();
+    return isMeant ? orders.find(id).map(OrderReader.Found::order) : Optional.empty();
+  }
+
+  private boolean matches(PlaceOrder order) {
+    DeliverTo to = order.deliverTo();
+    String words = OrderNumber.of(order.orderId()) + " " + order.restaurantName();
+    return text.matches(
+        to == null ? words : String.join(" ", words, to.name(), to.line1()),
+        to == null ? null : to.phone(),
+        Objects.toString(order.postcode(), null));
+  }
+}

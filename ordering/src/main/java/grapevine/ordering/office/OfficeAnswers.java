@@ -1,0 +1,154 @@
+package grapevine.ordering.office;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountPage;
+import grapevine.ordering.accounts.AccountReader;
+import grapevine.ordering.accounts.Approval;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.office.OfficeQuery.SoughtOrders;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.restaurants.ProfiledRestaurants;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.RestaurantCard;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.text.SoughtText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Answers the operators' queries from one committed state. */
+public record OfficeAnswers(
+    CommittedState committed,
+    FactReader facts,
+    OrderAnswers orders,
+    KitchenReader kitchens,
+    ProfiledRestaurants profiled,
+    Catalogue catalogue) {
+  /** The most restaurants or accounts that one page looks at. */
+  private static final int LOOKS_MAX = 1_000;
+
+  /** Stands for all restaurants, where they share one list. */
+  private static final String ALL = "";
+
+  public Answer answer(OfficeQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof OfficeQuery.SeekRestaurants seek) {
+      return restaurants(seek);
+    }
+    if (query instanceof OfficeQuery.SeekAccounts seek) {
+      return accounts(seek);
+    }
+    if (query instanceof OfficeQuery.SeekOrders seek) {
+      return matching(seek);
+    }
+    OfficeQuery.SeekStuck seek = (OfficeQuery.SeekStuck) query;
+    return new StuckOrders(committed, orders, seek)
+        .page(seek.reason() == Stuck.UNANSWERED ? only(ALL) : restaurantIds(), seek.cursor());
+  }
+
+  private Answer restaurants(OfficeQuery.SeekRestaurants seek) throws CommittedState.Outdated {
+    SoughtText text = new SoughtText(seek.text());
+    List<OfficeQuery.Entry> found = new ArrayList<>();
+    int looked = 0;
+    for (String id :
+        restaurantIds().tailSet(Objects.requireNonNullElse(seek.cursor(), ALL), true)) {
+      if (looked == LOOKS_MAX || found.size() == Query.DEFAULT_LIMIT) {
+        return new OfficeQuery.SoughtRestaurants(found, id, looked);
+      }
+      looked++;
+      Optional<Restaurant> restaurant = kitchens.card(id).map(RestaurantCard::restaurant);
+      if (restaurant.isPresent()
+          && (id.equals(seek.text()) || matches(text, restaurant.get().shownProfile()))) {
+        found.add(entry(restaurant.get()));
+      }
+    }
+    return new OfficeQuery.SoughtRestaurants(found, null, looked);
+  }
+
+  private static boolean matches(SoughtText text, RestaurantProfile profile) {
+    return text.matches(
+        profile.name() + " " + Objects.toString(profile.address(), ""),
+        profile.phone(),
+        Objects.toString(profile.postcode(), null));
+  }
+
+  private OfficeQuery.Entry entry(Restaurant restaurant) throws CommittedState.Outdated {
+    RestaurantProfile profile = restaurant.shownProfile();
+    Optional<String> ownerId = facts.ownerOf(restaurant.id());
+    Optional<Account> owner = ownerId.isEmpty() ? Optional.empty() : facts.account(ownerId.get());
+    return new OfficeQuery.Entry(
+        restaurant.id(),
+        profile.name(),
+        profile.address(),
+        profile.postcode(),
+        profile.phone(),
+        restaurant.isListed(),
+        owner.map(Account::name).orElse(null));
+  }
+
+  private Answer accounts(OfficeQuery.SeekAccounts seek) throws CommittedState.Outdated {
+    SoughtText text = new SoughtText(seek.text());
+    ListCursor after = ListCursor.decodeOrStart(seek.cursor());
+    List<Account> found = new ArrayList<>();
+    int looked = 0;
+    for (OperationRow row :
+        committed.newest(
+            RowIndex.SUBJECT, IndexEntry.ACCOUNTS, OperationKind.FACT, after, LOOKS_MAX + 1)) {
+      if (looked == LOOKS_MAX || found.size() == Query.DEFAULT_LIMIT) {
+        return new OfficeQuery.SoughtAccounts(new AccountPage(found, after.encode()), looked);
+      }
+      looked++;
+      after = ListCursor.at(row);
+      Account account = AccountReader.accountIn(row);
+      if (!account.deleted()
+          && has(account, seek.approval())
+          && text.matches(account.name(), null, null)) {
+        found.add(account.withoutHash());
+      }
+    }
+    return new OfficeQuery.SoughtAccounts(new AccountPage(found, null), looked);
+  }
+
+  private static boolean has(Account account, Approval approval) {
+    return approval == null
+        || (account.role() == Role.COURIER && account.standingOrFirst().approval() == approval);
+  }
+
+  /** An order's id finds it at once, however old it is. */
+  private Answer matching(OfficeQuery.SeekOrders seek) throws CommittedState.Outdated {
+    Optional<OrderReader.Found> byId = orders.find(seek.text());
+    if (byId.isPresent()) {
+      return new SoughtOrders(new OrderPage(List.of(byId.get().order()), null), 1, 0);
+    }
+    return new MatchingOrders(committed, orders, seek)
+        .page(
+            seek.restaurantId() == null ? restaurantIds() : only(seek.restaurantId()),
+            seek.cursor());
+  }
+
+  /** Without those that come from the map, until somebody has given them a profile. */
+  private NavigableSet<String> restaurantIds() throws CommittedState.Outdated {
+    NavigableSet<String> ids = new TreeSet<>(catalogue.restaurantIds());
+    ids.addAll(profiled.ids(committed));
+    return ids;
+  }
+
+  private static NavigableSet<String> only(String restaurantId) {
+    return new TreeSet<>(List.of(restaurantId));
+  }
+}

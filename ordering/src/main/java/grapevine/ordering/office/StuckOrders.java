@@ -1,0 +1,67 @@
+package grapevine.ordering.office;
+
+import grapevine.ordering.Subjects;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds stuck orders in the shortest list of open work that must have them. */
+final class StuckOrders extends OrderWalk<Listing> {
+  /** Each is read with its events. */
+  private static final int ORDERS_MAX = 200;
+
+  private static final ListCursor BEFORE_ALL = ListCursor.endOf(Long.MIN_VALUE);
+
+  private final CommittedState committed;
+  private final OrderAnswers orders;
+  private final Stuck reason;
+  private final long atMillis;
+
+  StuckOrders(CommittedState committed, OrderAnswers orders, OfficeQuery.SeekStuck query) {
+    super(ORDERS_MAX);
+    this.committed = committed;
+    this.orders = orders;
+    this.reason = query.reason();
+    this.atMillis = query.atMillis();
+  }
+
+  @Override
+  List<Listing> next(String restaurantId, ListCursor after, int limit)
+      throws CommittedState.Outdated {
+    long list =
+        switch (reason) {
+          case UNANSWERED -> Subjects.ofUnanswered();
+          case NO_COURIER -> Subjects.ofOffers(restaurantId);
+          case LATE -> Subjects.ofRestaurant(restaurantId);
+        };
+    ListCursor from = after == null ? BEFORE_ALL : after;
+    List<Listing> due = new ArrayList<>();
+    for (long part : List.of(list, Subjects.forLater(list))) {
+      due.addAll(
+          committed.listed(new ListRange(part, from, reason.dueByMillis(atMillis), false), limit));
+    }
+    due.sort(Comparator.comparing(Listing::place, ListCursor.OLDEST_FIRST));
+    return due.subList(0, Math.min(limit, due.size()));
+  }
+
+  @Override
+  ListCursor placeOf(Listing listing) {
+    return listing.place();
+  }
+
+  @Override
+  Optional<Order> sought(Listing listing) throws CommittedState.Outdated {
+    return orders
+        .find(listing.orderId())
+        .filter(found -> reason.appliesTo(found, atMillis))
+        .map(OrderReader.Found::order);
+  }
+}

@@ -12,6 +12,8 @@ import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.messages.MessageQuery;
+import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.office.Stuck;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;

@@ -303,6 +303,9 @@ class EveryOperationTest {
         "{\"name\":\"Vine\",\"password\":\"correct horse\",\"role\":\"RESTAURANT\"}",
         OPERATOR);
     done(frontEnd.get("/v1/accounts?name=*&limit=5", OPERATOR));
+    for (String sought : List.of("restaurants", "accounts", "orders", "stuck?reason=LATE")) {
+      done(frontEnd.get("/v1/office/" + sought, OPERATOR));
+    }
     put(RESTAURANT + "/owner", "{\"account\":\"vine\"}", OPERATOR);
     put(ITEM + "/stock", "{\"portions\":3}", OPERATOR);
     post("/v1/vouchers", "{\"code\":\"LUCKY-7\",\"discountPence\":300,\"limit\":10}", OPERATOR);

@@ -36,6 +36,15 @@ final class Http {
   }
 
   static Optional<String> get(String url, int millis, Map<String, String> headers) {
+    return send(url, null, millis, headers);
+  }
+
+  static Optional<String> post(String url, String json, Map<String, String> headers) {
+    return send(url, json, PATIENT_MILLIS, headers);
+  }
+
+  private static Optional<String> send(
+      String url, String json, int millis, Map<String, String> headers) {
     try {
       URLConnection connection = URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
       connection.setConnectTimeout(millis);
@@ -44,6 +53,11 @@ final class Http {
       // An idle connection would delay the stop of a process.
       connection.setRequestProperty("Connection", "close");
       headers.forEach(connection::setRequestProperty);
+      if (json != null) {
+        connection.setRequestProperty("Content-Type", "application/json");
+        connection.setDoOutput(true);
+        connection.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
+      }
       try (InputStream body = connection.getInputStream()) {
         return Optional.of(new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8));
       }

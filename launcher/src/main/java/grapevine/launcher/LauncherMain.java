@@ -46,6 +46,7 @@ public final class LauncherMain {
     }
     switch (options.mode) {
       case "status" -> Status.print(cluster, options.isJson);
+      case "set-up" -> new SetUpLink(cluster).print();
       case "stop" -> stop(cluster);
       case "upgrade" -> new Upgrade(cluster, options.release).run();
       case "add-replica" -> new Members(cluster).addReplica();

@@ -59,7 +59,13 @@ final class Options {
   private void read(String option) {
     switch (option) {
       case "--help", "-h" -> mode = "help";
-      case "--detach", "--status", "--stop", "--add-replica", "--add-frontend", "--upgrade" ->
+      case "--detach",
+          "--status",
+          "--set-up",
+          "--stop",
+          "--add-replica",
+          "--add-frontend",
+          "--upgrade" ->
           setMode(option);
       case "--retire" -> {
         retiring = value(option);

@@ -61,6 +61,7 @@ final class Start {
       throw readiness.giveUp(isForeground);
     }
     announce();
+    new SetUpLink(cluster).announce();
     cluster.startArchiver();
     // Another launcher may now restart, add or replace processes, while this one stays.
     cluster.unlock();

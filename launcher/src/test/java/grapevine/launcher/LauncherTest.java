@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -202,6 +203,26 @@ class LauncherTest {
     assertThat(launch(0, "--upgrade"))
         .containsSubsequence(
             "Starting rm2, which the last --upgrade had stopped", "Replacing fe1, one at a time");
+  }
+
+  @Test
+  void a_new_cluster_shows_its_set_up_link_but_writes_it_into_no_file() throws Exception {
+    Path isNew = Files.createFile(release.root().resolve(StandIn.NEW));
+    String link = "http://127.0.0.1:" + port + "/join#" + StandIn.SECRET;
+    assertThat(start(1, 1)).contains("  set up  " + link + " ");
+    assertThat(launch(0, "--set-up")).isEqualTo(link + "\n");
+
+    processes.stop(List.of("rm1"));
+    Path log = data.resolve("start.log");
+    Release.run(0, release.command("./launch.sh", "--detach").redirectOutput(log.toFile()));
+    assertThat(log).content().contains("  set up  ./launch.sh --set-up prints the link");
+    try (Stream<Path> files = Files.walk(data)) {
+      assertThat(files.filter(Files::isRegularFile))
+          .allSatisfy(file -> assertThat(file).content().doesNotContain(StandIn.SECRET));
+    }
+
+    Files.delete(isNew);
+    assertThat(launch(1, "--set-up")).contains("is set up already");
   }
 
   private String start(int frontEnds, int replicas) throws Exception {

@@ -10,16 +10,28 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Stands in for the three parts. It answers what the launcher asks, and starts in an instant. */
 final class StandIn {
   static final int CLIENT_EXIT_CODE = 5;
+  static final String SECRET = "5ec2e7";
+
+  /** While this file is in the release's folder, the cluster needs its set-up. */
+  static final String NEW = "needs-set-up";
+
+  private static final String CREDENTIAL = "c2ede";
 
   private StandIn() {}
 
   public static void main(String[] arguments) throws IOException {
     List<String> words = List.of(arguments);
+    if (words.get(0).equals("credential")) {
+      System.out.println(CREDENTIAL);
+      return;
+    }
     System.out.println("started with " + String.join(" ", words));
     if (words.contains("--listen")) {
       serve(words);
@@ -34,14 +46,15 @@ final class StandIn {
     String entries =
         replicas.replaceAll("(rm\\d+)=[^,]*", "{\"name\":\"$1\",\"status\":\"ACTIVE\"}");
     String body = "{\"leader\":\"rm1\",\"replicaManagers\":[" + entries + "]}";
-    String answer = "HTTP/1.0 200 OK\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
+
     int port = URI.create("http://" + words.get(words.indexOf("--listen") + 1)).getPort();
     ServerSocket server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
     // At its exit, the JVM would wait 300 ms for a thread that is still in accept.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(server)));
     while (!server.isClosed()) {
       try (Socket socket = server.accept()) {
-        skipRequest(socket);
+        String sent = answer(request(socket), body);
+        String answer = "HTTP/1.0 200 OK\r\nContent-Length: " + sent.length() + "\r\n\r\n" + sent;
         socket.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
       } catch (SocketException gone) {
         // The launcher has only tried the port, or this process is ending.
@@ -49,14 +62,33 @@ final class StandIn {
     }
   }
 
-  private static void skipRequest(Socket socket) throws IOException {
+  private static String answer(String request, String otherwise) {
+    if (request.startsWith("GET /v1/settings ")) {
+      return "{\"needsSetUp\":" + Files.exists(Path.of(NEW)) + "}";
+    }
+    boolean isLink = request.startsWith("POST /v1/links ") && request.contains(CREDENTIAL);
+    return isLink ? "{\"secret\":\"" + SECRET + "\"}" : otherwise;
+  }
+
+  /** Returns the head. A body is read too, because closing over unread bytes resets the socket. */
+  private static String request(Socket socket) throws IOException {
     BufferedReader request =
         new BufferedReader(
             new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
-    String line = request.readLine();
-    while (line != null && !line.isEmpty()) {
-      line = request.readLine();
+    StringBuilder head = new StringBuilder();
+    long unread = 0;
+    for (String line = request.readLine();
+        line != null && !line.isEmpty();
+        line = request.readLine()) {
+      head.append(line).append('\n');
+      if (line.startsWith("Content-Length: ")) {
+        unread = Long.parseLong(line.substring(line.indexOf(' ') + 1));
+      }
     }
+    while (unread > 0 && request.read() >= 0) {
+      unread--;
+    }
+    return head.toString();
   }
 
   private static void close(ServerSocket server) {

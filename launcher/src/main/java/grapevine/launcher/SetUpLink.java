@@ -1,0 +1,83 @@
+package grapevine.launcher;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Gets the link with which a new cluster is set up in the browser. Whoever opens it first becomes
+ * the operator. So it is shown to the user, and written nowhere.
+ */
+record SetUpLink(Cluster cluster) {
+  private static final Path OUTPUT = Path.of("/dev/fd/1");
+
+  /** After a start, which does not fail for want of a link. */
+  void announce() throws IOException {
+    String frontEnd = cluster.settings.frontEnds().get(0);
+    if (!isNeeded(frontEnd).orElse(false)) {
+      return;
+    }
+    String command = cluster.command("--set-up");
+    String line = command + " prints the link; it is kept out of files and logs";
+    if (!isLogged()) {
+      line =
+          issue(frontEnd)
+              .map(link -> link + " (open it in a browser; it works once)")
+              .orElse("there is no link yet; try " + command);
+    }
+    System.out.println("  set up  " + line);
+  }
+
+  /** For {@code --set-up}: only the link. */
+  void print() throws IOException {
+    Failure silent =
+        new Failure(
+            "the cluster does not answer; start what is missing: " + cluster.command("--detach"));
+    String frontEnd =
+        cluster.settings.frontEnds().stream()
+            .filter(cluster::isServing)
+            .findFirst()
+            .orElseThrow(() -> silent);
+    if (!isNeeded(frontEnd).orElseThrow(() -> silent)) {
+      throw new Failure(
+          "this cluster is set up already; operators log in at %s/office"
+              .formatted(cluster.settings.publicUrl(frontEnd)));
+    }
+    System.out.println(issue(frontEnd).orElseThrow(() -> silent));
+  }
+
+  /** Empty if the cluster does not say. */
+  private Optional<Boolean> isNeeded(String frontEnd) {
+    return Http.get(cluster.settings.url(frontEnd) + "/v1/settings", Http.PATIENT_MILLIS, Map.of())
+        .map(settings -> settings.contains("\"needsSetUp\":true"));
+  }
+
+  private Optional<String> issue(String frontEnd) throws IOException {
+    String credential;
+    try {
+      credential = Shell.output(cluster.grapevine("credential", "--cluster-key", cluster.key()));
+    } catch (Failure reported) {
+      return Optional.empty();
+    }
+    return Http.post(
+            cluster.settings.url(frontEnd) + "/v1/links",
+            "{\"purpose\":\"SET_UP\"}",
+            Map.of(
+                "Grapevine-Credential",
+                credential,
+                "Idempotency-Key",
+                UUID.randomUUID().toString()))
+        .flatMap(issued -> ClusterView.field("secret", issued))
+        .map(secret -> cluster.settings.publicUrl(frontEnd) + "/join#" + secret);
+  }
+
+  /** Whether the output goes to a file, or to the journal, whose socket systemd names. */
+  private static boolean isLogged() throws IOException {
+    String journal = System.getenv("JOURNAL_STREAM");
+    return Files.isRegularFile(OUTPUT)
+        || (journal != null && journal.endsWith(":" + Files.getAttribute(OUTPUT, "unix:ino")));
+  }
+}

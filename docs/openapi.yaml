@@ -79,6 +79,7 @@ paths:
     get:
       tags: [restaurants]
       summary: Restaurants that deliver to a postcode, or are near it
+      description: If the position of the postcode is not known, the list has those that serve its district, without distances.
       x-roles: [anybody]
       parameters: [{$ref: '#/components/parameters/Postcode'}, {$ref: '#/components/parameters/Cuisine'},
         {$ref: '#/components/parameters/Search'}, {$ref: '#/components/parameters/OpenNow'}, {$ref: '#/components/parameters/Sort'},
@@ -157,6 +158,7 @@ paths:
     get:
       tags: [restaurants]
       summary: Look up a postcode
+      description: 404 also if only its position is not known. Searches and orders then take it by its district.
       x-roles: [anybody]
       responses:
         '200':
@@ -756,12 +758,12 @@ paths:
         '400': {$ref: '#/components/responses/BadPut'}
         '401': {$ref: '#/components/responses/NoOperator'}
         '403': {$ref: '#/components/responses/NotAllowed'}
-        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurantOrPostcode'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJson'}
         '422': {$ref: '#/components/responses/EditRefused'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '503': {$ref: '#/components/responses/Unavailable'}
+        '503': {$ref: '#/components/responses/Undecided'}
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -1529,7 +1531,7 @@ paths:
         `withinMetres`, the nearest first. The last page is the one whose `nextCursor` is null.
       security: [{session: []}]
       parameters: [{$ref: '#/components/parameters/Mine'}, {$ref: '#/components/parameters/OfRestaurant'},
-        {$ref: '#/components/parameters/AroundPostcode'}, {$ref: '#/components/parameters/WithinMetres'},
+        {$ref: '#/components/parameters/AroundPostcode'}, {$ref: '#/components/parameters/WithinMetres'}, {$ref: '#/components/parameters/Districts'},
         {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
         '200':
@@ -2671,12 +2673,13 @@ components:
       examples: {offers: {value: false, x-roles: [approved-courier]}, own: {value: true, x-roles: [COURIER]}}}
     OfRestaurant: {name: restaurantId, in: query, schema: {type: string, maxLength: 100}}
     AroundPostcode: {name: postcode, in: query, description: 'The middle of the area: a UK postcode in any spelling', schema: {type: string, maxLength: 400}, example: DH1 3LE}
+    Districts: {name: districts, in: query, description: 'Only those that are picked up in these districts, the longest waiting first: up to 20, as people list them', schema: {type: string, maxLength: 400}, example: 'LS6, LS7'}
     WithinMetres: {name: withinMetres, in: query, description: 'As the crow flies. Needs postcode.', schema: {type: integer, minimum: 100, maximum: 30000, default: 5000}}
     Watch: {name: watch, in: query, required: true, schema: {type: string, maxLength: 400},
-      examples: {offers: {value: offers, x-roles: [approved-courier]}, own: {value: 'own:vine', x-roles: [its-driver]},
+      examples: {offers: {value: offers, x-roles: [approved-courier]}, districts: {value: 'districts:LS6', x-roles: [approved-courier]}, own: {value: 'own:vine', x-roles: [its-driver]},
         claimed: {value: claimed, x-roles: [COURIER]}, kitchen: {value: 'orders:vine', x-roles: [its-owner, its-manager, its-cook, OPERATOR]},
         inbox: {value: messages, x-roles: [account]}},
-      description: 'Repeat it for each thing: order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES, own:RESTAURANT, claimed, messages or messages:unread'}
+      description: 'Repeat it for each thing: order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES, districts:DISTRICTS, own:RESTAURANT, claimed, messages or messages:unread'}
     Unread: {name: unread, in: query, description: 'Only unread messages. Cannot be combined with the parameter with.', schema: {type: boolean, default: false}}
     With: {name: with, in: query, description: 'The name of the other account', schema: {type: string, maxLength: 100}}
     NamePattern: {name: name, in: query, description: 'A name, in which * matches any text', schema: {type: string, maxLength: 100}, example: ann*}
@@ -2844,6 +2847,12 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [RESTAURANT_UNKNOWN]}}}]}}}
+    NoSuchRestaurantOrPostcode:
+      description: No such restaurant or postcode.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN]}}}]}}}
     ListChanged:
       description: The list has changed. Start again without the cursor.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -3363,13 +3372,13 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string}
         cuisines: {type: array, items: {type: string}}
-        distanceMetres: {type: [integer, 'null'], minimum: 0}
+        distanceMetres: {type: [integer, 'null'], minimum: 0, description: 'Null if it is not known'}
         openNow: {type: boolean}
         rating: {type: [number, 'null'], minimum: 1, maximum: 5, description: Null while there are no reviews}
         reviewCount: {type: integer, minimum: 0}
         deliveryFeePence: {$ref: '#/components/schemas/Pence'}
         minimumOrderPence: {$ref: '#/components/schemas/Pence'}
-        etaMinutes: {type: array, minItems: 2, maxItems: 2, items: {type: integer, minimum: 0}, description: 'The shortest and the longest time'}
+        etaMinutes: {type: array, minItems: 2, maxItems: 2, items: {type: integer, minimum: 0}, description: 'The shortest and the longest time; without a distance, only that of the kitchen'}
         source: {enum: [catalogue, osm, own], description: 'own was opened here; osm is from the map, with an invented menu and invented terms'}
         degraded: {type: boolean, description: 'Live data is missing or out of date'}
         fetchedAt: {type: string, format: date-time, description: 'When a real restaurant was last found in the open data'}
@@ -3407,6 +3416,12 @@ components:
       additionalProperties: false
       required: [items, nextCursor, degraded]
       properties:
+        elsewhere:
+          description: Only in the demo, if no restaurant delivers to the postcode - a town that has some
+          type: object
+          additionalProperties: false
+          required: [name, postcode]
+          properties: {name: {type: string}, postcode: {type: string}}
         items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Restaurant'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
         degraded: {type: boolean, description: 'Live data is missing or out of date, so the list may be incomplete'}
@@ -3500,12 +3515,13 @@ components:
         delivery: {type: [boolean, 'null'], description: 'True at first'}
         collection: {type: [boolean, 'null'], description: 'True at first'}
         radiusMetres: {type: [integer, 'null'], minimum: 0, maximum: 50000, description: 'How far it delivers; 3000 at first'}
-        outcodes: {type: [array, 'null'], maxItems: 200, items: {type: string}, description: 'Deliver to these districts, like DH1, instead of a radius'}
+        outcodes: {type: [array, 'null'], maxItems: 200, items: {type: string}, description: 'Deliver to these districts instead of a radius. A text may list several, like "LS1-5, ls7". Without a position, it is the own district at first.'}
+        fallbackOutcodes: {type: [array, 'null'], maxItems: 200, items: {type: string}, description: 'With a radius: the districts, besides the own one, for customers whose position is not known'}
         preparationMinutes: {type: [integer, 'null'], minimum: 0, maximum: 240, description: '20 at first'}
     Profile:
       type: object
       additionalProperties: false
-      required: [restaurantId, name, cuisines, latitude, longitude, delivery, collection, radiusMetres, outcodes, preparationMinutes]
+      required: [restaurantId, name, cuisines, delivery, collection, radiusMetres, outcodes, preparationMinutes]
       properties:
         restaurantId: {$ref: '#/components/schemas/Id'}
         name: {type: string}
@@ -3514,12 +3530,13 @@ components:
         address: {type: string}
         phone: {type: string}
         postcode: {type: string}
-        latitude: {type: number}
+        latitude: {type: number, description: 'Absent, like the longitude, if only the district is known'}
         longitude: {type: number}
         delivery: {type: boolean}
         collection: {type: boolean}
         radiusMetres: {type: integer}
         outcodes: {type: array, items: {type: string}, description: 'If it is empty, the radius decides'}
+        fallbackOutcodes: {type: array, items: {type: string}, description: 'Absent if there are none'}
         preparationMinutes: {type: integer}
         affectedOrders: {$ref: '#/components/schemas/AffectedOrders'}
     LeftRows:
@@ -3817,7 +3834,7 @@ components:
         bands: {type: array, minItems: 1, maxItems: 10, items: {$ref: '#/components/schemas/FeeBand'}, description: 'In rising order of amount'}
         zones: {type: [array, 'null'], maxItems: 10, items: {$ref: '#/components/schemas/FeeZone'}, description: 'In rising order of distance; absent keeps them'}
     FeeZone:
-      description: From this distance on, delivery costs so much more, and the minimum order is another
+      description: From this distance on, delivery costs so much more, and the minimum order is another. A distance that is not known is in no zone.
       type: object
       additionalProperties: false
       required: [fromMetres, extraFeePence, minimumOrderPence]
@@ -3900,7 +3917,8 @@ components:
         from: {$ref: '#/components/schemas/Time'}
         to: {$ref: '#/components/schemas/Time'}
         preparationMinutes: {type: integer, minimum: 0}
-        travelMinutes: {type: integer, minimum: 0}
+        travelMinutes: {type: integer, minimum: 0, description: '0 for a collection, and if it is not known'}
+        travelUnknown: {enum: [true], description: 'The distance is not known, so the times say when the food leaves the restaurant'}
     Slot:
       type: object
       additionalProperties: false
@@ -4042,7 +4060,7 @@ components:
         courierName: {type: string, description: 'The name of that account; absent while no courier has the delivery'}
         wantedAt: {$ref: '#/components/schemas/Time', description: 'Absent for an order for as soon as possible'}
         arrival: {$ref: '#/components/schemas/Arrival', description: 'Absent when it is not on its way any more'}
-        distanceMetres: {type: integer, minimum: 0, description: 'From the postcode to the restaurant; only in the offers of an area'}
+        distanceMetres: {type: integer, minimum: 0, description: 'From the postcode to the restaurant; only in the offers around a postcode, and only if both positions are known'}
     Takings:
       type: object
       additionalProperties: false

@@ -94,6 +94,7 @@ final class KitchenKinds {
 
   /** Near the postcode of {@link ProviderKinds}, so that a search can find it. */
   private static RestaurantProfile profile(Universe some) {
+    boolean isPlaced = some.chance(0.7);
     return new RestaurantProfile(
         some.text(),
         List.of(),
@@ -101,13 +102,14 @@ final class KitchenKinds {
         null,
         null,
         ProviderKinds.POSTCODE,
-        60 + some.below(2),
-        -1,
+        isPlaced ? 60.0 + some.below(2) : null,
+        isPlaced ? -1.0 : null,
         true,
         some.chance(0.5),
         50_000,
-        some.chance(0.5) ? List.of() : List.of("ZE1"),
-        20);
+        isPlaced && some.chance(0.5) ? List.of() : List.of("ZE1"),
+        20,
+        List.of());
   }
 
   private static String restaurant(Universe some) {

@@ -213,7 +213,8 @@ class LiveDataTest {
     try (ReplicaDatabase offline = Samples.open(directory.resolve("two"));
         QueryReader there = offline.newReader()) {
       assertThat(answer(there, find(DURHAM))).isInstanceOf(RestaurantQuery.FoundRestaurants.class);
-      assertThat(answer(there, find(FAR))).isInstanceOf(Answer.NotFound.class);
+      assertThat(answer(there, find(FAR))).isInstanceOf(RestaurantQuery.FoundRestaurants.class);
+      assertThat(page(answer(there, find(FAR))).items()).isEmpty();
       Answer resolved = answer(there, new PlaceQuery.GetPostcode(DURHAM, NOW));
       assertThat(((PlaceQuery.FoundPostcode) resolved).place().degraded()).isFalse();
     }

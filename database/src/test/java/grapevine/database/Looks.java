@@ -75,6 +75,8 @@ final class Looks {
     all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW));
     OfferArea durham = new OfferArea(new Position(54.77, -1.57), OfferArea.METRES_USUAL);
     all.add(new DeliveryQuery.ListOffersNear(durham, LIMIT, null, Universe.NOW));
+    all.add(
+        new DeliveryQuery.ListOffersNear(OfferArea.of(List.of("ZE1")), LIMIT, null, Universe.NOW));
     List<ReadWatched.Asked> boards = new ArrayList<>();
     for (String restaurant : Universe.RESTAURANTS) {
       boards.add(

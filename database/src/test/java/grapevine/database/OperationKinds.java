@@ -189,6 +189,7 @@ final class OperationKinds {
         null,
         timing(some),
         null,
+        some.chance(0.5) ? "ZE1" : null,
         some.chance(0.5)
             ? null
             : new Privacy(

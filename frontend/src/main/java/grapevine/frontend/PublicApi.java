@@ -70,7 +70,7 @@ final class PublicApi {
     DeliveryApi deliveries = new DeliveryApi(calls, openData);
     new WatchApi(calls, streams, deliveries).addTo(router);
     RestaurantRoutes.addTo(router, calls, operators, openData);
-    OrderRoutes.addTo(router, calls, operators);
+    OrderRoutes.addTo(router, calls, operators, openData);
     deliveries.addTo(router);
     MessageRoutes.addTo(router, calls);
     AccountRoutes.addTo(router, calls, operators, signer);

@@ -1,8 +1,9 @@
-// The area in which a courier looks for deliveries: a postcode and a distance. This browser remembers it for each account.
+// The area in which a courier looks for deliveries: some districts, or a postcode and a distance.
+// This browser remembers it for each account.
 
 import {postcodeField, suggested} from '../places/postcode.js';
 import {account, get, withQuery} from '../shared/api.js';
-import {button, fill, h, notice, select} from '../shared/dom.js';
+import {button, field, fill, h, notice, select} from '../shared/dom.js';
 import {distance, tidyPostcode} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {forget, read, write} from '../shared/store.js';
@@ -13,27 +14,79 @@ const PATIENCE_MILLIS = 4_000;
 
 const key = () => `area.${account()?.id}`;
 
-/** {postcode, metres}, or null if the courier has chosen none. */
+/**
+ * {postcode, metres} or {districts}, or null if the courier has chosen none. A postcode whose position is not known
+ * becomes {districts, postcode}.
+ */
 export const chosenArea = () => read(key());
 
-export const inWords = area => `within ${distance(area.metres)} of ${area.postcode}`;
+/** What the stream calls the offers of the area. */
+export const watchOf = area => area.districts ? `districts:${area.districts}` : `offers:${area.postcode}:${area.metres}`;
 
-export const nothingIn = area => `None ${inWords(area)} at the moment. `
-  + `Try ${area.metres < lastOf(METRES) ? 'a larger distance' : 'another postcode'}, or wait: new ones appear here.`;
+export const inWords = area => area.districts ? `in ${area.districts}` : `within ${distance(area.metres)} of ${area.postcode}`;
 
-/** Names the area, and opens a form to change it. Calls changed() when another one is stored. */
+export function nothingIn(area) {
+  const wider = area.districts ? 'more districts' : area.metres < lastOf(METRES) ? 'a larger distance' : 'another postcode';
+  return `None ${inWords(area)} at the moment. Try ${wider}, or wait: new ones appear here.`;
+}
+
+export const moreIn = area => area.districts ? 'These have waited longest. There are more.' : 'These are the nearest. There are more further away.';
+
+/** Names the area, and opens the forms to change it. Calls changed() when another one is stored. */
 export function areaChoice(area, changed, leaving) {
+  const ask = path => get(path, {signal: leaving, patience: PATIENCE_MILLIS});
+  // Asks first, so that a mistake does not replace an area that works.
+  const check = parameters => ask(withQuery('/v1/deliveries', {...parameters, limit: 1}));
+  const keep = chosen => {
+    write(key(), chosen);
+    changed();
+  };
+  const clear = () => {
+    forget(key());
+    changed();
+  };
+  return h('details', {class: 'area'}, h('summary', {id: 'area'}, summary(area)),
+    byDistricts(area, check, keep), byDistance(area, check, keep, ask),
+    area && h('p', {class: 'actions'}, button('Clear', clear, {class: 'quiet', id: 'clear-area'})));
+}
+
+function summary(area) {
+  if (area?.districts) {
+    return `Picked up ${inWords(area)}${area.postcode ? ` (the position of ${area.postcode} is not known)` : ''}`;
+  }
+  return area ? `Nearest first, ${inWords(area).replace(/ (?=...$)/, '\u00a0')}` : 'From everywhere. Choose your area';
+}
+
+const form = (choose, ...content) => h('form', {onsubmit: event => {
+  event.preventDefault();
+  choose();
+}}, ...content);
+
+function byDistricts(area, check, keep) {
+  const districts = field('Districts', {id: 'districts', value: area?.districts ?? '', required: true, maxlength: 200, autocomplete: 'off',
+    autocapitalize: 'characters', spellcheck: 'false'}, 'Where you pick up: the first halves of postcodes, such as LS6, LS7.');
+  const said = h('div', {id: 'districts-said', 'aria-live': 'assertive'});
+  return form(async () => {
+    const typed = districts.input.value.trim().toUpperCase();
+    try {
+      await check({districts: typed || ','});
+      keep({districts: typed});
+    } catch (problem) {
+      fill(said, notice('bad', h('p', {}, problem.message)));
+    }
+  }, districts, said, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main', id: 'choose-districts'}, 'Show these districts')));
+}
+
+function byDistance(area, check, keep, ask) {
   const postcode = postcodeField(area?.postcode ?? '');
   const within = select('Within', METRES.map(each => [String(each), distance(each)]), String(area?.metres ?? USUAL_METRES), null, {id: 'within'});
   const said = h('div', {id: 'area-said', 'aria-live': 'assertive'});
   const choose = async () => {
-    const typed = postcode.input.value;
     const metres = Number(within.input.value);
+    const tidy = tidyPostcode(postcode.input.value);
     try {
-      // Asks first, so that a wrong postcode does not replace an area that works.
-      await get(withQuery('/v1/deliveries', {postcode: typed, withinMetres: metres, limit: 1}), {signal: leaving, patience: PATIENCE_MILLIS});
-      write(key(), {postcode: tidyPostcode(typed), metres});
-      changed();
+      await check({postcode: postcode.input.value, withinMetres: metres});
+      keep(await hasPosition(tidy, ask) ? {postcode: tidy, metres} : {districts: tidy.split(' ')[0], postcode: tidy});
     } catch (problem) {
       fill(said, notice('bad', h('p', {}, problem.code === 'POSTCODE_INVALID' && 'This is not a whole UK postcode. ', problem.message), suggested(problem, meant => {
         postcode.input.value = meant;
@@ -41,16 +94,17 @@ export function areaChoice(area, changed, leaving) {
       })));
     }
   };
-  const clear = () => {
-    forget(key());
-    changed();
-  };
-  return h('details', {class: 'area'},
-    h('summary', {id: 'area'}, area ? `Nearest first, ${inWords(area).replace(/ (?=...$)/, '\u00a0')}` : 'From everywhere. Choose your area'),
-    h('form', {onsubmit: event => {
-      event.preventDefault();
-      choose();
-    }}, postcode, within, said, h('p', {class: 'actions'},
-      h('button', {type: 'submit', class: 'main', id: 'choose-area'}, 'Show this area'),
-      area && button('Clear', clear, {class: 'quiet', id: 'clear-area'}))));
+  return form(choose, h('p', {class: 'soft'}, 'Or choose by distance:'), postcode, within, said,
+    h('p', {class: 'actions'}, h('button', {type: 'submit', id: 'choose-area'}, 'Show this area')));
+}
+
+async function hasPosition(postcode, ask) {
+  try {
+    return (await ask(`/v1/postcodes/${encodeURIComponent(postcode)}`)).precision === 'postcode';
+  } catch (problem) {
+    if (['POSTCODE_UNKNOWN', 'PROVIDER_UNAVAILABLE'].includes(problem.code)) {
+      return false;
+    }
+    throw problem;
+  }
 }

@@ -11,7 +11,7 @@ import {lastOf} from '../shared/old-browsers.js';
 import {deliversForAll, drivesFor, recheckRights} from '../shared/rights.js';
 import {address, failure} from '../shared/router.js';
 import {follow} from '../shared/stream-lists.js';
-import {areaChoice, chosenArea, inWords, nothingIn} from './area.js';
+import {areaChoice, chosenArea, inWords, moreIn, nothingIn, watchOf} from './area.js';
 import {onPressed, press, pressed, send} from './offline-queue.js';
 
 export async function jobsView({leaving, again}) {
@@ -77,10 +77,10 @@ function publicOffers(watch, said, {leaving, again}) {
   const area = chosenArea();
   const ours = drivesFor();
   const free = list(ours.length > 0 ? 'From other restaurants' : 'Available', 'free', area ? nothingIn(area) : 'None at the moment. New ones appear here.',
-    area ? 'These are the nearest. There are more further away.' : 'These are the newest. There are more: choose an area to see those near you.',
+    area ? moreIn(area) : 'These are the newest. There are more: choose an area to see those near you.',
     areaChoice(area, again, leaving));
   const offers = cards(order => offer(order, said), () => free.items);
-  watch(area ? `offers:${area.postcode}:${area.metres}` : 'offers', {
+  watch(area ? watchOf(area) : 'offers', {
     list: (orders, hasMore) => ((area ? offers.showSorted : offers.show)(orders.filter(order => !ours.includes(order.restaurantId))), free.count(hasMore)),
     refused: problem => {
       offers.show([]);

@@ -84,7 +84,8 @@ class Checkout {
   showTime() {
     const arrival = this.quote?.arrival;
     const minutes = !this.choice.wantedAt && this.quote?.orderable && basketNow()?.etaMinutes;
-    this.eta.textContent = arrival ? `${when(arrival.from)}–${clock(arrival.to)}` : minutes ? `${minutes.join('–')} min` : '';
+    this.eta.textContent = arrival ? `${arrival.travelUnknown ? 'Leaves ' : ''}${when(arrival.from)}–${clock(arrival.to)}`
+      : minutes ? `${minutes.join('–')} min` : '';
   }
 
   showLines() {

@@ -109,8 +109,12 @@ function expected({status, arrival, readyAt, service}) {
   if (isCooked && service === 'COLLECTION') {
     return h('p', {}, 'You can collect it now.');
   }
+  if (arrival?.travelUnknown && status === 'OUT_FOR_DELIVERY') {
+    return h('p', {id: 'arrival'}, 'It has left the restaurant.');
+  }
   if (arrival) {
-    const what = status === 'PLACED' ? 'Expected ' : service === 'DELIVERY' ? 'Arrives ' : 'Ready ';
+    const what = arrival.travelUnknown ? 'Leaves the restaurant '
+      : status === 'PLACED' ? 'Expected ' : service === 'DELIVERY' ? 'Arrives ' : 'Ready ';
     return h('p', {id: 'arrival'}, what, h('time', {datetime: arrival.from}, when(arrival.from)), `–${clock(arrival.to)}.`);
   }
   return readyAt && !isCooked && h('p', {}, 'Ready at about ', h('time', {datetime: readyAt}, when(readyAt)), '.');

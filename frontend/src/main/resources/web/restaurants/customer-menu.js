@@ -13,7 +13,7 @@ import {dateOf, momentOf, openingOf} from '../shared/opening.js';
 import {address} from '../shared/router.js';
 import {read} from '../shared/store.js';
 import {dishDialog} from './customer-dish.js';
-import {delivers, favouriteIds, heart, tags} from './customer-restaurants.js';
+import {delivers, favouriteIds, heart, minutes, tags} from './customer-restaurants.js';
 
 const REVIEWS = 5;
 
@@ -45,7 +45,7 @@ export async function menuView({argument: id, query, leaving}) {
     h('p', {}, h('a', {href: address('restaurants', '', {postcode})}, '← Restaurants')),
     h('div', {class: 'row'}, h('h1', {}, restaurant.name), heartHere(restaurant, favourites)),
     h('p', {class: 'soft'}, restaurant.cuisines.map(word).join(', '), ' · ', rating(restaurant.rating, restaurant.reviewCount),
-      ` · ${restaurant.etaMinutes.join('–')} min`),
+      ` · ${minutes(restaurant)}`),
     tags(restaurant), about(profile),
     menu.demo && notice('warn', h('p', {}, 'Demo menu: dishes, prices and allergens are invented. Do not rely on them if you have an allergy.')),
     whenOpen,

@@ -37,7 +37,7 @@ export async function restaurantsView({query, again, leaving}) {
     filters(asked),
     h('p', {role: 'status', id: 'found'}, summary(page, asked)),
     origin(page),
-    page.items.length === 0 && nothing(asked),
+    page.items.length === 0 && nothing(asked, page.elsewhere),
     h('ul', {class: 'plain cards'}, page.items.map(restaurant => card(restaurant, asked.postcode, favourites))),
     pages(page, asked),
     page.attributions?.length > 0 && h('p', {class: 'soft small'}, page.attributions.join(' · ')),
@@ -62,19 +62,25 @@ function summary(page, asked) {
 
 const isFiltered = asked => Boolean(asked.cuisine || asked.q || asked.openNow || asked.cursor);
 
-/** What to do when nothing was found. */
-function nothing(asked) {
-  if (isFiltered(asked)) {
+/**
+ * What to do when nothing was found.
+ *
+ * @param elsewhere a town in which the demo has restaurants
+ */
+function nothing(asked, elsewhere) {
+  if (isFiltered(asked) && !elsewhere) {
     return h('p', {class: 'actions'}, h('a', {class: 'button', id: 'all', href: address('restaurants', '', {postcode: asked.postcode})}, 'Show all restaurants'));
   }
   return h('section', {class: 'panel start', 'aria-label': 'What to do next'},
+    elsewhere && h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'elsewhere', href: address('restaurants', '', {postcode: elsewhere.postcode})},
+      `See the demo's restaurants in ${elsewhere.name}`)),
     h('p', {}, 'Try another postcode, such as that of your work or the next town.'), postcodeForm(''),
     h('p', {}, 'Do you run a restaurant here? ', h('a', {href: '/kitchen'}, 'Open it on Grapevine'), '.'));
 }
 
 /** A warning if the list may be incomplete. */
 function origin(page) {
-  if (page.items.some(restaurant => restaurant.degraded)) {
+  if (page.degraded) {
     return notice('warn', h('p', {}, 'This list may be incomplete or out of date.'));
   }
   return null;
@@ -104,13 +110,16 @@ function card(restaurant, postcode, favourites) {
     h('h2', {}, h('a', {href: address('menu', restaurant.id, {postcode})}, restaurant.name)),
     heart(restaurant, favourites),
     h('p', {class: 'soft'}, [restaurant.cuisines.map(word).join(', '), distance(restaurant.distanceMetres)].filter(Boolean).join(' · ')),
-    h('p', {}, rating(restaurant.rating, restaurant.reviewCount), ` · ${restaurant.etaMinutes.join('–')} min`),
+    h('p', {}, rating(restaurant.rating, restaurant.reviewCount), ` · ${minutes(restaurant)}`),
     h('p', {class: 'soft small'}, delivers(restaurant)
       ? [`Delivery ${restaurant.deliveryFeePence ? money(restaurant.deliveryFeePence) : 'free'}`,
         restaurant.minimumOrderPence > 0 && `, from ${money(restaurant.minimumOrderPence)}`]
       : 'Collection only'),
     tags(restaurant));
 }
+
+/** Without a distance, the minutes are only those of the kitchen. */
+export const minutes = ({etaMinutes, distanceMetres}) => `${etaMinutes.join('–')} min${distanceMetres === null ? ' to prepare' : ''}`;
 
 /** Older replica managers do not say how the food gets to the customer: then it is delivered. */
 export const delivers = ({services}) => services?.includes('DELIVERY') ?? true;

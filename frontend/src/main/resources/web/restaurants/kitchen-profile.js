@@ -12,17 +12,32 @@ const METRES_MAX = 50_000;
 
 const listOf = text => text.split(',').map(part => part.trim()).filter(Boolean);
 
-/** The form with which an account opens a restaurant. */
-export function openingForm() {
+const DISTRICTS_HINT = 'The first halves of postcodes, such as LS6, LS7 or LS1-LS5.';
+
+/** A field for districts. The front end reads the text, and says what it cannot read. */
+const districtsField = (label, id, districts, hint) =>
+  field(label, {id, value: districts.join(', '), maxlength: 2_000, autocomplete: 'off', autocapitalize: 'characters', spellcheck: 'false'}, hint);
+
+/**
+ * The form with which an account opens a restaurant.
+ *
+ * @param opened is called with the new restaurant's id
+ */
+export function openingForm(opened = id => go(address('hours', id, {next: 'menu'}))) {
   const form = said({delivery: true, collection: true, cuisines: []});
+  const districts = districtsField('Districts you deliver to (optional)', 'districts', [],
+    `${DISTRICTS_HINT} If you name none, it is your own district, or 3 km around you if your position is known.`);
   return saving({
-    id: 'open', label: 'Open the restaurant', fields: () => form.fields, read: form.read,
+    id: 'open', label: 'Open the restaurant', fields: () => ({...form.fields, '/outcodes': districts, '/outcodes/0': districts}),
+    read() {
+      const wanted = form.read();
+      return wanted && {...wanted, outcodes: [districts.input.value]};
+    },
     save: async (profile, key) => {
-      const {restaurantId} = await post('/v1/restaurants', profile, {key});
-      go(address('hours', restaurantId, {next: 'menu'}));
+      await opened((await post('/v1/restaurants', profile, {key})).restaurantId);
     },
   }, h('h2', {}, 'Open a restaurant'),
-  h('p', {class: 'hint'}, 'You can change everything later. Customers see it as soon as it has opening hours and dishes.'), form.content);
+  h('p', {class: 'hint'}, 'You can change everything later. Customers see it as soon as it has opening hours and dishes.'), form.content, districts);
 }
 
 export async function openView() {
@@ -43,7 +58,11 @@ export async function profileView({argument: id, leaving}) {
         const wanted = form.read();
         return wanted && {...wanted, ...where.read()};
       },
-      save: async wanted => ['Saved.', affected(await put(`${path}/profile`, wanted))],
+      async save(wanted) {
+        const saved = await put(`${path}/profile`, wanted);
+        where.show(saved);
+        return ['Saved.', affected(saved)];
+      },
     }, h('h2', {}, 'What customers see'), form.content, where.element),
     offTheLists(`${path}/listed`, listed),
   ];
@@ -89,13 +108,22 @@ function reach(profile) {
   const isByDistrict = profile.outcodes.length > 0;
   const distance = field('Distance in kilometres', {id: 'radius', type: 'number', min: 0, max: METRES_MAX / 1000, step: 'any',
     inputmode: 'decimal', required: true, value: String(profile.radiusMetres / 1000)});
-  const districts = field('Districts', {id: 'districts', value: profile.outcodes.join(', '), required: true, autocomplete: 'off'},
-    'The first halves of postcodes, such as DH1, DH7.');
+  const districts = districtsField('Districts', 'districts', profile.outcodes, DISTRICTS_HINT);
+  districts.input.required = true;
+  const fallback = districtsField('Districts within that distance (optional)', 'fallback', profile.fallbackOutcodes ?? [],
+    "If a customer's position is not known, you deliver to these and to your own district.");
+  const unplaced = h('p', {class: 'hint', id: 'unplaced'});
+  const show = ({latitude, postcode}) => {
+    unplaced.hidden = latitude !== undefined;
+    unplaced.textContent = `The position of ${postcode} is not known, so no distance can be measured. `
+      + 'Once postcodes are looked up (an operator switches that on), save the profile again to get it.';
+  };
+  show(profile);
   const minutes = field('Minutes to prepare an order', {id: 'preparation', type: 'number', min: 0, max: 240, inputmode: 'numeric',
     required: true, value: String(profile.preparationMinutes)});
   const turn = byDistrict => {
     // Disabled as well, because hidden fields would block the form.
-    [[distance, byDistrict], [districts, !byDistrict]].forEach(([each, isHidden]) => {
+    [[distance, byDistrict], [fallback, byDistrict], [districts, !byDistrict]].forEach(([each, isHidden]) => {
       each.hidden = isHidden;
       each.input.disabled = isHidden;
     });
@@ -104,11 +132,16 @@ function reach(profile) {
     h('input', {type: 'radio', name: 'reach', id, checked: byDistrict === isByDistrict, onchange: () => turn(byDistrict)}), label);
   turn(isByDistrict);
   return {
-    element: [h('fieldset', {}, h('legend', {}, 'Where you deliver'), choice('Within a distance', false, 'by-distance'),
-      choice('To postcode districts', true, 'by-district'), distance, districts), minutes],
-    fields: {'/radiusMetres': distance, '/outcodes': districts, '/preparationMinutes': minutes},
+    element: [h('fieldset', {}, h('legend', {}, 'Where you deliver'), unplaced, choice('Within a distance', false, 'by-distance'),
+      choice('To postcode districts', true, 'by-district'), distance, fallback, districts), minutes],
+    show,
+    fields: {
+      '/radiusMetres': distance, '/outcodes': districts, '/outcodes/0': districts, '/fallbackOutcodes': fallback, '/fallbackOutcodes/0': fallback,
+      '/preparationMinutes': minutes,
+    },
     read: () => ({
-      ...(distance.hidden ? {outcodes: listOf(districts.input.value)} : {outcodes: [], radiusMetres: Math.round(Number(distance.input.value) * 1000)}),
+      ...(distance.hidden ? {outcodes: [districts.input.value]}
+        : {outcodes: [], fallbackOutcodes: [fallback.input.value], radiusMetres: Math.round(Number(distance.input.value) * 1000)}),
       preparationMinutes: Number(minutes.input.value),
     }),
   };

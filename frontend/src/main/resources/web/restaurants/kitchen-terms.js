@@ -1,14 +1,15 @@
 // What delivery costs: by the amount of the order, and by the distance.
 
 import {get, put} from '../shared/api.js';
-import {field, h} from '../shared/dom.js';
+import {field, h, notice} from '../shared/dom.js';
 import {growing, penceOf, pounds, saving} from './kitchen-form.js';
 
 const ROWS_MAX = 10;
 
 export async function termsView({argument: id, leaving}) {
-  const path = `/v1/restaurants/${encodeURIComponent(id)}/terms`;
-  const terms = await get(path, {signal: leaving});
+  const restaurant = `/v1/restaurants/${encodeURIComponent(id)}`;
+  const path = `${restaurant}/terms`;
+  const [terms, profile] = await Promise.all([get(path, {signal: leaving}), get(`${restaurant}/profile`, {signal: leaving})]);
   const minimum = field('Minimum order in pounds', {id: 'minimum', ...pounds(terms.minimumOrderPence)});
   const [first, ...others] = terms.bands;
   const fee = field('Delivery fee in pounds', {id: 'fee', ...pounds(first.feePence)});
@@ -30,8 +31,17 @@ export async function termsView({argument: id, leaving}) {
       },
     }, h('h2', {}, 'What delivery costs'), h('div', {class: 'pair'}, minimum, fee),
     h('h3', {}, 'Larger orders'), h('p', {class: 'hint'}, 'Such as: from £20, delivery is free.'), bands,
-    h('h3', {}, 'Longer distances'), h('p', {class: 'hint'}, 'Such as: from 3 km, delivery costs £1 more and the minimum order is £20.'), zones),
+    h('h3', {}, 'Longer distances'), h('p', {class: 'hint'}, 'Such as: from 3 km, delivery costs £1 more and the minimum order is £20.'),
+    unmeasured(profile), zones),
   ];
+}
+
+/** Says who pays no fee by distance. */
+function unmeasured({latitude, postcode}) {
+  return latitude === undefined
+    ? h('div', {id: 'unmeasured'}, notice('warn', h('p', {}, `Fees by distance have no effect, because the position of ${postcode} is not known. `
+      + 'All customers pay the fee above, and have the minimum above. Your profile says how to get a position.')))
+    : h('p', {class: 'hint', id: 'unmeasured'}, 'A customer whose position is not known pays no fee by distance, and has the minimum above.');
 }
 
 /** The API wants them in this order. People add them in any. */

@@ -82,4 +82,9 @@ public final class Subjects {
     Hash128 hash = Hash128.of("grapevine/fact/1", key.getBytes(StandardCharsets.UTF_8));
     return hash.toCallId();
   }
+
+  /** The offers that are picked up in a postcode district. */
+  public static long ofOffersIn(String district) {
+    return ofCustomer("offers-in/" + district);
+  }
 }

@@ -13,12 +13,15 @@ import java.util.concurrent.TimeUnit;
  * @param wantedAtMillis null, and then not written, for as soon as possible
  * @param dueAtMillis when the kitchen has to see the order. Lists of orders are sorted by it. Null,
  *     and then not written, for an order that it has to see at once
+ * @param travelUnknown true if the way is not known. Then all times say when the food leaves the
+ *     restaurant. Else null, and not written
  */
 public record Timing(
     int preparationMinutes,
     int travelMinutes,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long wantedAtMillis,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean travelUnknown) {
 
   /** How far ahead an order can be placed. */
   public static final long AHEAD_MILLIS_MAX = TimeUnit.DAYS.toMillis(14);
@@ -28,6 +31,10 @@ public record Timing(
 
   private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(5);
   private static final long SPREAD_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+  public Timing(int preparationMinutes, int travelMinutes, Long wantedAtMillis, Long dueAtMillis) {
+    this(preparationMinutes, travelMinutes, wantedAtMillis, dueAtMillis, null);
+  }
 
   public Timing(int preparationMinutes, int travelMinutes, Long wantedAtMillis) {
     this(preparationMinutes, travelMinutes, wantedAtMillis, null);
@@ -46,9 +53,12 @@ public record Timing(
     Long wanted = wantedAt == null ? null : Rfc3339.toMillis(wantedAt);
     Timing timing = new Timing(arrival.preparationMinutes(), arrival.travelMinutes(), wanted);
     long due = timing.cookAt(placedAtMillis) - ANSWER_MILLIS_MAX;
-    return due <= placedAtMillis
-        ? timing
-        : new Timing(timing.preparationMinutes, timing.travelMinutes, wanted, due);
+    return new Timing(
+        timing.preparationMinutes,
+        timing.travelMinutes,
+        wanted,
+        due <= placedAtMillis ? null : due,
+        arrival.travelUnknown());
   }
 
   /** The earliest arrival of an order that is cooked from this time on. */
@@ -93,6 +103,7 @@ public record Timing(
         Rfc3339.ofMillis(from - Math.floorMod(from, STEP_MILLIS)),
         Rfc3339.ofMillis(to - Math.floorMod(to, STEP_MILLIS)),
         preparationMinutes,
-        travelMinutes);
+        travelMinutes,
+        travelUnknown);
   }
 }

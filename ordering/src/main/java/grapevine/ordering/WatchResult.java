@@ -54,11 +54,11 @@ public record WatchResult(
   /**
    * An order that the front end did not have.
    *
-   * @param offer null unless it stands in the list of a cell
+   * @param offer null unless it stands in the list of a cell or a district
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Body(long version, Order order, Offer offer) {}
 
-  /** Where an offer is picked up, and since when it is offered. */
+  /** Where an offer is picked up (null if that is not known), and since when it is offered. */
   public record Offer(Position pickUp, long atMillis) {}
 }

@@ -81,10 +81,15 @@ public sealed interface Watched {
     }
   }
 
-  record OffersIn(OfferCell cell) implements Watched {
+  /** The offers that are picked up in a cell or in a district. The other of the two is null. */
+  record OffersIn(OfferCell cell, String district) implements Watched {
+    public long key() {
+      return cell == null ? Subjects.ofOffersIn(district) : cell.key();
+    }
+
     @Override
     public List<Long> keys() {
-      return List.of(cell.key(), Subjects.forLater(cell.key()));
+      return List.of(key(), Subjects.forLater(key()));
     }
   }
 

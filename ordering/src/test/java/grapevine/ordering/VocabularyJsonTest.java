@@ -282,8 +282,8 @@ class VocabularyJsonTest {
             new RestaurantQuery.FoundRestaurant(restaurant(), KitchenJsonTest.PROFILE),
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(QUOTE),
-            new OrderQuery.Prepared(order(), HASH, QUOTE, "R", false, null, null, null, null),
-            new OrderQuery.Prepared(null, null, QUOTE, "R", false, null, null, null, null),
+            new OrderQuery.Prepared(order(), HASH, QUOTE, "R", false, null, null, null, null, null),
+            new OrderQuery.Prepared(null, null, QUOTE, "R", false, null, null, null, null, null),
             new OrderQuery.FoundOrder(
                 order(), OrderStatus.PLACED, "c", List.of(Actor.CUSTOMER, Actor.RESTAURANT)),
             new OrderQuery.FoundOrders(new OrderPage(List.of(order()), null)),
@@ -296,7 +296,8 @@ class VocabularyJsonTest {
                 new VoucherUse(100, 1),
                 "LUCKY-7",
                 new Position(54.77, -1.57),
-                null),
+                null,
+                "DH1"),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
             new DeliveryQuery.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c", null),
             new OrderQuery.FoundAdjustment(

@@ -60,7 +60,9 @@ record PostcodeStep(Conversation conversation) {
       return false;
     }
     if (found.items().isEmpty()) {
-      conversation.say("No restaurant delivers there. Try another postcode.");
+      String advice =
+          found.elsewhere() == null ? "Try another postcode." : found.elsewhere().advice();
+      conversation.say("No restaurant delivers there. " + advice);
       return false;
     }
     OrderDraft draft = conversation.draft();

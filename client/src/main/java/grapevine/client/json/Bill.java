@@ -43,5 +43,5 @@ public sealed interface Bill permits Quote, Order {
       FreeText note) {}
 
   /** When the food is expected. */
-  record Arrival(String from, String to) {}
+  record Arrival(String from, String to, boolean travelUnknown) {}
 }

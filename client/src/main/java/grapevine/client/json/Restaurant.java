@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A restaurant as lists show it.
  *
- * @param distanceMetres null unless it was searched by postcode
+ * @param distanceMetres null if it is not known
  */
 public record Restaurant(
     String id,
@@ -21,7 +21,18 @@ public record Restaurant(
     boolean degraded) {
   /** A page of a search, with the credits that the providers of its data ask for. */
   public record Found(
-      List<Restaurant> items, String nextCursor, boolean degraded, List<String> attributions) {}
+      List<Restaurant> items,
+      String nextCursor,
+      boolean degraded,
+      List<String> attributions,
+      Town elsewhere) {}
+
+  /** Where the demo has restaurants. A search names one only if none delivers to its postcode. */
+  public record Town(String name, String postcode) {
+    public String advice() {
+      return "The demo has restaurants in " + name + ": try " + postcode + ".";
+    }
+  }
 
   /** A restaurant of which only the id is known. */
   public static Restaurant unknown(String id) {

@@ -12,8 +12,8 @@ public final class ProfileText {
       String description,
       String address,
       String postcode,
-      double latitude,
-      double longitude,
+      Double latitude,
+      Double longitude,
       String phone,
       boolean delivery,
       boolean collection,
@@ -31,12 +31,18 @@ public final class ProfileText {
     add(lines, screen, "About", profile.description());
     add(lines, screen, "Address", profile.address());
     add(lines, screen, "Postcode", profile.postcode());
-    add(lines, screen, "Position", "%.4f, %.4f".formatted(profile.latitude(), profile.longitude()));
+    add(lines, screen, "Position", position(profile));
     add(lines, screen, "Phone", profile.phone());
     add(lines, screen, "Delivery", delivery(profile));
     add(lines, screen, "Collection", profile.collection() ? "yes" : "no");
     add(lines, screen, "Preparation", profile.preparationMinutes() + " minutes");
     return lines;
+  }
+
+  private static String position(Profile profile) {
+    return profile.latitude() == null
+        ? "not known, so fees by distance have no effect"
+        : "%.4f, %.4f".formatted(profile.latitude(), profile.longitude());
   }
 
   private static String delivery(Profile profile) {

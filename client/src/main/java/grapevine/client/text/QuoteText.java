@@ -58,7 +58,8 @@ public final class QuoteText {
     }
     String to = LondonTime.of(arrival.to(), Instant.now());
     String from = LondonTime.of(arrival.from(), Instant.now());
-    return Optional.of("Expected " + from + " to " + to.substring(to.lastIndexOf(' ') + 1));
+    String what = arrival.travelUnknown() ? "Leaves the restaurant " : "Expected ";
+    return Optional.of(what + from + " to " + to.substring(to.lastIndexOf(' ') + 1));
   }
 
   /** The problems that prevent an order, one on each line; empty if there are none. */

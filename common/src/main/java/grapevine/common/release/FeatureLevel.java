@@ -14,7 +14,7 @@ package grapevine.common.release;
  *       measured in characters as people count them.
  *   <li>6: deliveries say where they are picked up; front ends read all that is watched in batches;
  *       lines of orders have headings; orders give back what they took; vouchers are found wherever
- *       their dashes are.
+ *       their dashes are; restaurants need no position.
  * </ul>
  */
 public final class FeatureLevel {

@@ -71,7 +71,12 @@ public final class ClusterCall {
   }
 
   /** An answer, and the number of disks that hold everything it shows. */
-  public record Seen<A extends Answer>(A answer, int durability) {}
+  public record Seen<A extends Answer>(A answer, int durability) {
+    /** The answer as it is now, even if a provider could improve it. */
+    public Answer plain() {
+      return answer instanceof Answer.Awaiting awaiting ? awaiting.answer() : answer;
+    }
+  }
 
   /**
    * The result of a forced update.
@@ -128,7 +133,7 @@ public final class ClusterCall {
 
   /** True for an account, and else null: queries say this only from feature level 6 on. */
   public Boolean loggedIn() {
-    return viewer.accountId() != null && level() >= Standing.LEVEL ? true : null;
+    return (viewer.accountId() != null && level() >= Standing.LEVEL) ? true : null;
   }
 
   public <T> T body(Class<T> type) {
@@ -320,7 +325,7 @@ public final class ClusterCall {
   /** Refuses the request unless this is the answer that the query is declared to get. */
   @SuppressWarnings("unchecked") // The cluster gives every query its own kind of answer.
   public static <A extends Answer> Seen<A> understood(Query<A> query, Seen<Answer> seen) {
-    Answer answer = seen.answer();
+    Answer answer = seen.plain();
     if (answer instanceof Answer.NotFound missing) {
       throw Problem.of(codeOr(missing.code(), ProblemCode.NOT_FOUND), missing.detail()).refused();
     }
@@ -331,7 +336,7 @@ public final class ClusterCall {
       boolean isField = invalid.pointer() != null && invalid.pointer().startsWith("/");
       throw (isField ? problem.with("pointer", invalid.pointer()) : problem).refused();
     }
-    return (Seen<A>) seen;
+    return new Seen<>((A) answer, seen.durability());
   }
 
   private Ruled ruled(Completion completion) {

@@ -1,6 +1,7 @@
 package grapevine.frontend.watch;
 
 import grapevine.ordering.WatchResult;
+import grapevine.ordering.deliveries.OfferArea;
 import grapevine.protocol.Payload;
 
 /** One version of an order in a list, as clients get it. */
@@ -24,7 +25,7 @@ final class Item {
     this.hash = Payload.of(json).fingerprint(0);
     this.isSettled = body.order().settled() && durability > 1;
     this.offer = body.offer();
-    this.metres = -1;
+    this.metres = OfferArea.UNMEASURED;
     this.json = json;
   }
 
@@ -75,7 +76,7 @@ final class Item {
   }
 
   void writeTo(Events events) {
-    if (metres < 0) {
+    if (metres == OfferArea.UNMEASURED) {
       events.bytes(json);
     } else {
       events.text("{\"distanceMetres\":" + metres + ",").fieldsOf(json);

@@ -1,13 +1,14 @@
 package grapevine.frontend.watch;
 
 import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Watched;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Picks a courier's nearest offers from the cells of the area, without looking at each offer. */
+/** Picks a courier's nearest offers from the parts of the area, without looking at each offer. */
 final class Nearest {
   private static final Comparator<Near> BY_RANK =
       Comparator.comparingLong(Near::rank).thenComparing(Near::order);
@@ -23,13 +24,22 @@ final class Nearest {
     }
   }
 
-  static Snapshot of(OfferArea area, List<Snapshot> cells) {
+  /**
+   * @param parts one for each of the watch's things
+   */
+  static Snapshot of(Watch watch, List<Snapshot> parts) {
     List<Place> places = new ArrayList<>();
-    for (Snapshot cell : cells) {
-      cell.byPickUp()
+    for (int i = 0; i < parts.size(); i++) {
+      Watched.OffersIn part = (Watched.OffersIn) watch.things().get(i);
+      parts
+          .get(i)
+          .byPickUp()
           .forEach(
               (pickUp, offers) ->
-                  area.metresTo(pickUp).ifPresent(metres -> places.add(new Place(metres, offers))));
+                  watch
+                      .area()
+                      .metresTo(part, pickUp)
+                      .ifPresent(metres -> places.add(new Place(metres, offers))));
     }
     places.sort(Comparator.comparingInt(Place::metres));
     List<Near> near = new ArrayList<>();
@@ -45,6 +55,6 @@ final class Nearest {
     near.sort(BY_RANK);
     return new Snapshot(
         near.stream().limit(Watch.OFFERS_MAX).map(it -> new Item(it.offer, it.metres)).toList(),
-        near.size() > Watch.OFFERS_MAX || cells.stream().anyMatch(Snapshot::hasMore));
+        near.size() > Watch.OFFERS_MAX || parts.stream().anyMatch(Snapshot::hasMore));
   }
 }

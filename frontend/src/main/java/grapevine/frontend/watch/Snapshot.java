@@ -91,7 +91,7 @@ final class Snapshot {
     return page;
   }
 
-  /** The offers of a cell, by where they are picked up. */
+  /** The offers of a cell or district, by where they are picked up. Null is for not known. */
   Map<Position, List<Item>> byPickUp() {
     if (byPickUp == null) {
       byPickUp = new LinkedHashMap<>();

@@ -14,7 +14,7 @@ import java.util.List;
  * One thing that a client wants to see on its stream, and in which form.
  *
  * @param name for {@link Form#WHOLE} the name of the events, else the client's word for the watch
- * @param things one; or the cells of the area
+ * @param things one; or the parts of the area
  * @param area null unless this is a courier's list of the nearest offers
  */
 public record Watch(Form form, String name, List<Watched> things, OfferArea area) {
@@ -43,8 +43,7 @@ public record Watch(Form form, String name, List<Watched> things, OfferArea area
   }
 
   public static Watch nearest(String name, OfferArea area) {
-    List<Watched> cells = area.cells().stream().<Watched>map(Watched.OffersIn::new).toList();
-    return new Watch(Form.CHANGES, name, cells, area);
+    return new Watch(Form.CHANGES, name, List.copyOf(area.parts()), area);
   }
 
   static Watch of(Session session) {

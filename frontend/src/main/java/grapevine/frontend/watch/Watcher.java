@@ -96,7 +96,7 @@ final class Watcher {
       return seen;
     }
     int sizeBefore = events.size();
-    Snapshot now = watch.area() == null ? snapshots.get(0) : Nearest.of(watch.area(), snapshots);
+    Snapshot now = watch.area() == null ? snapshots.get(0) : Nearest.of(watch, snapshots);
     if (sent == null || !now.looksLike(sent)) {
       write(now, events);
     }

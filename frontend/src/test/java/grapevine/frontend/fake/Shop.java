@@ -9,15 +9,21 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import java.util.UUID;
 
-/** A restaurant that its owner has opened through the API: at DH1 3LE, and always open. */
+/**
+ * A restaurant that its owner has opened through the API, by default at DH1 3LE. It is always open.
+ */
 public final class Shop {
   private final RunningFrontEnd frontEnd;
   private final String id;
   private int keys;
 
   public Shop(RunningFrontEnd frontEnd) {
+    this(frontEnd, "DH1 3LE");
+  }
+
+  public Shop(RunningFrontEnd frontEnd, String postcode) {
     this.frontEnd = frontEnd;
-    String profile = "{\"name\":\"Oak\",\"postcode\":\"DH1 3LE\",\"cuisines\":[\"pies\"]}";
+    String profile = "{\"name\":\"Oak\",\"postcode\":\"" + postcode + "\",\"cuisines\":[\"pies\"]}";
     String[] headers = {"Authorization", owner(), "Idempotency-Key", UUID.randomUUID().toString()};
     id = done(frontEnd.post("/v1/restaurants", profile, headers)).path("restaurantId").asText();
     put("/hours", "{'hours':{'mon-sun':[['00:00','00:00']]}}");

@@ -78,7 +78,7 @@ record QueryAnswers(
     WorkLists lists = new WorkLists(committed);
     KitchenReader kitchens = new KitchenReader(committed, memory, catalogue.catalogue());
     AreaAnswers areas = new AreaAnswers(lists, orders, kitchens);
-    PlaceReader places = new PlaceReader(committed, memory.facts(), catalogue, providers);
+    PlaceReader places = new PlaceReader(facts, catalogue, providers);
     ReviewReader reviews = new ReviewReader(committed, memory);
     VoucherReader vouchers = new VoucherReader(committed, facts, catalogue.catalogue());
     TakingsReader takings = new TakingsReader(committed, reader, memory.takings());

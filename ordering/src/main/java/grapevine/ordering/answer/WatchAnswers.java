@@ -14,7 +14,6 @@ import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.orders.OrderRights;
 import grapevine.ordering.orders.WorkLists;
 import grapevine.ordering.places.OfferCell;
-import grapevine.ordering.places.Position;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
@@ -84,7 +83,7 @@ final class WatchAnswers {
     }
     if (thing instanceof Watched.OffersIn in) {
       int limit = OfferCell.OFFERS_MAX;
-      return list(asked, lists.offers(in.cell().key(), now, start, limit + 1), limit, null);
+      return list(asked, lists.offers(in.key(), now, start, limit + 1), limit, null);
     }
     if (thing instanceof Watched.OffersOf own) {
       long key = Subjects.ofOffers(own.restaurantId());
@@ -148,12 +147,9 @@ final class WatchAnswers {
       }
       body = send(found.get());
     }
-    if (list instanceof Watched.OffersIn) {
-      Optional<Position> pickUp = areas.pickUp(listing);
-      if (pickUp.isEmpty()) {
-        return Optional.empty();
-      }
-      WatchResult.Offer offer = new WatchResult.Offer(pickUp.get(), listing.atMillis());
+    if (list instanceof Watched.OffersIn in) {
+      WatchResult.Offer offer =
+          new WatchResult.Offer(areas.pickUp(in, listing), listing.atMillis());
       bodies.put(body.version(), new WatchResult.Body(body.version(), body.order(), offer));
     }
     return Optional.of(body.version())

@@ -2,11 +2,13 @@ package grapevine.ordering.catalogue;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.ordering.places.DemoTown;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodesFile;
 import grapevine.ordering.places.ProviderFact.RestaurantFound;
+import grapevine.ordering.places.ProviderKeys;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.text.SearchWords;
 import grapevine.ordering.vouchers.Voucher;
@@ -16,6 +18,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,6 +35,10 @@ public final class Catalogue {
   private final Map<Postcode, Position> postcodes = new TreeMap<>();
   private final Map<Postcode, String> addresses = new TreeMap<>();
   private final Map<String, Position> middles = new TreeMap<>();
+
+  /** By the letters that their postcodes begin with. */
+  private final Map<String, DemoTown> towns = new LinkedHashMap<>();
+
   private final CatalogueAssembly assembly;
   private final Map<String, Restaurant> restaurants = new TreeMap<>();
 
@@ -60,6 +67,12 @@ public final class Catalogue {
     }
     fillMiddles();
     postcodes.values().forEach(position -> reach.put(position, reaching(position)));
+    for (PostcodesFile.Entry entry : entries) {
+      if (!reach.get(postcodes.get(entry.postcode())).isEmpty()) {
+        towns.putIfAbsent(
+            ProviderKeys.areaOf(entry.outcode()), new DemoTown(entry.town(), entry.postcode()));
+      }
+    }
     if (isDemo) {
       menus.vouchers().forEach(voucher -> vouchers.put(voucher.code(), voucher));
     }
@@ -181,6 +194,12 @@ public final class Catalogue {
   /** The middle of the known postcodes of an outcode. Empty if there are none. */
   public Optional<Position> middle(String outcode) {
     return Optional.ofNullable(middles.get(outcode));
+  }
+
+  /** A town with restaurants: in the postcode's area, or else the first. Empty without the demo. */
+  public Optional<DemoTown> townFor(Postcode postcode) {
+    return Optional.ofNullable(towns.get(ProviderKeys.areaOf(postcode.text())))
+        .or(() -> towns.values().stream().findFirst());
   }
 
   /** Sample addresses, as suggestions for a customer who has to type one. */

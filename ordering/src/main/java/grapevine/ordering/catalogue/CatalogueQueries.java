@@ -63,11 +63,12 @@ public record CatalogueQueries(Catalogue catalogue) {
    * Lists the candidates that deliver to the place. A cursor of another search gets
    * PARAMETER_INVALID.
    *
+   * @param place empty if only the district is known
    * @param candidates the restaurants as their owners run them now
    */
   public <E extends Exception> Answer answer(
       RestaurantQuery.FindRestaurants query,
-      Place place,
+      Optional<Place> place,
       Collection<RestaurantCard> candidates,
       Rating.Reader<E> ratings,
       Shown shown)
@@ -89,11 +90,19 @@ public record CatalogueQueries(Catalogue catalogue) {
   }
 
   public static Answer postcodeUnknown(Postcode postcode) {
-    String other =
+    String advice =
         TypedPostcode.withLetterO(postcode.text())
-            .map(meant -> meant + ", with the letter O")
-            .orElse("DH1 3LE");
-    return new Answer.NotFound("POSTCODE_UNKNOWN", postcode + " is not known here; try " + other);
+            .map(meant -> "try " + meant + ", with the letter O")
+            .orElse("check its spelling");
+    return new Answer.NotFound(
+        "POSTCODE_UNKNOWN", "there is no postcode " + postcode + "; " + advice);
+  }
+
+  public static Answer positionUnknown(Postcode postcode) {
+    return new Answer.NotFound(
+        "POSTCODE_UNKNOWN",
+        "the position of %s is not known here; searches and orders take it by its district, %s"
+            .formatted(postcode, postcode.outcode()));
   }
 
   /** The position is not known yet, but a provider is being asked. */
@@ -124,14 +133,11 @@ public record CatalogueQueries(Catalogue catalogue) {
     boolean isServed =
         query.postcode() == null
             ? restaurant.offers(Service.COLLECTION)
-            : restaurant.offers(Service.DELIVERY)
-                && place
-                    .filter(at -> restaurant.reaches(query.postcode(), at.position()))
-                    .isPresent();
+            : restaurant.offers(Service.DELIVERY) && restaurant.reaches(query.postcode(), place);
     if (!isServed) {
       return List.of();
     }
-    int metres = place.map(at -> restaurant.position().metresTo(at.position())).orElse(0);
+    Integer metres = query.postcode() == null ? Integer.valueOf(0) : restaurant.metresTo(place);
     return new TimeCheck(restaurant, restaurant.timing(metres, null), quarters, query.atMillis())
         .free(query.fromMillis(), query.untilMillis(), query.limit());
   }

@@ -1,6 +1,7 @@
 package grapevine.ordering.deliveries;
 
 import grapevine.ordering.Answer;
+import grapevine.ordering.Watched;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderAnswers;
 import grapevine.ordering.orders.OrderPage;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Finds the offers of an area in the cells that it touches, from one committed state. */
+/** Finds the offers of an area in its cells and districts, from one committed state. */
 public record AreaAnswers(WorkLists lists, OrderAnswers orders, KitchenReader kitchens) {
   private record Near(ListCursor rank, int metres, Listing listing) {}
 
@@ -42,23 +43,29 @@ public record AreaAnswers(WorkLists lists, OrderAnswers orders, KitchenReader ki
     return new DeliveryQuery.FoundOffers(new OrderPage(page, next), metres);
   }
 
-  /** An order that does not say where it is picked up is where its restaurant is now. */
-  public Optional<Position> pickUp(Listing offer) throws CommittedState.Outdated {
-    if (offer.pickUp() != null) {
-      return Optional.of(offer.pickUp());
+  /**
+   * Null if it is not known. An order that names neither a position nor a district is where its
+   * restaurant is now.
+   */
+  public Position pickUp(Watched.OffersIn part, Listing offer) throws CommittedState.Outdated {
+    if (offer.pickUp() != null || part.district() != null) {
+      return offer.pickUp();
     }
     Optional<Found> found = orders.find(offer.orderId());
     return found.isEmpty()
-        ? Optional.empty()
-        : kitchens.card(found.get().order().restaurantId()).map(it -> it.restaurant().position());
+        ? null
+        : kitchens
+            .card(found.get().order().restaurantId())
+            .map(it -> it.restaurant().position())
+            .orElse(null);
   }
 
   private List<Near> near(OfferArea area, long atMillis) throws CommittedState.Outdated {
     List<Near> near = new ArrayList<>();
-    for (OfferCell cell : area.cells()) {
+    for (Watched.OffersIn part : area.parts()) {
       for (Listing offer :
-          lists.offers(cell.key(), atMillis, ListCursor.START, OfferCell.OFFERS_MAX)) {
-        OptionalInt metres = pickUp(offer).map(area::metresTo).orElse(OptionalInt.empty());
+          lists.offers(part.key(), atMillis, ListCursor.START, OfferCell.OFFERS_MAX)) {
+        OptionalInt metres = area.metresTo(part, pickUp(part, offer));
         if (metres.isPresent()) {
           long rank = OfferArea.rank(metres.getAsInt(), offer.atMillis());
           near.add(new Near(new ListCursor(rank, offer.order()), metres.getAsInt(), offer));

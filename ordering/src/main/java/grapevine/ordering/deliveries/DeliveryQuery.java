@@ -88,7 +88,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
   }
 
   /**
-   * @param metres the distance of each order of the page
+   * @param metres the distance of each order of the page, or {@link OfferArea#UNMEASURED}
    */
   record FoundOffers(OrderPage page, List<Integer> metres) implements Answer {
     public FoundOffers {

@@ -1,18 +1,28 @@
 package grapevine.ordering.deliveries;
 
 import grapevine.ordering.Bounds;
+import grapevine.ordering.Watched;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Where a courier works: at the restaurants within some metres of a place, as the crow flies. */
-public record OfferArea(Position centre, int metres) {
-
+/**
+ * Where a courier works: at the restaurants of some postcode districts, or at those within some
+ * metres of a place, as the crow flies.
+ *
+ * @param centre null if only the districts count
+ * @param districts with a centre, they count only for restaurants without a position
+ */
+public record OfferArea(Position centre, int metres, List<String> districts) {
+  public static final int DISTRICTS_MAX = 20;
   public static final int METRES_MIN = 100;
   public static final int METRES_MAX = 30_000;
   public static final int METRES_USUAL = 5_000;
+
+  /** In place of a distance that is not known. Such offers come after all others. */
+  public static final int UNMEASURED = METRES_MAX + 1;
 
   /** Moving east on the globe falls a little short of the area's most easterly point. */
   private static final int MARGIN_METRES = 50;
@@ -21,12 +31,54 @@ public record OfferArea(Position centre, int metres) {
   private static final int TIME_BITS = 44;
 
   public OfferArea {
-    Bounds.present("centre", centre);
     Bounds.number("metres", metres, METRES_MIN, METRES_MAX);
+    districts = Bounds.list("districts", districts, DISTRICTS_MAX);
+    if (centre == null && districts.isEmpty()) {
+      throw new IllegalArgumentException("centre or districts are required");
+    }
   }
 
-  /** All cells that can have offers of this area. */
-  public List<OfferCell> cells() {
+  public OfferArea(Position centre, int metres) {
+    this(centre, metres, List.of());
+  }
+
+  public static OfferArea of(List<String> districts) {
+    return new OfferArea(null, METRES_USUAL, districts);
+  }
+
+  /** All lists that can have offers of this area. */
+  public List<Watched.OffersIn> parts() {
+    List<Watched.OffersIn> parts = new ArrayList<>();
+    if (centre != null) {
+      cells().forEach(cell -> parts.add(new Watched.OffersIn(cell, null)));
+    }
+    districts.forEach(district -> parts.add(new Watched.OffersIn(null, district)));
+    return parts;
+  }
+
+  /**
+   * The distance of an offer in one of the {@link #parts}, or {@link #UNMEASURED}. Empty if it is
+   * outside, or counts in another part.
+   *
+   * @param pickUp null if it is not known
+   */
+  public OptionalInt metresTo(Watched.OffersIn part, Position pickUp) {
+    if (part.district() != null) {
+      return centre == null || pickUp == null ? OptionalInt.of(UNMEASURED) : OptionalInt.empty();
+    }
+    if (pickUp == null || centre.isSurelyBeyond(metres, pickUp)) {
+      return OptionalInt.empty();
+    }
+    int distance = centre.metresTo(pickUp);
+    return distance <= metres ? OptionalInt.of(distance) : OptionalInt.empty();
+  }
+
+  /** Sorts offers: the nearest first, and of equally near ones that which has waited longest. */
+  public static long rank(int distanceMetres, long offeredAtMillis) {
+    return ((long) distanceMetres << TIME_BITS) + offeredAtMillis;
+  }
+
+  private List<OfferCell> cells() {
     List<OfferCell> cells = new ArrayList<>(List.of(OfferCell.UNKNOWN));
     for (int north = edge(180).north(); north <= edge(0).north(); north++) {
       for (int east = edge(270).east(); east <= edge(90).east(); east++) {
@@ -34,17 +86,6 @@ public record OfferArea(Position centre, int metres) {
       }
     }
     return cells;
-  }
-
-  /** The distance of a place from the centre. Empty if the place is outside. */
-  public OptionalInt metresTo(Position place) {
-    int distance = centre.isSurelyBeyond(metres, place) ? metres + 1 : centre.metresTo(place);
-    return distance <= metres ? OptionalInt.of(distance) : OptionalInt.empty();
-  }
-
-  /** Sorts offers: the nearest first, and of equally near ones that which has waited longest. */
-  public static long rank(int distanceMetres, long offeredAtMillis) {
-    return ((long) distanceMetres << TIME_BITS) + offeredAtMillis;
   }
 
   private OfferCell edge(int bearingDegrees) {

@@ -40,7 +40,9 @@ public record BasketAnswers(
     }
     Limits limits =
         facts.limits(request, vouchers.use(request.voucher()), get.customerId(), get.atMillis());
-    return new OrderQuery.Quoted(shownQuote(restaurant.get(), request, limits, get.atMillis()));
+    Answer quoted =
+        new OrderQuery.Quoted(shownQuote(restaurant.get(), request, limits, get.atMillis()));
+    return awaiting(quoted, request, restaurant, get.atMillis());
   }
 
   Answer prepared(OrderQuery.PrepareOrder prepare) throws CommittedState.Outdated {
@@ -64,17 +66,40 @@ public record BasketAnswers(
     if (existing.isEmpty() && quote.isEmpty()) {
       return CatalogueQueries.restaurantUnknown();
     }
-    return new OrderQuery.Prepared(
-        existing.map(Found::order).orElse(null),
-        existing.map(Found::requestHash).orElse(null),
-        // Null only if the order exists, and its key was used again for an unknown restaurant.
-        quote.orElse(null),
-        restaurant.map(Restaurant::name).orElse(null),
-        mustBeForced,
-        voucherUse.orElse(null),
-        request.equals(prepare.request()) ? null : request.voucher(),
-        pickUp(request, restaurant),
-        drivers(request));
+    Optional<Restaurant> pickedUpAt = restaurant.filter(any -> isLocated(request));
+    Answer prepared =
+        new OrderQuery.Prepared(
+            existing.map(Found::order).orElse(null),
+            existing.map(Found::requestHash).orElse(null),
+            // Null only if the order exists, and its key was used again for an unknown restaurant.
+            quote.orElse(null),
+            restaurant.map(Restaurant::name).orElse(null),
+            mustBeForced,
+            voucherUse.orElse(null),
+            request.equals(prepare.request()) ? null : request.voucher(),
+            pickedUpAt.isEmpty() ? null : position(pickedUpAt.get(), prepare.atMillis()),
+            drivers(request),
+            pickedUpAt.flatMap(Restaurant::postcode).map(Postcode::outcode).orElse(null));
+    return awaiting(prepared, request, restaurant, prepare.atMillis());
+  }
+
+  /**
+   * Asks for the position that a delivery lacks: the restaurant's, or else the customer's. The
+   * answer is valid without it.
+   */
+  private Answer awaiting(
+      Answer answer, QuoteRequest request, Optional<Restaurant> restaurant, long atMillis)
+      throws CommittedState.Outdated {
+    Optional<Postcode> postcode =
+        restaurant
+            .filter(any -> isLocated(request))
+            .flatMap(
+                at -> at.position() == null ? at.postcode() : Postcode.parse(request.postcode()));
+    if (postcode.isEmpty()) {
+      return answer;
+    }
+    PlaceReader.Found where = places.find(postcode.get(), atMillis);
+    return where.isExact() ? answer : where.awaiting(answer);
   }
 
   /**
@@ -100,10 +125,23 @@ public record BasketAnswers(
     return vouchers.meant(request.voucher()).map(request::withVoucher).orElse(request);
   }
 
-  /** Where a courier picks the basket up. Null if none does, or orders cannot say it yet (R26). */
-  private Position pickUp(QuoteRequest request, Optional<Restaurant> restaurant) {
-    boolean isSaid = request.service() == Service.DELIVERY && committed.level() >= OfferCell.LEVEL;
-    return isSaid ? restaurant.map(Restaurant::position).orElse(null) : null;
+  /** False if no courier picks the basket up, or orders cannot say yet where (R26). */
+  private boolean isLocated(QuoteRequest request) {
+    return request.service() == Service.DELIVERY && committed.level() >= OfferCell.LEVEL;
+  }
+
+  /** Null if it is not known. The postcode may have been looked up since the profile was saved. */
+  private Position position(Restaurant restaurant, long atMillis) throws CommittedState.Outdated {
+    Optional<Postcode> postcode = restaurant.postcode();
+    if (restaurant.position() != null || postcode.isEmpty()) {
+      return restaurant.position();
+    }
+    return places
+        .find(postcode.get(), atMillis)
+        .place()
+        .filter(Place::isExact)
+        .map(Place::position)
+        .orElse(null);
   }
 
   /**

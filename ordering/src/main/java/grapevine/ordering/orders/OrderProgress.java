@@ -56,7 +56,16 @@ public record OrderProgress(
   /**
    * @param offers the key of its restaurant's offers
    */
-  record Delivery(long offers, long cell, Position pickUp, Drivers drivers) {}
+  record Delivery(long offers, long cell, Position pickUp, String district, Drivers drivers) {
+    /** The keys of the lists in which couriers find it by their area. */
+    List<Long> areas() {
+      if (district == null) {
+        return List.of(cell);
+      }
+      long inDistrict = Subjects.ofOffersIn(district);
+      return pickUp == null ? List.of(inDistrict) : List.of(cell, inDistrict);
+    }
+  }
 
   /**
    * @param driver null if the restaurant has taken the delivery back
@@ -105,6 +114,7 @@ public record OrderProgress(
                         Subjects.ofOffers(order.restaurantId()),
                         OfferCell.of(order.pickUp()).key(),
                         order.pickUp(),
+                        order.district(),
                         order.privacyOrNone().drivers()))
             .orElse(null);
     Placed placed = new Placed(row.callId(), row.indexEntry(), isForLater, delivery);
@@ -190,11 +200,15 @@ public record OrderProgress(
     long offeredAtMillis = acceptedAtMillis == null ? dueAtMillis : acceptedAtMillis;
     if (delivery.drivers == Drivers.PUBLIC) {
       listings.add(whenDue(DELIVERIES, offeredAtMillis, null));
-      listings.add(whenDue(delivery.cell, offeredAtMillis, delivery.pickUp));
+      for (long area : delivery.areas()) {
+        listings.add(whenDue(area, offeredAtMillis, delivery.pickUp));
+      }
     } else if (delivery.drivers == Drivers.OWN_FIRST) {
       long atMillis = Math.max(offeredAtMillis, delivery.drivers.publicAtMillis(dueAtMillis));
       listings.add(listing(Subjects.forLater(DELIVERIES), atMillis, null));
-      listings.add(listing(Subjects.forLater(delivery.cell), atMillis, delivery.pickUp));
+      for (long area : delivery.areas()) {
+        listings.add(listing(Subjects.forLater(area), atMillis, delivery.pickUp));
+      }
     }
   }
 

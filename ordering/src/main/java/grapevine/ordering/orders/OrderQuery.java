@@ -61,6 +61,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param pickUp where a courier picks the order up; null, and then not written, for a collection
    *     and below feature level 6
    * @param drivers who is offered the delivery; null, and then not written, below feature level 6
+   * @param district where a courier picks the order up. Like {@code pickUp}, it is also null if it
+   *     is not known
    */
   record Prepared(
       Order existing,
@@ -71,7 +73,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
       @JsonInclude(JsonInclude.Include.NON_NULL) String voucher,
       @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Drivers drivers)
+      @JsonInclude(JsonInclude.Include.NON_NULL) Drivers drivers,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String district)
       implements Answer {}
 
   /** If the viewer may not see the order, the answer is the same as for an unknown order. */

@@ -31,7 +31,8 @@ import java.util.Optional;
  *     if it has no limit or is not built in
  * @param timing null, and then not written, at feature level 1
  * @param pickUp where the restaurant is; null, and then not written, for a collection and below
- *     feature level 6
+ *     feature level 6, and if it is not known
+ * @param district the restaurant's postcode district; null in the same cases
  * @param privacy null, and then not written, if the order has nothing of it
  */
 public record PlaceOrder(
@@ -56,6 +57,7 @@ public record PlaceOrder(
     @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
     @JsonInclude(JsonInclude.Include.NON_NULL) Timing timing,
     @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String district,
     @JsonInclude(JsonInclude.Include.NON_NULL) Privacy privacy)
     implements ForcedOperation {
   static final OperationType TYPE =
@@ -110,6 +112,7 @@ public record PlaceOrder(
         voucherUse,
         timing,
         pickUp,
+        null,
         null);
   }
 
@@ -119,7 +122,8 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-    if (pickUp != null || privacy != null) {
+    boolean isByDistrict = district != null || (timing != null && timing.travelUnknown() != null);
+    if (pickUp != null || privacy != null || isByDistrict) {
       return OfferCell.LEVEL;
     }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);

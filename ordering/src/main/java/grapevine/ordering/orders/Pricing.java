@@ -31,8 +31,8 @@ public record Pricing(Catalogue catalogue) {
       long atMillis) {
     List<QuoteIssue> issues = new ArrayList<>();
     boolean isDelivery = request.service() == Service.DELIVERY;
-    int metres = place.map(at -> restaurant.position().metresTo(at.position())).orElse(0);
-    Timing timing = restaurant.timing(isDelivery ? metres : 0, request.wantedAtMillis());
+    Integer metres = isDelivery ? restaurant.metresTo(place) : Integer.valueOf(0);
+    Timing timing = restaurant.timing(metres, request.wantedAtMillis());
     List<QuotedLine> lines = pricedLines(restaurant, request, timing.cookAt(atMillis), issues);
     limits.check(request, issues);
     long subtotal = 0;
@@ -130,7 +130,7 @@ public record Pricing(Catalogue catalogue) {
       QuoteRequest request,
       Optional<Place> place,
       long subtotal,
-      int metres,
+      Integer metres,
       List<QuoteIssue> issues) {
     long minimum = restaurant.terms().minimumAt(metres);
     if (subtotal < minimum) {
@@ -146,11 +146,14 @@ public record Pricing(Catalogue catalogue) {
       issues.add(new QuoteIssue(Code.POSTCODE_INVALID, "/postcode", "write it like DH1 3LE"));
       return;
     }
-    if (place.isEmpty()) {
+    if (!postcode.get().hasPlace()) {
       issues.add(
-          new QuoteIssue(Code.POSTCODE_UNKNOWN, "/postcode", "no such postcode is known here"));
-    } else if (!restaurant.reaches(postcode.get(), place.get().position())) {
-      String detail = restaurant.name() + " does not deliver to " + postcode.get();
+          new QuoteIssue(
+              Code.POSTCODE_UNKNOWN, "/postcode", "there is no such postcode; check its spelling"));
+    } else if (!restaurant.reaches(postcode.get(), place)) {
+      String where =
+          metres == null ? "the district " + postcode.get().outcode() : postcode.get().text();
+      String detail = restaurant.name() + " does not deliver to " + where;
       issues.add(new QuoteIssue(Code.OUT_OF_AREA, "/postcode", detail));
     }
   }

@@ -34,7 +34,7 @@ public record WorkLists(CommittedState committed) {
   /**
    * Deliveries that nobody has claimed, the newest first.
    *
-   * @param list the key of all offers, of a restaurant's or of a cell's
+   * @param list the key of all offers, of a restaurant's, a cell's or a district's
    */
   public List<Listing> offers(long list, long atMillis, ListCursor after, int limit)
       throws CommittedState.Outdated {

@@ -1,7 +1,7 @@
 package grapevine.ordering.places;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.answer.FactMemory;
+import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.places.ProviderFact.AreaLoaded;
 import grapevine.ordering.places.ProviderFact.AreaWanted;
@@ -20,18 +20,14 @@ import java.util.TreeSet;
  */
 public final class PlaceReader {
   private final CommittedState committed;
-  private final FactMemory memory;
+  private final FactReader facts;
   private final ProviderReader provided;
   private final CatalogueQueries catalogue;
   private final ProviderMode providers;
 
-  public PlaceReader(
-      CommittedState committed,
-      FactMemory memory,
-      CatalogueQueries catalogue,
-      ProviderMode providers) {
-    this.committed = committed;
-    this.memory = memory;
+  public PlaceReader(FactReader facts, CatalogueQueries catalogue, ProviderMode providers) {
+    this.committed = facts.committed();
+    this.facts = facts;
     this.provided = new ProviderReader(committed);
     this.catalogue = catalogue;
     this.providers = providers;
@@ -40,12 +36,19 @@ public final class PlaceReader {
   /**
    * The position of a postcode, if it is known, and requests to providers that could improve the
    * answer.
+   *
+   * @param isDenied whether the provider says that there is no such postcode
    */
-  public record Found(Postcode postcode, Optional<Place> place, List<ProviderFact.Want> wants) {
+  public record Found(
+      Postcode postcode, Optional<Place> place, boolean isDenied, List<ProviderFact.Want> wants) {
+    public boolean isExact() {
+      return place.filter(Place::isExact).isPresent();
+    }
+
     public Found and(List<ProviderFact.Want> more) {
       List<ProviderFact.Want> all = new ArrayList<>(wants);
       all.addAll(more);
-      return new Found(postcode, place, all);
+      return new Found(postcode, place, isDenied, all);
     }
 
     /**
@@ -53,10 +56,12 @@ public final class PlaceReader {
      * client to try again.
      */
     public Answer unknown() {
-      return awaiting(
-          wants.isEmpty()
-              ? CatalogueQueries.postcodeUnknown(postcode)
-              : CatalogueQueries.postcodeAwaited(postcode));
+      if (!wants.isEmpty()) {
+        return awaiting(CatalogueQueries.postcodeAwaited(postcode));
+      }
+      return isDenied || !postcode.hasPlace()
+          ? CatalogueQueries.postcodeUnknown(postcode)
+          : CatalogueQueries.positionUnknown(postcode);
     }
 
     public Answer awaiting(Answer answer) {
@@ -73,19 +78,29 @@ public final class PlaceReader {
 
   public Found find(Postcode postcode, long atMillis) throws CommittedState.Outdated {
     PostcodeChain.Known known =
-        catalogue.places().find(postcode, resolved(postcode), atMillis, providers);
+        catalogue
+            .places()
+            .find(postcode, resolved(postcode), atMillis, providers.with(facts.settings()));
     return new Found(
         postcode,
         known.place(),
+        known.isDenied(),
         known.isWanted() ? List.of(PostcodeWanted.now(postcode, atMillis)) : List.of());
   }
 
   private Optional<PostcodeResolved> resolved(Postcode postcode) throws CommittedState.Outdated {
-    return memory.get(
-        "postcode/" + postcode.text(),
-        () -> ProviderFact.PostcodeResolved.KIND.register(postcode.text()),
-        committed,
-        () -> provided.postcode(postcode));
+    return facts
+        .memory()
+        .get(
+            "postcode/" + postcode.text(),
+            () -> ProviderFact.PostcodeResolved.KIND.register(postcode.text()),
+            committed,
+            () -> provided.postcode(postcode));
+  }
+
+  /** Whether searches show restaurants from the map. These can be found only by a position. */
+  public boolean asksTheMap() {
+    return providers.asks();
   }
 
   /** Whether restaurants of the catalogue are shown while no real ones are known. */

@@ -2,6 +2,7 @@ package grapevine.ordering.places;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import grapevine.ordering.text.TypedDistricts;
 import grapevine.ordering.text.TypedPostcode;
 import java.util.Optional;
 
@@ -10,8 +11,6 @@ import java.util.Optional;
  * mean that it exists.
  */
 public record Postcode(@JsonValue String text) implements Comparable<Postcode> {
-  private static final String GIRO_OUTCODE = "GIR";
-
   public Postcode {
     if (!TypedPostcode.parse(text).filter(text::equals).isPresent()) {
       throw new IllegalArgumentException("not a UK postcode in canonical spelling, like DH1 3LE");
@@ -34,12 +33,9 @@ public record Postcode(@JsonValue String text) implements Comparable<Postcode> {
     return text.substring(0, text.indexOf(' '));
   }
 
-  /**
-   * Whether it can be looked up. GIR 0AA belonged to a bank and not to a place, so no provider
-   * knows it.
-   */
+  /** Whether its district can exist. GIR 0AA belonged to a bank and not to a place. */
   public boolean hasPlace() {
-    return !outcode().equals(GIRO_OUTCODE);
+    return TypedDistricts.isPossible(outcode());
   }
 
   @Override

@@ -14,8 +14,9 @@ public record PostcodeChain(Catalogue catalogue) {
    * What is known now.
    *
    * @param isWanted whether a provider should be asked
+   * @param isDenied whether the provider says that there is no such postcode
    */
-  public record Known(Optional<Place> place, boolean isWanted) {}
+  public record Known(Optional<Place> place, boolean isWanted, boolean isDenied) {}
 
   /**
    * @param providers whether providers are asked, and whether built-in positions are used
@@ -23,7 +24,7 @@ public record PostcodeChain(Catalogue catalogue) {
   public Known find(
       Postcode postcode, Optional<PostcodeResolved> said, long atMillis, ProviderMode providers) {
     boolean isFresh = said.filter(fact -> isFresh(fact, atMillis)).isPresent();
-    boolean isWanted = providers.asks() && !isFresh && postcode.hasPlace();
+    boolean isWanted = providers.asksForPostcodes() && !isFresh && postcode.hasPlace();
     Optional<Place> told =
         said.filter(PostcodeResolved::hasPosition)
             .filter(fact -> freshness(fact).isUsable(fact.fetchedAtMillis(), atMillis))
@@ -31,7 +32,7 @@ public record PostcodeChain(Catalogue catalogue) {
     boolean isDenied = isFresh && !said.orElseThrow().known();
     Optional<Place> place =
         providers.showsBuiltIn() ? told.or(() -> builtIn(postcode, isDenied, isWanted)) : told;
-    return new Known(place, isWanted);
+    return new Known(place, isWanted, isDenied);
   }
 
   private Optional<Place> builtIn(Postcode postcode, boolean isDenied, boolean isWanted) {

@@ -30,4 +30,13 @@ public record PostcodePlace(
     addresses = List.copyOf(addresses);
     attributions = attributions == null ? List.of() : List.copyOf(attributions);
   }
+
+  public Position position() {
+    return new Position(latitude, longitude);
+  }
+
+  /** False if the position is the middle of the district. */
+  public boolean hasOwnPosition() {
+    return precision.equals("postcode");
+  }
 }

@@ -1,6 +1,8 @@
 package grapevine.ordering.places;
 
 import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.places.ProviderFact.AreaLoaded;
 import grapevine.ordering.places.ProviderFact.AreaWanted;
 import grapevine.ordering.places.ProviderFact.PostcodeResolved;
@@ -127,6 +129,15 @@ public final class ProviderWants implements AutoCloseable {
   /** The postcode as it was last resolved. */
   public Optional<PostcodeResolved> postcode(Postcode postcode) {
     return states.newest(state -> new ProviderReader(state).postcode(postcode));
+  }
+
+  /** Whether the cluster's settings say that postcodes are looked up. */
+  public boolean isLookingUp() {
+    SettingsFact fact =
+        states
+            .newest(state -> state.fact(SettingsFact.KEY, SettingsFact.class))
+            .orElse(SettingsFact.NONE);
+    return Settings.of(fact, false).postcodeLookups();
   }
 
   /** The feature level that the cluster has agreed on (R26). */

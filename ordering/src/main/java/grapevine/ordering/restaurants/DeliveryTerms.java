@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * The minimum order, the delivery radius, and the fee by the value of the basket and by distance.
- * The bands are sorted by amount and the zones by distance, the lowest first.
+ * The bands are sorted by amount and the zones by distance, the lowest first. A distance that is
+ * not known is null, and in no zone: nobody pays for a way that nobody has measured.
  *
  * @param zones empty, and not written, if the distance does not matter
  */
@@ -36,7 +37,7 @@ public record DeliveryTerms(
    * A basket below all bands pays the fee of the first one. That does not mean that it can be
    * ordered.
    */
-  public long feeFor(long subtotalPence, int metres) {
+  public long feeFor(long subtotalPence, Integer metres) {
     long fee = bands.get(0).feePence();
     for (Band band : bands) {
       if (subtotalPence >= band.minimumAmountPence()) {
@@ -46,14 +47,14 @@ public record DeliveryTerms(
     return fee + zone(metres).map(Zone::extraFeePence).orElse(0L);
   }
 
-  public long minimumAt(int metres) {
+  public long minimumAt(Integer metres) {
     return zone(metres).map(Zone::minimumOrderPence).orElse(minimumOrderPence);
   }
 
-  private Optional<Zone> zone(int metres) {
+  private Optional<Zone> zone(Integer metres) {
     Optional<Zone> in = Optional.empty();
     for (Zone zone : zones) {
-      if (metres >= zone.fromMetres()) {
+      if (metres != null && metres >= zone.fromMetres()) {
         in = Optional.of(zone);
       }
     }

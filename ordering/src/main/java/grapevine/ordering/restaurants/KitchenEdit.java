@@ -41,7 +41,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return FeatureLevel.ABOVE_FIRST;
+      return profile.level();
     }
 
     private static Optional<IndexEntry> index(IndexedFields fields) {

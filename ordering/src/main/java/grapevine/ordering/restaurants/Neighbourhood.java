@@ -6,6 +6,8 @@ import grapevine.ordering.places.Postcode;
 /**
  * The postcodes of one district that lie in one square of the map. They share the restaurants that
  * may deliver to them, so that a search need not look at those of the whole country.
+ *
+ * @param middle null for the postcodes whose position is not known
  */
 public record Neighbourhood(String outcode, Position middle) {
   private static final double SQUARE_DEGREES = 0.05;
@@ -21,10 +23,13 @@ public record Neighbourhood(String outcode, Position middle) {
   /** False only if the restaurant delivers to none of these postcodes. */
   public boolean mayBeReachedBy(Restaurant restaurant) {
     RestaurantProfile profile = restaurant.profile();
-    return (profile == null || profile.outcodes().isEmpty())
-        ? middle.metresTo(restaurant.position())
-            <= restaurant.terms().radiusMetres() + CORNER_METRES
-        : profile.outcodes().contains(outcode);
+    if (profile != null && profile.serves(outcode)) {
+      return true;
+    }
+    return middle != null
+        && restaurant.deliversByDistance()
+        && middle.metresTo(restaurant.position())
+            <= restaurant.terms().radiusMetres() + CORNER_METRES;
   }
 
   private static double rounded(double degrees) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.places.Place;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.ProviderFact.RestaurantFound;
@@ -11,7 +13,6 @@ import grapevine.ordering.text.FoldedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * the built-in data is made up from what providers have found. {@code preparationMinutes} is the
  * shorter end of the range.
  *
+ * @param position null if only the district is known
  * @param pausedUntilMillis 0 in the built-in data, and not part of the catalogue's content hash
  * @param real what providers have found; null for a restaurant that is not from the map
  * @param profile what its owner says of it; null if the owner has said nothing
@@ -73,12 +75,11 @@ public record Restaurant(
 
   /** A restaurant that its owner has just opened: closed, and without dishes. */
   public static Restaurant opened(String id, RestaurantProfile profile) {
-    Position position = new Position(profile.latitude(), profile.longitude());
     return new Restaurant(
             id,
             profile.name(),
             "",
-            position,
+            profile.position(),
             FIRST_TERMS,
             OpeningHours.never(),
             profile.preparationMinutes(),
@@ -94,7 +95,7 @@ public record Restaurant(
         id,
         stated.name(),
         cuisine,
-        new Position(stated.latitude(), stated.longitude()),
+        stated.position(),
         terms.withRadius(stated.radiusMetres()),
         hours,
         stated.preparationMinutes(),
@@ -199,31 +200,54 @@ public record Restaurant(
     return Stream.of(Service.values()).filter(this::offers).toList();
   }
 
-  /** Whether the postcode at this place belongs to the delivery area. */
-  public boolean reaches(Postcode postcode, Position place) {
-    return metresIfReached(postcode, place).isPresent();
+  /** The postcode that its owner states, or that it was invented for. */
+  public Optional<Postcode> postcode() {
+    return Optional.ofNullable(profile)
+        .map(RestaurantProfile::postcode)
+        .or(() -> Catalogue.placeOf(id));
   }
 
-  /** The distance of a place in the delivery area. Empty for any other place. */
-  OptionalInt metresIfReached(Postcode postcode, Position place) {
-    if (profile == null || profile.outcodes().isEmpty()) {
-      return metresIfReached(place);
+  /**
+   * The way to a customer; null if it is not known. The middle of a district counts only for a
+   * restaurant without a profile, whose terms are invented too.
+   */
+  public Integer metresTo(Optional<Place> place) {
+    return place
+        .filter(at -> position != null && (at.isExact() || profile == null))
+        .map(at -> position.metresTo(at.position()))
+        .orElse(null);
+  }
+
+  /**
+   * Whether the postcode belongs to the delivery area.
+   *
+   * @param place empty if only the district is known
+   */
+  public boolean reaches(Postcode postcode, Optional<Place> place) {
+    return reaches(postcode, place, metresTo(place));
+  }
+
+  /** The same, for a caller who has asked {@link #metresTo} already. */
+  boolean reaches(Postcode postcode, Optional<Place> place, Integer metres) {
+    if (!deliversByDistance()) {
+      return profile.serves(postcode.outcode());
     }
-    return profile.outcodes().contains(postcode.outcode())
-        ? OptionalInt.of(position.metresTo(place))
-        : OptionalInt.empty();
-  }
-
-  private OptionalInt metresIfReached(Position place) {
-    if (position.isSurelyBeyond(terms.radiusMetres(), place)) {
-      return OptionalInt.empty();
+    if (metres != null) {
+      return metres <= terms.radiusMetres();
     }
-    int metres = position.metresTo(place);
-    return metres <= terms.radiusMetres() ? OptionalInt.of(metres) : OptionalInt.empty();
+    return (profile != null && profile.serves(postcode.outcode()))
+        || place.filter(middle -> reaches(middle.position())).isPresent();
   }
 
+  /** Whether the place is within the radius. Only for those that deliver by distance. */
   public boolean reaches(Position place) {
-    return metresIfReached(place).isPresent();
+    return !position.isSurelyBeyond(terms.radiusMetres(), place)
+        && position.metresTo(place) <= terms.radiusMetres();
+  }
+
+  /** False if it lists districts, as every restaurant without a position does. */
+  public boolean deliversByDistance() {
+    return profile == null || profile.outcodes().isEmpty();
   }
 
   public boolean isOpenAt(long atMillis) {
@@ -274,22 +298,25 @@ public record Restaurant(
   }
 
   /** The delivery fee of the smallest order that is accepted at this distance. */
-  long smallestOrderFeePence(int metres) {
+  long smallestOrderFeePence(Integer metres) {
     return terms.feeFor(terms.minimumAt(metres), metres);
   }
 
   /**
    * How long an order takes.
    *
-   * @param metres the way to the customer; 0 for an order that the customer collects
+   * @param metres the way to the customer; 0 for an order that the customer collects; null if it is
+   *     not known
    */
-  public Timing timing(int metres, Long wantedAtMillis) {
-    return new Timing(preparationMinutes, metres / METRES_A_MINUTE, wantedAtMillis);
+  public Timing timing(Integer metres, Long wantedAtMillis) {
+    return metres == null
+        ? new Timing(preparationMinutes, 0, wantedAtMillis, null, true)
+        : new Timing(preparationMinutes, metres / METRES_A_MINUTE, wantedAtMillis);
   }
 
-  /** [from, to] minutes, rounded up to five. */
-  List<Integer> etaMinutes(int metres) {
-    int minutes = preparationMinutes + metres / METRES_A_MINUTE;
+  /** [from, to] minutes, rounded up to five. Without a distance, only those of the kitchen. */
+  List<Integer> etaMinutes(Integer metres) {
+    int minutes = preparationMinutes + timing(metres, null).travelMinutes();
     int from = (minutes + 4) / 5 * 5;
     return List.of(from, from + ETA_SPREAD_MINUTES);
   }

@@ -58,7 +58,7 @@ public record RestaurantAnswers(
   private Answer search(RestaurantQuery.FindRestaurants find) throws CommittedState.Outdated {
     PlaceReader.Found where = places.find(find.postcode(), find.atMillis());
     if (where.place().isEmpty()) {
-      return where.unknown();
+      return byDistrict(find, where);
     }
     Place place = where.place().get();
     PlaceReader.Area area = places.area(place, find.atMillis());
@@ -81,7 +81,27 @@ public record RestaurantAnswers(
     Shown shown = new Shown(isDegraded, Attribution.of(sources));
     return where
         .and(area.wants())
-        .awaiting(catalogue.answer(find, place, candidates.values(), reviews::rating, shown));
+        .awaiting(
+            catalogue.answer(find, where.place(), candidates.values(), reviews::rating, shown));
+  }
+
+  /**
+   * Lists those that serve the postcode's district, whatever a provider says. Only if there are
+   * none does it matter that the postcode is denied, or that the map needs its position.
+   */
+  private Answer byDistrict(RestaurantQuery.FindRestaurants find, PlaceReader.Found where)
+      throws CommittedState.Outdated {
+    List<RestaurantCard> serving = new ArrayList<>();
+    for (String id : kitchens.profiled(new Neighbourhood(find.postcode().outcode(), null))) {
+      kitchens.card(id).filter(card -> card.restaurant().isListed()).ifPresent(serving::add);
+    }
+    boolean isMapAwaited = places.asksTheMap() && !where.wants().isEmpty();
+    if (serving.isEmpty() && (isMapAwaited || where.isDenied() || !find.postcode().hasPlace())) {
+      return where.unknown();
+    }
+    Shown shown = new Shown(!where.wants().isEmpty(), List.of());
+    return where.awaiting(
+        catalogue.answer(find, Optional.empty(), serving, reviews::rating, shown));
   }
 
   private List<RestaurantCard> real(AreaLoaded area) throws CommittedState.Outdated {

@@ -1,6 +1,9 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.places.DemoTown;
 import java.util.List;
 
 /**
@@ -10,12 +13,16 @@ import java.util.List;
  *     incomplete
  * @param attributions the texts that providers require next to their data; not written if there are
  *     none
+ * @param elsewhere where the demo has restaurants, if none delivers here; else null, and not
+ *     written
  */
 public record RestaurantPage(
     List<RestaurantSummary> items,
     String nextCursor,
     boolean degraded,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> attributions) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> attributions,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        DemoTown elsewhere) {
   public RestaurantPage {
     items = List.copyOf(items);
     attributions = attributions == null ? List.of() : List.copyOf(attributions);
@@ -24,5 +31,17 @@ public record RestaurantPage(
   /** A page that contains only our own data. */
   public RestaurantPage(List<RestaurantSummary> items, String nextCursor) {
     this(items, nextCursor, false, List.of());
+  }
+
+  public RestaurantPage(
+      List<RestaurantSummary> items,
+      String nextCursor,
+      boolean degraded,
+      List<String> attributions) {
+    this(items, nextCursor, degraded, attributions, null);
+  }
+
+  RestaurantPage leadingTo(DemoTown town) {
+    return new RestaurantPage(items, nextCursor, degraded, attributions, town);
   }
 }

@@ -1,8 +1,10 @@
 package grapevine.ordering.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Service;
+import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
 
@@ -11,10 +13,13 @@ import java.util.List;
  *
  * @param description null if there is none, like address, phone and postcode
  * @param phone as its owner writes it
+ * @param latitude null, like the longitude, if only the district is known
  * @param radiusMetres how far it delivers, unless it names outcodes
  * @param outcodes the first halves of the postcodes to which it delivers; empty if the radius
  *     decides
  * @param preparationMinutes how long an order usually takes
+ * @param fallbackOutcodes the districts, besides its own, that count as within the radius for a
+ *     customer whose position is not known; not written if there are none
  */
 public record RestaurantProfile(
     String name,
@@ -23,13 +28,17 @@ public record RestaurantProfile(
     @JsonInclude(JsonInclude.Include.NON_NULL) String address,
     @JsonInclude(JsonInclude.Include.NON_NULL) String phone,
     @JsonInclude(JsonInclude.Include.NON_NULL) Postcode postcode,
-    double latitude,
-    double longitude,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Double latitude,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Double longitude,
     boolean delivery,
     boolean collection,
     int radiusMetres,
     List<String> outcodes,
-    int preparationMinutes) {
+    int preparationMinutes,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fallbackOutcodes) {
+  /** The feature level of profiles without a position, and of {@link #fallbackOutcodes}. */
+  public static final int DISTRICTS_LEVEL = 6;
+
   private static final double POLE = 90;
   private static final double DATE_LINE = 180;
 
@@ -40,7 +49,10 @@ public record RestaurantProfile(
     Bounds.optional("description", description, Bounds.TEXT_CHARS);
     Bounds.optional("address", address, Bounds.NOTE_CHARS);
     Bounds.optional("phone", phone, Bounds.NAME_CHARS);
-    if (!(Math.abs(latitude) <= POLE && Math.abs(longitude) <= DATE_LINE)) {
+    if ((latitude == null) != (longitude == null)) {
+      throw new IllegalArgumentException("latitude and longitude come together");
+    }
+    if (latitude != null && !(Math.abs(latitude) <= POLE && Math.abs(longitude) <= DATE_LINE)) {
       throw new IllegalArgumentException("latitude and longitude must be degrees");
     }
     if (!delivery && !collection) {
@@ -50,6 +62,62 @@ public record RestaurantProfile(
     outcodes = Bounds.list("outcodes", outcodes, Bounds.OUTCODES);
     outcodes.forEach(outcode -> Bounds.required("outcodes", outcode, Bounds.ID_CHARS));
     requireRange("preparationMinutes", preparationMinutes, Bounds.PREPARATION_MINUTES);
+    fallbackOutcodes = Bounds.list("fallbackOutcodes", fallbackOutcodes, Bounds.OUTCODES);
+    fallbackOutcodes.forEach(each -> Bounds.required("fallbackOutcodes", each, Bounds.ID_CHARS));
+    if (latitude == null && outcodes.isEmpty()) {
+      throw new IllegalArgumentException("outcodes are required without a position");
+    }
+  }
+
+  /** A profile that every release since the second reads. */
+  public RestaurantProfile(
+      String name,
+      List<String> cuisines,
+      String description,
+      String address,
+      String phone,
+      Postcode postcode,
+      double latitude,
+      double longitude,
+      boolean delivery,
+      boolean collection,
+      int radiusMetres,
+      List<String> outcodes,
+      int preparationMinutes) {
+    this(
+        name,
+        cuisines,
+        description,
+        address,
+        phone,
+        postcode,
+        latitude,
+        longitude,
+        delivery,
+        collection,
+        radiusMetres,
+        outcodes,
+        preparationMinutes,
+        List.of());
+  }
+
+  /** Null if only the district is known. */
+  public Position position() {
+    return latitude == null ? null : new Position(latitude, longitude);
+  }
+
+  int level() {
+    return latitude == null || !fallbackOutcodes.isEmpty()
+        ? DISTRICTS_LEVEL
+        : FeatureLevel.ABOVE_FIRST;
+  }
+
+  /** Whether it delivers to a customer of whom only this district is known. */
+  boolean serves(String outcode) {
+    return outcodes.isEmpty()
+        ? fallbackOutcodes.contains(outcode)
+            || (postcode != null && postcode.outcode().equals(outcode))
+        : outcodes.contains(outcode);
   }
 
   private static void requireRange(String field, int value, int max) {

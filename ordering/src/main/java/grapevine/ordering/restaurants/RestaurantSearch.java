@@ -6,7 +6,9 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.catalogue.CatalogueQueries.Shown;
 import grapevine.ordering.places.Attribution;
+import grapevine.ordering.places.DemoTown;
 import grapevine.ordering.places.Place;
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.ProviderFact.RestaurantFound;
 import grapevine.ordering.reviews.Rating;
 import grapevine.ordering.text.IndexedWords.Sought;
@@ -15,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
@@ -30,7 +32,7 @@ public record RestaurantSearch(Catalogue catalogue) {
 
   public <E extends Exception> Answer find(
       RestaurantQuery.FindRestaurants query,
-      Place place,
+      Optional<Place> place,
       Collection<RestaurantCard> candidates,
       Rating.Reader<E> ratings,
       Shown shown)
@@ -39,19 +41,22 @@ public record RestaurantSearch(Catalogue catalogue) {
     Wanted wanted = wanted(query);
     // A city has thousands, of which one page is shown: only those are put in order.
     Queue<Found> inOrder = new PriorityQueue<>(comparator(query.sort()));
+    boolean isServed = false;
     for (RestaurantCard card : candidates) {
       Restaurant restaurant = card.restaurant();
-      OptionalInt metres = restaurant.metresIfReached(query.postcode(), place.position());
+      Integer metres = restaurant.metresTo(place);
+      boolean delivers =
+          restaurant.isListed() && restaurant.reaches(query.postcode(), place, metres);
+      isServed |= delivers;
       boolean isFound =
-          restaurant.isListed()
-              && metres.isPresent()
+          delivers
               // It can have changed since it was shown, but the next page still starts after it.
               && (wanted.matches(card) || cursor.isAfter(card.id()));
       if (isFound) {
         inOrder.add(
             new Found(
                 card,
-                metres.getAsInt(),
+                metres,
                 restaurant.isOpenAt(cursor.atMillis()),
                 query.sort() == RestaurantSort.RATING ? ratings.of(card.id()) : Rating.NONE));
       }
@@ -59,15 +64,26 @@ public record RestaurantSearch(Catalogue catalogue) {
     if (!cursor.isStart() && !skipTo(cursor, inOrder)) {
       return lost(cursor);
     }
-    return new RestaurantQuery.FoundRestaurants(page(query, cursor, inOrder, ratings, shown));
+    RestaurantPage page = page(query, cursor, inOrder, ratings, shown);
+    return new RestaurantQuery.FoundRestaurants(
+        isServed ? page : page.leadingTo(elsewhere(query.postcode())));
+  }
+
+  /** Null without the demo. */
+  private DemoTown elsewhere(Postcode postcode) {
+    return catalogue
+        .townFor(postcode)
+        .filter(town -> !town.postcode().equals(postcode))
+        .orElse(null);
   }
 
   /**
    * A restaurant that delivers to the place, and its distance.
    *
+   * @param metres null if it is not known
    * @param rating only read if it decides the order
    */
-  private record Found(RestaurantCard card, int metres, boolean isOpen, Rating rating) {
+  private record Found(RestaurantCard card, Integer metres, boolean isOpen, Rating rating) {
     String id() {
       return card.id();
     }
@@ -84,9 +100,9 @@ public record RestaurantSearch(Catalogue catalogue) {
         restaurant.isOpenAt(atMillis),
         rating.average(),
         rating.count(),
-        restaurant.smallestOrderFeePence(metres == null ? 0 : metres),
-        restaurant.terms().minimumAt(metres == null ? 0 : metres),
-        restaurant.etaMinutes(metres == null ? 0 : metres),
+        restaurant.smallestOrderFeePence(metres),
+        restaurant.terms().minimumAt(metres),
+        restaurant.etaMinutes(metres),
         source(restaurant),
         isDegraded,
         real == null ? null : Rfc3339.ofMillis(real.fetchedAtMillis()),
@@ -169,9 +185,12 @@ public record RestaurantSearch(Catalogue catalogue) {
     return Comparator.comparing(Found::isOpen).reversed().thenComparing(bySort(sort));
   }
 
-  /** When sorted by rating, restaurants without reviews come last. */
+  /** When sorted by rating, restaurants without reviews come last. So do unknown distances. */
   private static Comparator<Found> bySort(RestaurantSort sort) {
-    Comparator<Found> byDistance = Comparator.comparingInt(Found::metres).thenComparing(Found::id);
+    Comparator<Found> byDistance =
+        Comparator.comparing(
+                Found::metres, Comparator.nullsLast(Comparator.<Integer>naturalOrder()))
+            .thenComparing(Found::id);
     return switch (sort) {
       case DISTANCE -> byDistance;
       case FEE ->

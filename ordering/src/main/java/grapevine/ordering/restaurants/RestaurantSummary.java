@@ -8,8 +8,8 @@ import grapevine.ordering.places.HygieneRating;
 import java.util.List;
 
 /**
- * A restaurant in a list. {@code distanceMetres} is null when no postcode was given, {@code rating}
- * while there are no reviews; {@code etaMinutes} is [from, to].
+ * A restaurant in a list. {@code distanceMetres} is null when it is not known, {@code rating} while
+ * there are no reviews; {@code etaMinutes} is [from, to].
  *
  * @param source own for a restaurant that its owner has opened here, osm for one from the map,
  *     whose menu is made up; else catalogue

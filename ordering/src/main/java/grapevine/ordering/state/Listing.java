@@ -11,7 +11,8 @@ import grapevine.protocol.CallId;
  * @param list one of {@link grapevine.ordering.Subjects}
  * @param place what the list is sorted by: a time, and the call id of the order
  * @param version changes whenever the order does, and is the same at every replica manager
- * @param pickUp where the order is picked up; only in the lists of cells, and null if not known
+ * @param pickUp where the order is picked up; only in the lists of cells and districts, and null if
+ *     not known
  */
 public record Listing(long list, ListCursor place, long version, Position pickUp) {
   public CallId order() {

@@ -167,7 +167,7 @@ class CatalogueQueriesTest {
         queries.near(place).stream()
             .map(near -> RestaurantCard.of(near, queries.catalogue(), lexicon))
             .toList();
-    return queries.answer(query, place, cards, ratings, Shown.BUILT_IN);
+    return queries.answer(query, Optional.of(place), cards, ratings, Shown.BUILT_IN);
   }
 
   @Test

@@ -161,8 +161,9 @@ class PricingTest {
         .containsExactly(Code.POSTCODE_REQUIRED);
     assertThat(codes(quote(delivery("nowhere", null, 0, CHANA))))
         .containsExactly(Code.POSTCODE_INVALID);
-    assertThat(codes(quote(delivery("ZE1 0AA", null, 0, CHANA))))
+    assertThat(codes(quote(delivery("ZZ1 0AA", null, 0, CHANA))))
         .containsExactly(Code.POSTCODE_UNKNOWN);
+    assertThat(codes(quote(delivery("ZE1 0AA", null, 0, CHANA)))).containsExactly(Code.OUT_OF_AREA);
     assertThat(codes(quote(delivery("EH1 2NG", null, 0, CHANA)))).containsExactly(Code.OUT_OF_AREA);
   }
 

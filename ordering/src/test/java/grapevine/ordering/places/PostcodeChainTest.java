@@ -94,7 +94,7 @@ class PostcodeChainTest {
   void a_postcode_that_is_at_no_place_is_unknown_and_nobody_is_asked() {
     for (ProviderMode providers : ProviderMode.values()) {
       PostcodeChain.Known giro = find(new Postcode("GIR 0AA"), Optional.empty(), providers);
-      assertThat(giro).isEqualTo(new PostcodeChain.Known(Optional.empty(), false));
+      assertThat(giro).isEqualTo(new PostcodeChain.Known(Optional.empty(), false, false));
     }
   }
 

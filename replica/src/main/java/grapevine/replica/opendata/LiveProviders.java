@@ -26,6 +26,14 @@ public record LiveProviders(
 
   public static LiveProviders of(ProviderSettings settings, InstantSource clock) {
     Providers providers = new Providers(settings, clock.withZone(ZoneOffset.UTC));
+    if (!settings.mode().asks() && settings.mayLookUp()) {
+      PostcodeLookups lookups = new PostcodeLookups(settings, clock);
+      return new LiveProviders(
+          settings.mode(),
+          List.of(lookups),
+          () -> lookups.health().orElseGet(providers::health),
+          lookups::close);
+    }
     return new LiveProviders(
         settings.mode(),
         settings.mode().asks() ? OpenData.of(providers, clock) : List.of(),

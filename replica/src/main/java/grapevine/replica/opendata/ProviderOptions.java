@@ -11,7 +11,7 @@ public final class ProviderOptions {
       names = "--providers",
       paramLabel = "MODE",
       description =
-          "external APIs for postcodes, restaurants and hygiene ratings: offline, auto (they are"
+          "external APIs for postcodes, restaurants and hygiene ratings: offline (only postcodes, and only if the cluster's settings say so), auto (they are"
               + " asked, else what is built in) or live (nothing built in is shown; default:"
               + " ${DEFAULT-VALUE})")
   private String mode = "offline";

@@ -9,6 +9,11 @@ import java.util.List;
 public interface ProviderSource {
   boolean takes(Want want);
 
+  /** Whether it may be asked at the moment. */
+  default boolean isOn(ProviderWants known) {
+    return true;
+  }
+
   /** The provider that it asks first. */
   String provider();
 

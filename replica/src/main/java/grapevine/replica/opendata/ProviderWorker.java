@@ -75,6 +75,10 @@ public final class ProviderWorker {
       return;
     }
     try {
+      if (!source.isOn(wants)) {
+        position = -1; // So the rows of the time in between are not read one by one.
+        return;
+      }
       readWants();
       List<MemberId> members = there.apply(report);
       Optional<Want> due = schedule.due(report.member(), members, clock.millis());

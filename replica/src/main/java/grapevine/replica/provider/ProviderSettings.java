@@ -11,21 +11,31 @@ import java.util.regex.Pattern;
  * @param overpass the full address of the interpreter; the other addresses are only the part before
  *     the API's paths
  * @param contact whom the providers can contact about the requests; sent with each request
+ * @param mayLookUp whether the cluster's settings can switch on the lookup of postcodes
  */
 public record ProviderSettings(
-    ProviderMode mode, URI postcodes, URI overpass, URI fsa, Optional<String> contact) {
+    ProviderMode mode,
+    URI postcodes,
+    URI overpass,
+    URI fsa,
+    Optional<String> contact,
+    boolean mayLookUp) {
   public static final String POSTCODES_URL = "https://api.postcodes.io";
   public static final String OVERPASS_URL = "https://overpass-api.de/api/interpreter";
   public static final String FSA_URL = "https://api.ratings.food.gov.uk";
 
-  /** Sends no requests. Only the built-in catalogue and what the cluster already knows are used. */
+  /**
+   * Sends no requests, whatever the cluster's settings say. Only the built-in catalogue and what
+   * the cluster already knows are used.
+   */
   public static final ProviderSettings OFFLINE =
       new ProviderSettings(
           ProviderMode.OFFLINE,
           URI.create(POSTCODES_URL),
           URI.create(OVERPASS_URL),
           URI.create(FSA_URL),
-          Optional.empty());
+          Optional.empty(),
+          false);
 
   /** The contact is sent in a header, inside a comment. */
   private static final Pattern CONTACT = Pattern.compile("[!-~&&[^()\\\\]]{3,100}");
@@ -38,6 +48,15 @@ public record ProviderSettings(
       throw new IllegalArgumentException(
           "--contact is an address or URL of 3 to 100 characters without spaces or brackets");
     }
+  }
+
+  public ProviderSettings(
+      ProviderMode mode, URI postcodes, URI overpass, URI fsa, Optional<String> contact) {
+    this(mode, postcodes, overpass, fsa, contact, true);
+  }
+
+  public ProviderSettings forPostcodesOnly() {
+    return new ProviderSettings(ProviderMode.POSTCODES, postcodes, overpass, fsa, contact);
   }
 
   /** Parses an option's text. If that fails, the exception's message names the option. */

@@ -10,8 +10,8 @@ import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 
 /**
- * The three providers, each behind its own limits. Calls block and never throw. In offline mode
- * they fail at once, and nothing is sent.
+ * The three providers, each behind its own limits. Calls block and never throw. Those that the mode
+ * does not ask fail at once, and nothing is sent.
  */
 public final class Providers implements AutoCloseable {
   private final OkHttpClient http;
@@ -27,11 +27,13 @@ public final class Providers implements AutoCloseable {
   Providers(ProviderSettings settings, Clock clock, Pause pause, UnaryOperator<Limits> adjustment) {
     http = client(settings.mode());
     for (ProviderId provider : ProviderId.values()) {
+      ProviderMode mode = settings.mode();
+      boolean isAsked = provider == ProviderId.POSTCODES_IO ? mode.asksForPostcodes() : mode.asks();
       Limits limits = adjustment.apply(Limits.of(provider));
       lines.put(
           provider,
           new ProviderClient(
-              settings.mode() == ProviderMode.OFFLINE,
+              !isAsked,
               limits,
               new CallLimiter(provider, limits, clock),
               new Transport(http, limits, settings.userAgent(), clock),

@@ -97,8 +97,19 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
     if (isOffered()) {
       OfferCell cell = OfferCell.of(facts().pickUp());
       entries.add(whenDue("all offers", Subjects.ofDeliveries(), offeredAtMillis(), null));
-      entries.add(
-          whenDue("the offers in " + cell, cell.key(), offeredAtMillis(), facts().pickUp()));
+      String district = facts().district();
+      if (district == null || facts().pickUp() != null) {
+        entries.add(
+            whenDue("the offers in " + cell, cell.key(), offeredAtMillis(), facts().pickUp()));
+      }
+      if (district != null) {
+        entries.add(
+            whenDue(
+                "the offers in " + district,
+                Subjects.ofOffersIn(district),
+                offeredAtMillis(),
+                facts().pickUp()));
+      }
       entries.add(
           whenDue(
               "the offers of " + restaurant, Subjects.ofOffers(restaurant), dueAtMillis(), null));
@@ -119,6 +130,7 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
               Subjects.ofRestaurant(order.restaurantId()),
               Subjects.ofDeliveries(),
               OfferCell.of(order.pickUp()).key(),
+              Subjects.ofOffersIn(order.district()),
               Subjects.ofOffers(order.restaurantId()))) {
         lists.add(list);
         lists.add(Subjects.forLater(list));

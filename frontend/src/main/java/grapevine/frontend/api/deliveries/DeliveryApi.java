@@ -16,11 +16,14 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.places.OfferCell;
-import grapevine.ordering.places.PlaceQuery;
-import grapevine.ordering.places.Position;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.PostcodePlace;
 import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.text.TypedDistricts;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Couriers list offers, and the deliveries that they have or had. */
 public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
@@ -33,6 +36,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
             "restaurantId",
             "postcode",
             "withinMetres",
+            "districts",
             "limit",
             "cursor")
         .get("/v1/deliveries/history", this::history, "limit", "cursor");
@@ -40,15 +44,31 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
     new DriverApi(calls).addTo(router);
   }
 
-  /** The area around a postcode, as it was typed. */
-  public CompletableFuture<OfferArea> area(ClusterCall call, String postcode, int metres) {
-    PlaceQuery.GetPostcode query =
-        new PlaceQuery.GetPostcode(PostcodeField.require(postcode), calls.nowMillis());
+  /** The area around a postcode, as it was typed. Without a position, it is the district. */
+  public CompletableFuture<OfferArea> area(ClusterCall call, String typed, int metres) {
+    Postcode postcode = PostcodeField.require(typed);
+    List<String> own = List.of(postcode.outcode());
     return call.whenOn(OfferCell.LEVEL)
-        .thenCompose(ready -> openData.ask(call, query))
-        .thenApply(seen -> seen.answer().place())
+        .thenCompose(ready -> openData.place(call, postcode))
         .thenApply(
-            place -> new OfferArea(new Position(place.latitude(), place.longitude()), metres));
+            place ->
+                place
+                    .filter(PostcodePlace::hasOwnPosition)
+                    .map(at -> new OfferArea(at.position(), metres, own))
+                    .orElseGet(() -> OfferArea.of(own)));
+  }
+
+  /** The area of some districts, as they were typed. */
+  public static CompletableFuture<OfferArea> districts(ClusterCall call, String typed) {
+    TypedDistricts read = TypedDistricts.of(typed);
+    if (read.unread() != null) {
+      throw QueryParameters.refusal(read.complaint());
+    }
+    if (read.districts().isEmpty() || read.districts().size() > OfferArea.DISTRICTS_MAX) {
+      throw QueryParameters.refusal(
+          "Give 1 to " + OfferArea.DISTRICTS_MAX + " districts, like LS6, LS7.");
+    }
+    return call.whenOn(OfferCell.LEVEL).thenApply(ready -> OfferArea.of(read.districts()));
   }
 
   private CompletableFuture<Reply> deliveries(ApiRequest request) {
@@ -62,14 +82,25 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
     int limit = Paging.limit(parameters);
     String cursor = Paging.cursor(parameters);
     Optional<String> postcode = parameters.text("postcode");
+    Optional<String> districts = parameters.sent("districts");
     if (postcode.isPresent() && (isMine || restaurantId != null)) {
       throw QueryParameters.refusal("postcode cannot be combined with mine=true or restaurantId.");
     }
+    if (districts.isPresent() && (isMine || restaurantId != null || postcode.isPresent())) {
+      throw QueryParameters.refusal(
+          "districts cannot be combined with mine=true, restaurantId or postcode.");
+    }
     if (postcode.isPresent()) {
-      return near(request, postcode.get(), limit, cursor);
+      int metres =
+          parameters.number(
+              "withinMetres", OfferArea.METRES_USUAL, OfferArea.METRES_MIN, OfferArea.METRES_MAX);
+      return near(request, call -> area(call, postcode.get(), metres), limit, cursor);
     }
     if (parameters.sent("withinMetres").isPresent()) {
       throw QueryParameters.refusal("withinMetres needs a postcode.");
+    }
+    if (districts.isPresent()) {
+      return near(request, call -> districts(call, districts.get()), limit, cursor);
     }
     return calls.answer(
         request,
@@ -92,17 +123,16 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
   }
 
   private CompletableFuture<Reply> near(
-      ApiRequest request, String postcode, int limit, String cursor) {
-    int metres =
-        request
-            .parameters()
-            .number(
-                "withinMetres", OfferArea.METRES_USUAL, OfferArea.METRES_MIN, OfferArea.METRES_MAX);
+      ApiRequest request,
+      Function<ClusterCall, CompletableFuture<OfferArea>> chosen,
+      int limit,
+      String cursor) {
     return calls.answer(
         request,
         call -> {
           CallerRights.requireApprovedCourier(call);
-          return area(call, postcode, metres)
+          return chosen
+              .apply(call)
               .thenCompose(
                   area ->
                       call.ask(

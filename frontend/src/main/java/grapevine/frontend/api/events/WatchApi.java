@@ -45,7 +45,7 @@ public final class WatchApi {
   private static final String WATCH = "watch";
   private static final String KINDS =
       "A watch is order:ID, orders:RESTAURANT, later:RESTAURANT, offers, offers:POSTCODE:METRES,"
-          + " own:RESTAURANT, claimed, messages or messages:unread.";
+          + " districts:DISTRICTS, own:RESTAURANT, claimed, messages or messages:unread.";
 
   private final CallHandler calls;
   private final LiveStreams streams;
@@ -127,6 +127,10 @@ public final class WatchApi {
     String[] parts = name.split(":", -1);
     if (parts.length == 3 && parts[0].equals("offers")) {
       return checkArea(call, parts[1], parts[2]).thenApply(area -> Watch.nearest(name, area));
+    }
+    if (parts.length == 2 && parts[0].equals("districts")) {
+      CallerRights.requireApprovedCourier(call);
+      return DeliveryApi.districts(call, parts[1]).thenApply(area -> Watch.nearest(name, area));
     }
     String kind = parts.length == 2 && !parts[0].equals("messages") ? parts[0] + ":" : name;
     String id = parts[parts.length - 1];

@@ -35,7 +35,6 @@ public final class OrderApi {
 
   void addTo(Router router) {
     router
-        .post("/v1/orders", calls.firstWrite(new PlaceOrderApi(calls)::answer))
         .get("/v1/orders", this::list, "limit", "cursor")
         .get("/v1/orders/{id}", calls.endpoint(this::order))
         .post("/v1/orders/{id}/shorten", calls.write(OrderShortening::answer))

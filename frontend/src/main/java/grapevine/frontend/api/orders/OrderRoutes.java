@@ -2,14 +2,17 @@ package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Router;
 
 /** Adds the routes of quotes, orders and the times for which they are taken. */
 public final class OrderRoutes {
   private OrderRoutes() {}
 
-  public static void addTo(Router router, CallHandler calls, OperatorRights operators) {
-    new QuoteApi(calls).addTo(router);
+  public static void addTo(
+      Router router, CallHandler calls, OperatorRights operators, OpenDataQueries openData) {
+    new QuoteApi(calls, openData).addTo(router);
+    router.post("/v1/orders", calls.firstWrite(new PlaceOrderApi(calls, openData)::answer));
     new OrderApi(calls).addTo(router);
     new SlotApi(calls, operators).addTo(router);
   }

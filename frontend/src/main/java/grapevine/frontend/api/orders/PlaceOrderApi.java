@@ -5,6 +5,7 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.orders.QuoteCache.Priced;
+import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -34,10 +35,12 @@ public final class PlaceOrderApi {
   private static final String REPLAYED = "Idempotent-Replayed";
 
   private final CallHandler calls;
+  private final OpenDataQueries openData;
   private final QuoteCache quotes = new QuoteCache();
 
-  PlaceOrderApi(CallHandler calls) {
+  PlaceOrderApi(CallHandler calls, OpenDataQueries openData) {
     this.calls = calls;
+    this.openData = openData;
   }
 
   CompletableFuture<Reply> answer(ClusterCall call) {
@@ -59,7 +62,8 @@ public final class PlaceOrderApi {
     if (known.isPresent()) {
       return update(call, placement, known.get().prepared());
     }
-    return call.ask(placement.toQuery(false))
+    return openData
+        .ask(call, placement.toQuery(false))
         .thenCompose(seen -> checkPrice(call, placement, seen));
   }
 

@@ -86,6 +86,7 @@ record Placement(
         prepared.voucherUse(),
         Timing.placed(quote.arrival(), request.wantedAt(), atMillis),
         prepared.pickUp(),
+        prepared.district(),
         privacy(prepared.drivers()));
   }
 

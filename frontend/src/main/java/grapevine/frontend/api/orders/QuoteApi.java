@@ -2,6 +2,7 @@ package grapevine.frontend.api.orders;
 
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.orders.OrderQuery;
@@ -9,7 +10,7 @@ import grapevine.ordering.orders.QuoteRequest;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code POST /v1/quotes}: prices a basket. If it cannot be ordered, the quote lists why. */
-record QuoteApi(CallHandler calls) {
+record QuoteApi(CallHandler calls, OpenDataQueries openData) {
   void addTo(Router router) {
     router.post("/v1/quotes", calls.endpoint(this::quote));
   }
@@ -18,7 +19,7 @@ record QuoteApi(CallHandler calls) {
     QuoteRequest basket = call.body(QuoteRequest.class);
     OrderRules.requirePostcode(basket.postcode());
     return call.whenOn(basket.level())
-        .thenCompose(ready -> call.ask(query(call, basket)))
+        .thenCompose(ready -> openData.ask(call, query(call, basket)))
         .thenApply(seen -> Reply.json(200, seen.answer().quote()));
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Timing;
 import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.deliveries.OfferArea;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderPage;
@@ -58,8 +59,12 @@ public record ShownOrder(
     List<Order> orders = offers.page().items();
     return new Page(
         IntStream.range(0, orders.size())
-            .mapToObj(i -> new Near(offers.metres().get(i), of(orders.get(i), durability)))
+            .mapToObj(i -> of(orders.get(i), durability).at(offers.metres().get(i)))
             .toList(),
         offers.page().nextCursor());
+  }
+
+  private Object at(int metres) {
+    return metres == OfferArea.UNMEASURED ? this : new Near(metres, this);
   }
 }

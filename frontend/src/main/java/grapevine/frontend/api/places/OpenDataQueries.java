@@ -6,8 +6,12 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
+import grapevine.ordering.places.PlaceQuery;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.places.PostcodePlace;
 import grapevine.ordering.places.ProviderFact;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +53,19 @@ public final class OpenDataQueries {
   /** The same, when the query has been answered once. */
   public <A extends Answer> CompletableFuture<Seen<A>> best(
       ClusterCall call, Query<A> query, Seen<Answer> first) {
-    return better(call, query, first).thenApply(seen -> ClusterCall.understood(query, plain(seen)));
+    return better(call, query, first).thenApply(seen -> ClusterCall.understood(query, seen));
+  }
+
+  /** Where a postcode is. Empty if nobody tells it in time. Refuses only one that cannot exist. */
+  public CompletableFuture<Optional<PostcodePlace>> place(ClusterCall call, Postcode postcode) {
+    PlaceQuery.GetPostcode query = new PlaceQuery.GetPostcode(postcode, call.nowMillis());
+    return call.askOpen(query)
+        .thenCompose(first -> better(call, query, first))
+        .thenApply(
+            seen ->
+                postcode.hasPlace() && seen.plain() instanceof Answer.NotFound
+                    ? Optional.empty()
+                    : Optional.of(ClusterCall.understood(query, seen).answer().place()));
   }
 
   private CompletableFuture<Seen<Answer>> better(
@@ -115,11 +131,5 @@ public final class OpenDataQueries {
     }
     wantedAt.put(key, now);
     return Turn.NEW;
-  }
-
-  private static Seen<Answer> plain(Seen<Answer> seen) {
-    return seen.answer() instanceof Answer.Awaiting awaiting
-        ? new Seen<>(awaiting.answer(), seen.durability())
-        : seen;
   }
 }

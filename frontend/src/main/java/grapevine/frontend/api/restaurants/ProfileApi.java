@@ -18,7 +18,6 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.GiveRestaurant;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.PostcodePlace;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
@@ -120,13 +119,14 @@ record ProfileApi(CallHandler calls, OperatorRights operators, OpenDataQueries o
       ClusterCall call, ProfileRequest body, Optional<RestaurantProfile> now) {
     CompletableFuture<Optional<PostcodePlace>> place =
         body.wanted(now)
-            .map(
-                postcode ->
-                    openData
-                        .ask(call, new PlaceQuery.GetPostcode(postcode, calls.nowMillis()))
-                        .thenApply(seen -> Optional.of(seen.answer().place())))
+            .map(postcode -> openData.place(call, postcode))
             .orElse(CompletableFuture.completedFuture(Optional.empty()));
-    return place.thenApply(found -> body.onto(now, found));
+    // The middle of a district is not where the restaurant is. It only serves to measure a radius.
+    boolean needsPosition =
+        body.wantsRadius(now) || call.level() < RestaurantProfile.DISTRICTS_LEVEL;
+    return place
+        .thenApply(found -> found.filter(at -> at.hasOwnPosition() || needsPosition))
+        .thenApply(found -> body.onto(now, found.map(PostcodePlace::position)));
   }
 
   private CompletableFuture<Reply> list(ClusterCall call) {

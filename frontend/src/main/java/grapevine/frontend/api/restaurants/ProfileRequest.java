@@ -1,15 +1,16 @@
 package grapevine.frontend.api.restaurants;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
-import grapevine.ordering.places.PostcodePlace;
 import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.text.TypedDistricts;
 import grapevine.ordering.text.TypedText;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The body of a request that opens a restaurant or changes its profile. Fields that are left out
@@ -29,8 +30,8 @@ public record ProfileRequest(
     Boolean collection,
     Integer radiusMetres,
     List<String> outcodes,
-    Integer preparationMinutes) {
-  private static final Pattern OUTCODE = Pattern.compile("[A-Z]{1,2}[0-9][A-Z0-9]?");
+    Integer preparationMinutes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<String> fallbackOutcodes) {
   private static final int FIRST_RADIUS_METRES = 3_000;
   private static final int FIRST_PREPARATION_MINUTES = 20;
 
@@ -38,8 +39,15 @@ public record ProfileRequest(
   Optional<Postcode> wanted(Optional<RestaurantProfile> now) {
     Optional<Postcode> sent = sentPostcode();
     boolean isPlaceGiven = latitude != null || longitude != null;
-    boolean isSame = now.isPresent() && sent.equals(Optional.ofNullable(now.get().postcode()));
+    boolean isPlaced = now.map(RestaurantProfile::position).isPresent();
+    boolean isSame = isPlaced && sent.equals(now.map(RestaurantProfile::postcode));
     return isPlaceGiven || isSame ? Optional.empty() : sent;
+  }
+
+  /** Whether the owner asks to deliver by distance, or does so already. */
+  boolean wantsRadius(Optional<RestaurantProfile> now) {
+    return knownOutcodes(now).isEmpty()
+        && (radiusMetres != null || now.filter(it -> it.outcodes().isEmpty()).isPresent());
   }
 
   private Optional<Postcode> sentPostcode() {
@@ -53,15 +61,25 @@ public record ProfileRequest(
   }
 
   /**
-   * @param found where {@link #wanted} is
+   * @param found where {@link #wanted} is; empty if that is not known
    */
-  public RestaurantProfile onto(Optional<RestaurantProfile> now, Optional<PostcodePlace> found) {
-    Double at =
-        place(latitude, found.map(PostcodePlace::latitude), now, RestaurantProfile::latitude);
-    Double along =
-        place(longitude, found.map(PostcodePlace::longitude), now, RestaurantProfile::longitude);
+  public RestaurantProfile onto(Optional<RestaurantProfile> now, Optional<Position> found) {
+    Optional<Postcode> where =
+        postcode == null ? now.map(RestaurantProfile::postcode) : sentPostcode();
+    // The position of a former postcode is wrong for the new one.
+    boolean hasMoved =
+        where.isPresent()
+            && now.map(RestaurantProfile::postcode)
+                .filter(old -> !old.equals(where.get()))
+                .isPresent();
+    Optional<Position> known =
+        found.or(() -> now.filter(any -> !hasMoved).map(RestaurantProfile::position));
+    Double at = latitude != null ? latitude : known.map(Position::latitude).orElse(null);
+    Double along = longitude != null ? longitude : known.map(Position::longitude).orElse(null);
+    boolean isByDistrict = at == null && along == null && where.isPresent();
     EditRefused.unless(
-        at != null && along != null && Math.abs(at) <= 90 && Math.abs(along) <= 180,
+        isByDistrict
+            || (at != null && along != null && Math.abs(at) <= 90 && Math.abs(along) <= 180),
         "/postcode",
         "Say where the restaurant is: give its postcode, or latitude and longitude.");
     boolean isDelivery = or(delivery, now.map(RestaurantProfile::delivery), true);
@@ -80,9 +98,7 @@ public record ProfileRequest(
             Bounds.TEXT_CHARS),
         text("/address", address, now.map(RestaurantProfile::address), Bounds.NOTE_CHARS),
         text("/phone", phone, now.map(RestaurantProfile::phone), Bounds.NAME_CHARS),
-        postcode == null
-            ? now.map(RestaurantProfile::postcode).orElse(null)
-            : sentPostcode().orElse(null),
+        where.orElse(null),
         at,
         along,
         isDelivery,
@@ -91,22 +107,16 @@ public record ProfileRequest(
             "/radiusMetres",
             or(radiusMetres, now.map(RestaurantProfile::radiusMetres), FIRST_RADIUS_METRES),
             Bounds.DELIVERY_METRES),
-        knownOutcodes(now),
+        isByDistrict ? outcodesWithoutPosition(now, where.get()) : knownOutcodes(now),
         number(
             "/preparationMinutes",
             or(
                 preparationMinutes,
                 now.map(RestaurantProfile::preparationMinutes),
                 FIRST_PREPARATION_MINUTES),
-            Bounds.PREPARATION_MINUTES));
-  }
-
-  private static Double place(
-      Double sent,
-      Optional<Double> found,
-      Optional<RestaurantProfile> now,
-      Function<RestaurantProfile, Double> before) {
-    return sent != null ? sent : found.or(() -> now.map(before)).orElse(null);
+            Bounds.PREPARATION_MINUTES),
+        districts(
+            "/fallbackOutcodes", fallbackOutcodes, now.map(RestaurantProfile::fallbackOutcodes)));
   }
 
   private static <T> T or(T sent, Optional<T> now, T first) {
@@ -141,24 +151,41 @@ public record ProfileRequest(
     return cuisines.stream().map(String::strip).filter(each -> !each.isEmpty()).distinct().toList();
   }
 
-  private List<String> knownOutcodes(Optional<RestaurantProfile> now) {
-    if (outcodes == null) {
-      return now.map(RestaurantProfile::outcodes).orElse(List.of());
-    }
+  private List<String> outcodesWithoutPosition(Optional<RestaurantProfile> now, Postcode own) {
+    List<String> listed = knownOutcodes(now);
     EditRefused.unless(
-        outcodes.size() <= Bounds.OUTCODES,
-        "/outcodes",
-        "Give at most " + Bounds.OUTCODES + " districts.");
-    for (int i = 0; i < outcodes.size(); i++) {
-      EditRefused.unless(
-          outcodes.get(i) != null && OUTCODE.matcher(plain(outcodes.get(i))).matches(),
-          "/outcodes/" + i,
-          "A district is the first half of a postcode, like DH1.");
-    }
-    return outcodes.stream().map(ProfileRequest::plain).distinct().sorted().toList();
+        !listed.isEmpty() || radiusMetres == null,
+        "/radiusMetres",
+        "The position of "
+            + own
+            + " is not known, so no distance can be measured. List the districts that you deliver to.");
+    return listed.isEmpty() ? List.of(own.outcode()) : listed;
   }
 
-  private static String plain(String outcode) {
-    return outcode.strip().toUpperCase(Locale.ROOT);
+  private List<String> knownOutcodes(Optional<RestaurantProfile> now) {
+    return districts("/outcodes", outcodes, now.map(RestaurantProfile::outcodes));
+  }
+
+  /** Each text may name several districts. */
+  private static List<String> districts(
+      String pointer, List<String> sent, Optional<List<String>> now) {
+    if (sent == null) {
+      return now.orElse(List.of());
+    }
+    Set<String> districts = new TreeSet<>();
+    for (int i = 0; i < sent.size(); i++) {
+      EditRefused.unless(
+          sent.get(i) != null,
+          pointer + "/" + i,
+          "A district is the first half of a postcode, like LS6.");
+      TypedDistricts read = TypedDistricts.of(sent.get(i));
+      EditRefused.unless(read.unread() == null, pointer + "/" + i, read.complaint());
+      districts.addAll(read.districts());
+      EditRefused.unless(
+          districts.size() <= Bounds.OUTCODES,
+          pointer,
+          "Give at most " + Bounds.OUTCODES + " districts.");
+    }
+    return List.copyOf(districts);
   }
 }

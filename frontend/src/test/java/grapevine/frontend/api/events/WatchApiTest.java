@@ -150,7 +150,7 @@ class WatchApiTest {
             "404 ORDER_UNKNOWN",
             "offers:DH1:500",
             "422 POSTCODE_INVALID",
-            "offers:PL1 1AA:500",
+            "offers:ZZ1 1AA:500",
             "404 POSTCODE_UNKNOWN",
             "offers:DH1 3LE:50000",
             "400 PARAMETER_INVALID",

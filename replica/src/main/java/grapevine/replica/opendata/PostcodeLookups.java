@@ -1,0 +1,74 @@
+package grapevine.replica.opendata;
+
+import grapevine.ordering.places.Attribution;
+import grapevine.ordering.places.ProviderFact.PostcodeWanted;
+import grapevine.ordering.places.ProviderFact.Want;
+import grapevine.ordering.places.ProviderWants;
+import grapevine.replica.provider.ProviderHealth;
+import grapevine.replica.provider.ProviderSettings;
+import grapevine.replica.provider.Providers;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The source of postcodes for a replica manager that asks no other provider. It is on while the
+ * cluster's settings say so. One worker asks it; any thread may read its health and close it.
+ */
+final class PostcodeLookups implements ProviderSource, AutoCloseable {
+  private final ProviderSettings settings;
+  private final InstantSource clock;
+  private Providers providers;
+  private boolean isClosed;
+  private volatile boolean isOn;
+
+  PostcodeLookups(ProviderSettings settings, InstantSource clock) {
+    this.settings = settings.forPostcodesOnly();
+    this.clock = clock;
+  }
+
+  @Override
+  public boolean takes(Want want) {
+    return want instanceof PostcodeWanted;
+  }
+
+  @Override
+  public String provider() {
+    return Attribution.POSTCODES_IO.source();
+  }
+
+  @Override
+  public boolean isOn(ProviderWants known) {
+    isOn = known.isLookingUp();
+    return isOn;
+  }
+
+  @Override
+  public Fetched fetch(Want want, ProviderWants known) {
+    return open()
+        .map(opened -> new OpenData.Postcodes(opened, clock::millis).fetch(want, known))
+        .orElse(Fetched.NOTHING);
+  }
+
+  /** Empty while it is off. */
+  Optional<List<ProviderHealth>> health() {
+    return isOn ? open().map(Providers::health) : Optional.empty();
+  }
+
+  /** On first use, because a client with TLS reads the system's certificates, which is slow. */
+  private synchronized Optional<Providers> open() {
+    if (providers == null && !isClosed) {
+      providers = new Providers(settings, clock.withZone(ZoneOffset.UTC));
+    }
+    return isClosed ? Optional.empty() : Optional.of(providers);
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    if (providers != null) {
+      providers.close();
+    }
+  }
+}

@@ -2556,6 +2556,7 @@ paths:
   /kitchen: {$ref: '#/components/pathItems/Page'}
   /courier: {$ref: '#/components/pathItems/Page'}
   /join: {$ref: '#/components/pathItems/Page'}
+  /office: {$ref: '#/components/pathItems/Page'}
   /cluster: {$ref: '#/components/pathItems/Page'}
   /favicon.ico:
     get:

@@ -19,9 +19,7 @@ final class Workers {
   static final int TALK_MILLIS = 5_000;
 
   static final String PASSWORD = "correct horse";
-  private static final String[] OPERATOR = {
-    "Grapevine-Credential", RunningCluster.KEY.linkCredential()
-  };
+  static final String[] OPERATOR = {"Grapevine-Credential", RunningCluster.KEY.linkCredential()};
 
   private Workers() {}
 

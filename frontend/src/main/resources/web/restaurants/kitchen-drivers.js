@@ -13,6 +13,14 @@ const CHOICES = [
   ['PUBLIC', 'Public couriers and our own drivers, whoever is first'],
 ];
 
+/** The choice, with read(): the body that saves it. */
+export function driversField(drivers) {
+  const choices = h('fieldset', {}, h('legend', {}, 'Offer our deliveries to'), CHOICES.map(([value, label]) =>
+    h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'drivers', value, checked: value === drivers}), label)));
+  choices.read = () => ({drivers: choices.querySelector(':checked').value});
+  return choices;
+}
+
 export async function driversChoice({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/drivers`;
   let drivers;
@@ -22,11 +30,10 @@ export async function driversChoice({argument: id, leaving}) {
     // The fees below it also work while an upgrade is under way.
     return notice('warn', h('p', {}, 'You cannot choose who delivers at the moment. ', problem.message));
   }
-  const choices = h('fieldset', {}, h('legend', {}, 'Offer our deliveries to'), CHOICES.map(([value, label]) =>
-    h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'drivers', value, checked: value === drivers}), label)));
+  const choices = driversField(drivers);
   return saving({
     id: 'drivers', label: 'Save who delivers',
-    read: () => ({drivers: choices.querySelector(':checked').value}),
+    read: choices.read,
     save: async (wanted, key) => {
       await put(path, wanted, {key});
       return 'Saved. This applies to new orders.';

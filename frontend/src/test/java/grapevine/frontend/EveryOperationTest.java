@@ -124,6 +124,7 @@ class EveryOperationTest {
           "/kitchen",
           "/courier",
           "/join",
+          "/office",
           "/cluster",
           "/favicon.ico",
           "/assets/grapevine.css",

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class WebPagesTest {
   private static final String[] BROWSER = {"Accept", "text/html,application/xhtml+xml,*/*;q=0.8"};
   private static final List<String> PAGES =
-      List.of("/", "/kitchen", "/courier", "/cluster", "/join");
+      List.of("/", "/kitchen", "/courier", "/cluster", "/join", "/office");
   private static final Pattern LINKED = Pattern.compile("(?:href|src)=\"(/assets/[^\"]+)\"");
   private static final Pattern IMPORTED = Pattern.compile("from '(\\.[^']+)'");
 
@@ -43,6 +43,7 @@ class WebPagesTest {
           Map.entry("restaurants", Set.of("places", "reviews", "orders")),
           Map.entry("deliveries", Set.of("accounts", "places", "orders")),
           Map.entry("takings", Set.of("orders")),
+          Map.entry("office", Set.of("orders", "restaurants")),
           Map.entry("diagram", Set.of()),
           Map.entry("cluster", Set.of("diagram")));
 

@@ -69,6 +69,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
   private volatile Duration frontEndsLead = Duration.ZERO;
   private boolean isPlayground;
+  private boolean showsDemo = true;
   private List<AddressRange> proxies = List.of();
 
   /**
@@ -127,6 +128,12 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   /** Lets everybody inject faults. Call it before the cluster starts. */
   public RunningCluster asPlayground() {
     isPlayground = true;
+    return this;
+  }
+
+  /** As {@code launch.sh --no-demo}. Call it before the cluster starts. */
+  public RunningCluster withoutDemo() {
+    showsDemo = false;
     return this;
   }
 
@@ -287,7 +294,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
         providers.apply(name),
         FeatureLevel.KNOWN,
         chaos,
-        true);
+        showsDemo);
   }
 
   private void start(String name) {

@@ -38,7 +38,9 @@ public final class WebPages {
           "/cluster",
           "cluster.html",
           "/join",
-          "join.html");
+          "join.html",
+          "/office",
+          "office.html");
 
   private static final Map<String, String> TYPES =
       Map.of(

@@ -1,0 +1,145 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** An operator's day, and the links that come of it. */
+class OfficePageTest {
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
+
+  private final String home = cluster.frontEnd(1);
+  @AutoClose private final Browser browser = Browser.open(Browser.DESK);
+
+  @BeforeAll
+  static void appoint() {
+    Workers.account(cluster.frontEnd(1), "Boss", "OPERATOR");
+  }
+
+  @BeforeEach
+  void logIn() {
+    Workers.logIn(browser, home + "/office", "Boss");
+  }
+
+  @Test
+  void a_stuck_order_is_seen_found_by_its_phone_and_cancelled() {
+    Workers.owner(home, "Vine");
+    String[] owner = Workers.session(home, "Vine");
+    String order = Workers.order(home, owner);
+    List.of("accept", "prepare", "ready").forEach(step -> Workers.move(home, order, step, owner));
+    String card = "[data-id='" + order + "']";
+
+    browser.click("#again");
+    browser.awaitText("#no_courier " + card, "Restaurant: it has given no phone");
+    browser.awaitText("#late", "None.");
+    look("today");
+    browser.type("#q", "+44 191 4960000", Keys.ENTER);
+    browser.awaitText("#orders " + card, "Ada King");
+    browser.awaitText("#orders", "Found 1. That is all.");
+    browser.click(card + " [data-do^=cancel]");
+    browser.type(card + " form input", "No <b>driver", Keys.ENTER);
+
+    browser.awaitText(card, "Cancelled: No <b>driver");
+    assertThat(Workers.seen(home, order, owner).path("status").asText()).isEqualTo("CANCELLED");
+    browser.resize(Browser.PHONE);
+    look("find");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_courier_is_approved_loses_the_approval_and_gets_a_new_password() {
+    Customer.post(
+        home + "/v1/accounts",
+        "{\"name\":\"Cy Rider\",\"password\":\"%s\",\"role\":\"COURIER\"}"
+            .formatted(Workers.PASSWORD));
+    String[] courier = Workers.session(home, "Cy Rider");
+    browser.click("#views a[href='#/couriers']");
+    browser.click("#waiting [data-do=approve]");
+    browser.awaitText("#waiting .tag", "Approved");
+    browser.click("#waiting [data-do=withdraw]");
+    browser.awaitText("#waiting .tag", "Approval withdrawn");
+    assertThat(
+            Customer.send("GET", home + "/v1/sessions", "", courier)
+                .path("deliversForAll")
+                .asBoolean())
+        .isFalse();
+
+    browser.click("#waiting [data-do=reset]");
+    String link = link();
+    look("couriers");
+    browser.visit(link);
+    browser.awaitText("#main", "This is for the account Cy Rider");
+    browser.type("#password", "a longer new horse");
+    browser.click("#save-join");
+
+    browser.awaitText(".who", "Cy Rider");
+    assertThat(browser.url()).startsWith(home + "/courier");
+  }
+
+  @Test
+  void an_invited_owner_arrives_in_the_kitchen_of_the_restaurant() {
+    browser.type("#q", "dh1-3le-mexican", Keys.ENTER);
+    browser.click("#restaurants [data-do=invite]");
+    browser.visit(link() + ".");
+    browser.awaitText("#main", "This logs Boss out");
+    browser.type("#name", "Maria");
+    browser.type("#password", Workers.PASSWORD);
+    browser.click("#save-join");
+
+    browser.awaitText("#live", "Live");
+    assertThat(browser.url()).isEqualTo(home + "/kitchen#/inbox/dh1-3le-mexican");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void an_invited_operator_changes_the_service_fee() {
+    browser.click("#views a[href='#/invite']");
+    browser.click("#invite-operator button");
+    browser.visit(link());
+    browser.type("#name", "Second");
+    browser.type("#password", Workers.PASSWORD);
+    browser.click("#save-join");
+    browser.click("#views a[href='#/settings']");
+
+    browser.type("#fee-least", "3");
+    browser.click("#save-settings");
+    browser.awaitText("#settings", "cannot be below the least, £3.00");
+    look("settings");
+    browser.type("#fee-most", "4", Keys.ENTER);
+    browser.awaitText("#settings-said", "Saved");
+    assertThat(fee().toString()).isEqualTo("{\"percent\":5,\"minPence\":300,\"maxPence\":400}");
+
+    browser.driver().navigate().refresh();
+    browser.click("#charged");
+    browser.click("#save-settings");
+    browser.awaitText("#settings-said", "Saved");
+    assertThat(fee().path("maxPence").asInt()).isZero();
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private JsonNode fee() {
+    return Customer.send("GET", home + "/v1/settings", "").path("serviceFee");
+  }
+
+  private String link() {
+    return browser.find(".link-box input").getDomProperty("value");
+  }
+
+  private void look(String view) {
+    Workers.look(browser, view);
+    browser.picture("office-" + view);
+  }
+}

@@ -1,0 +1,119 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From the link of an empty cluster to a restaurant that takes orders, with breaks on the way. */
+class SetUpPageTest {
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster =
+      new RunningCluster(() -> folder, 1, 1).withoutDemo();
+
+  private final String home = cluster.frontEnd(1);
+  @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
+
+  @Test
+  void one_account_sets_up_a_restaurant_and_then_runs_its_kitchen_and_the_office() {
+    String link =
+        home
+            + Customer.post(home + "/v1/links", "{\"purpose\":\"SET_UP\"}", Workers.OPERATOR)
+                .path("path")
+                .asText();
+    browser.visit(home + "/office");
+    browser.awaitText("#main", "There is no operator yet");
+    browser.visit(link);
+    browser.type("#name", "Boss");
+    browser.type("#password", Workers.PASSWORD);
+    look("account");
+    browser.click("#save-join");
+
+    chooseTheBusiness();
+    leaveAndGoOn("enter your restaurant");
+    browser.type("#name", "Hyde <b>Pies");
+    browser.type("#postcode", "ls62ue");
+    browser.type("#districts", "ls6, 7");
+    browser.click("#save-open");
+    browser.awaitText("h1", "Hours and delivery");
+    leaveAndGoOn("say when you open");
+    giveHoursAndFee();
+    browser.click("#new-dish");
+    browser.type("#dish-name", "Leek pie");
+    browser.type("#dish-heading", "Pies");
+    browser.type("#dish-price", "6.50");
+    browser.click("#save-dish");
+    browser.awaitText("h1", "Hyde <b>Pies is ready");
+    look("ready");
+    takeTheFirstOrder();
+
+    browser.visit(home + "/office");
+    browser.awaitText("#late", "None.");
+    assertThat(browser.isShown("#go-on")).isFalse();
+    browser.visit(link);
+    browser.awaitText("h1", "This link does not work");
+    // The customer's page asks where the postcode is, which is not known here.
+    assertThat(browser.complaints())
+        .filteredOn(complaint -> !complaint.contains("/v1/postcodes/"))
+        .satisfiesExactly(
+            hours -> assertThat(hours).contains("/hours", "422"),
+            used -> assertThat(used).contains("/v1/links/look"));
+  }
+
+  private void chooseTheBusiness() {
+    browser.awaitText("#business", "postcodes.io");
+    assertThat(browser.find("#lookups").isSelected()).isFalse();
+    look("business");
+    browser.click("input[value=MARKETPLACE]");
+    browser.click("#save-business");
+    browser.find("#invite-owner");
+    leaveAndGoOn("or invite an owner");
+    browser.click("input[value=ONE_RESTAURANT]");
+    browser.click("#save-business");
+    browser.awaitText("h1", "Your restaurant");
+  }
+
+  private void leaveAndGoOn(String next) {
+    browser.visit(home + "/office");
+    browser.awaitText("#main", next);
+    browser.click("#go-on");
+  }
+
+  private void giveHoursAndFee() {
+    browser.type("#hours-line", "whenever");
+    browser.type("#fee", "1.50");
+    browser.click("#save-hours");
+    browser.find("#hours-said .bad");
+    browser.type("#hours-line", "Mon-Sun 00:00-00:00");
+    browser.awaitText("#hours-read", "all day");
+    look("hours");
+    browser.click("#save-hours");
+  }
+
+  private void takeTheFirstOrder() {
+    String kitchen = browser.find("#to-inbox").getDomProperty("href");
+    browser.visit(browser.find("#to-order").getDomProperty("href"));
+    Customer.addDishes(browser);
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    browser.awaitText("#place", "£8.00");
+    browser.click("#place");
+    String order = Customer.placed(browser);
+    browser.visit(kitchen);
+    browser.click(Workers.press(order, "accept"));
+    browser.find("[data-column=Accepted] " + Workers.card(order));
+    assertThat(Workers.seen(home, order, Workers.session(home, "Boss")).path("drivers").asText())
+        .isEqualTo("OWN");
+  }
+
+  private void look(String view) {
+    Workers.look(browser, view);
+    browser.picture("set-up-" + view);
+  }
+}

@@ -1,0 +1,73 @@
+// The operators' page.
+
+import {loginForm, whoIsIn} from './accounts/login.js';
+import {couriersView, waitingCouriers} from './office/accounts.js';
+import {findView, searchBox} from './office/find.js';
+import {inviteView} from './office/invite.js';
+import {stuckOrders} from './office/orders.js';
+import {setUpView, unfinished} from './office/set-up.js';
+import {settingsView} from './office/settings.js';
+import {dishView} from './restaurants/kitchen-dish.js';
+import {fileView} from './restaurants/kitchen-menu-file.js';
+import {account, get, onSession} from './shared/api.js';
+import {startBanner} from './shared/banner.js';
+import {button, fill, h, notice} from './shared/dom.js';
+import {clock} from './shared/format.js';
+import {address, go, place, start} from './shared/router.js';
+
+const main = document.getElementById('main');
+const TABS = [['', 'Today'], ['find', 'Find'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['settings', 'Settings']];
+
+const isOperator = () => account()?.role === 'OPERATOR';
+
+async function loginView({again, leaving}) {
+  const me = account();
+  const {needsSetUp} = await get('/v1/settings', {signal: leaving});
+  return [
+    h('h1', {}, 'Office'), whoIsIn(again),
+    needsSetUp && notice('info', h('p', {}, 'There is no operator yet. Open the set-up link that was printed at the start. ',
+      h('code', {}, './launch.sh --set-up'), ' prints a new one.')),
+    me && notice('warn', h('p', {}, `${me.name} is not an operator. Log in as one.`)),
+    loginForm({canSignUp: false, done: again}),
+  ];
+}
+
+async function todayView({again, leaving}) {
+  return [
+    h('h1', {}, 'Office'), whoIsIn(again), await unfinished(leaving), searchBox(),
+    h('p', {class: 'actions'}, button('Look again', again, {class: 'quiet', id: 'again'}),
+      h('span', {class: 'soft'}, `As of ${clock(Date.now())}. This page does not update by itself.`)),
+    h('div', {class: 'columns'}, stuckOrders(leaving), waitingCouriers(leaving)),
+  ];
+}
+
+function links() {
+  fill(document.getElementById('views'), isOperator() && [
+    TABS.map(([view, label]) => h('a', {href: address(view), 'aria-current': view === place().name ? 'page' : null}, label)),
+    h('a', {href: '/kitchen'}, 'Kitchen')]);
+}
+
+const VIEWS = {
+  '': todayView,
+  find: findView,
+  couriers: couriersView,
+  invite: inviteView,
+  settings: settingsView,
+  'set-up': setUpView,
+  dish: dishView,
+  file: fileView,
+  // The kitchen's forms for dishes lead back to the menu. Here they are a part of the set-up.
+  menu: context => setUpView({...context, argument: ''}),
+};
+
+document.querySelector('.skip').addEventListener('click', event => {
+  event.preventDefault();
+  main.focus();
+});
+window.addEventListener('hashchange', links);
+onSession(links);
+links();
+startBanner(document.getElementById('banner'));
+start(main, Object.fromEntries(Object.entries(VIEWS).map(([name, view]) =>
+  [name, context => isOperator() ? view(context) : loginView(context)])), 'Grapevine');
+onSession((me, why) => why && go('#/'));

@@ -1,0 +1,62 @@
+// One search box for restaurants, accounts and orders.
+
+import {get, put} from '../shared/api.js';
+import {confirmed, field, fill, h, parts, select} from '../shared/dom.js';
+import {typed} from '../shared/format.js';
+import {address, go} from '../shared/router.js';
+import {accountCard} from './accounts.js';
+import {orderCard} from './orders.js';
+import {action, issued, ringing, saying, sought} from './parts.js';
+
+const PERIODS = new Map([['1', '24 hours'], ['7', '7 days'], ['31', '31 days'], ['366', 'year']]);
+
+/** With a restaurant's id, it searches only that restaurant's orders. */
+export function searchBox(id = '', text = '', days = '1') {
+  const said = field('What does the caller say?', {id: 'q', type: 'search', value: text, maxlength: 100, autocomplete: 'off'},
+    'An order’s number, a name, a phone number or a postcode.');
+  const find = () => go(address('find', id, {q: said.input.value.trim(), days: period.input.value}));
+  const period = select('Orders of the last', [...PERIODS], days, null, {id: 'days'});
+  return h('form', {class: 'panel editor', role: 'search', onsubmit: event => {
+    event.preventDefault();
+    find();
+  }}, h('div', {class: 'pair'}, said, period), h('button', {type: 'submit', class: 'main', id: 'find'}, 'Find'));
+}
+
+export async function findView({argument: id, query, leaving}) {
+  const q = query.get('q') ?? '';
+  const days = PERIODS.has(query.get('days')) ? query.get('days') : '1';
+  const orders = () => sought({
+    id: 'orders', title: 'Orders', kind: 'orders', query: {q, days, restaurantId: id}, what: 'order', leaving,
+    none: `None in the last ${PERIODS.get(days)}.`, card: orderCard(leaving), later: (one, other) => other.placedAt.localeCompare(one.placedAt),
+  });
+  if (id) {
+    const {name} = await get(`/v1/restaurants/${encodeURIComponent(id)}/profile`, {signal: leaving});
+    return [h('h1', {}, `Orders of ${typed(name)}`), searchBox(id, q, days),
+      h('p', {}, h('a', {href: address('find', '', {q, days})}, 'Search everywhere')), h('div', {class: 'editor'}, orders())];
+  }
+  return [
+    h('h1', {}, 'Find'), searchBox('', q, days),
+    h('div', {class: 'columns'}, q && orders(),
+      sought({id: 'restaurants', title: 'Restaurants', kind: 'restaurants', query: {q}, what: 'restaurant', card: restaurantCard, none: 'None.', leaving}),
+      sought({id: 'accounts', title: 'Accounts', kind: 'accounts', query: {q}, what: 'account', card: accountCard, none: 'None.', leaving})),
+  ];
+}
+
+function restaurantCard({id, name, address: street, postcode, phone, listed, owner: firstOwner}) {
+  const said = saying();
+  const owned = h('p', {class: 'actions'});
+  const invite = action('Invite its owner', 'invite', said, () => issued({purpose: 'OWNER', restaurantId: id}, `Run ${typed(name)} on Grapevine.`));
+  const dismiss = owner => action('Remove the owner', 'dismiss', said, async () => {
+    if (await confirmed(`Take ${typed(name)} from ${typed(owner)}?`, 'It stays open, and its staff go on working. You can then invite another owner.', 'Remove the owner', 'Keep the owner')) {
+      await put(`/v1/restaurants/${encodeURIComponent(id)}/owner`, {account: null});
+      show(null);
+    }
+  });
+  const show = owner => fill(owned, owner ? [h('span', {}, 'Owner: ', h('a', {href: address('find', '', {q: owner})}, h('bdi', {}, owner))), dismiss(owner)] : invite);
+  return [
+    h('h3', {}, h('bdi', {}, name), !listed && h('span', {class: 'tag warn'}, 'Off the lists')),
+    h('p', {class: 'soft'}, parts(street, postcode)), phone && h('p', {}, ringing(phone)),
+    h('p', {class: 'actions'}, h('a', {href: address('find', id), 'data-do': 'orders'}, 'Search its orders'), h('a', {href: `/kitchen${address('inbox', id)}`}, 'Its kitchen')),
+    show(firstOwner), said,
+  ];
+}

@@ -1,0 +1,23 @@
+// Invitations for owners and operators.
+
+import {h} from '../shared/dom.js';
+import {address} from '../shared/router.js';
+import {action, issued, saying} from './parts.js';
+
+export async function inviteView() {
+  return [
+    h('h1', {}, 'Invite'), ownerInvitation(),
+    invitation('OPERATOR', 'An operator', 'Become an operator of our Grapevine.',
+      'Operators read every order, reset every password and change the settings, as you do.'),
+    h('p', {class: 'soft'}, 'Owners invite their managers, cooks and drivers in the kitchen, under Staff.'),
+  ];
+}
+
+export const ownerInvitation = () => invitation('OWNER', 'The owner of a new restaurant', 'Open your restaurant on Grapevine.',
+  ['They make an account, and enter their restaurant themselves. If it is here already, ', h('a', {href: address('find')}, 'find it'), ' and invite its owner there.']);
+
+function invitation(purpose, title, message, text) {
+  const said = saying();
+  return h('section', {class: 'panel editor', id: `invite-${purpose.toLowerCase()}`}, h('h2', {}, title), h('p', {}, text),
+    h('p', {}, action('Make a link', 'invite', said, () => issued({purpose}, message))), said);
+}

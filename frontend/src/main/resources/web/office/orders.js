@@ -1,0 +1,61 @@
+// Orders as operators see them, and the ones that are stuck.
+
+import {commander, courierOf, linesOf, withReason} from '../orders/cards.js';
+import {get} from '../shared/api.js';
+import {fill, h, parts} from '../shared/dom.js';
+import {clock, isOver, money, statusText, when} from '../shared/format.js';
+import {address} from '../shared/router.js';
+import {ringing, saying, sought} from './parts.js';
+
+const STUCK = [
+  ['UNANSWERED', 'Unanswered', 'For three minutes or more. Ring the restaurant. If nobody is there, pause it.'],
+  ['NO_COURIER', 'Ready without a courier', 'Ring the restaurant: it can hand the order to its own driver, or take it out itself.'],
+  ['LATE', 'Late', 'Past the time that the customer sees. Ring the restaurant, then tell the customer.'],
+];
+
+export const stuckOrders = leaving => STUCK.map(([reason, title, hint]) => sought({
+  id: reason.toLowerCase(), title, hint, kind: 'stuck', query: {reason}, what: 'open order', none: 'None.', leaving,
+  card: orderCard(leaving), later: (one, other) => one.placedAt.localeCompare(other.placedAt),
+}));
+
+/** Returns what makes the cards of one list. They ask for each restaurant's phone once. */
+export function orderCard(leaving) {
+  const phones = new Map();
+  const phoneOf = id => {
+    phones.has(id) || phones.set(id, get(`/v1/restaurants/${encodeURIComponent(id)}/profile`, {signal: leaving}));
+    return phones.get(id).then(({phone}) => phone ? ringing(phone) : 'it has given no phone', () => 'its phone could not be read');
+  };
+  return first => {
+    const card = h('div');
+    const said = saying();
+    const show = order => fill(card, facts(order), isOver(order.status) ? actions(order) : help(order, command, phoneOf), said);
+    const command = commander(first.id, said, show);
+    return show(first);
+  };
+}
+
+function facts(order) {
+  const to = order.deliverTo;
+  const isDelivery = order.service === 'DELIVERY';
+  const reason = isOver(order.status) && order.events.filter(event => event.reason).pop()?.reason;
+  return [
+    h('h3', {}, order.number, h('bdi', {}, order.restaurantName)),
+    h('p', {class: 'stands'}, statusText(order.status), reason && [': ', h('bdi', {}, reason)]),
+    h('p', {class: 'soft'}, [`Placed ${when(order.placedAt)}`, order.answerBy && `expires ${when(order.answerBy)}`,
+      order.arrival && `expected by ${clock(order.arrival.to)}`, money(order.totalPence), courierOf(order)].filter(Boolean).join(' · ')),
+    h('p', {}, parts(to?.name, ...(isDelivery ? [to?.line1, to?.line2, order.postcode] : ['collects']))),
+    to?.phone && h('p', {}, 'Customer: ', ringing(to.phone)),
+    h('details', {}, h('summary', {}, 'Dishes'), linesOf(order)),
+  ];
+}
+
+const actions = (order, ...more) =>
+  h('p', {class: 'actions'}, h('a', {href: `/kitchen${address('order', order.id)}`}, 'Notes and messages'), more);
+
+function help(order, command, phoneOf) {
+  const phone = h('span', {}, '…');
+  phoneOf(order.restaurantId).then(found => fill(phone, found));
+  const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why? The customer reads this.', reason => command('cancel', {reason}));
+  return [h('p', {}, 'Restaurant: ', phone),
+    actions(order, h('a', {href: `/kitchen${address('hours', order.restaurantId)}`}, 'Pause the restaurant'), cancel.open), cancel.form];
+}

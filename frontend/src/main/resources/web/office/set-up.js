@@ -1,0 +1,136 @@
+// From an empty cluster to the first order. Nothing notes how far it came: the next step follows from what is there.
+
+import {hoursLine} from '../restaurants/hours-line.js';
+import {driversField} from '../restaurants/kitchen-drivers.js';
+import {penceOf, pounds, saving} from '../restaurants/kitchen-form.js';
+import {openingForm} from '../restaurants/kitchen-profile.js';
+import {account, get, put} from '../shared/api.js';
+import {field, h, notice} from '../shared/dom.js';
+import {typed} from '../shared/format.js';
+import {openingOf} from '../shared/opening.js';
+import {address, go} from '../shared/router.js';
+import {ownerInvitation} from './invite.js';
+import {action, saying} from './parts.js';
+import {businessChoice, lookupsChoice} from './settings.js';
+
+/** The steps of one restaurant, each with what it is for. */
+const STEPS = new Map([
+  [business, 'say what you run'], [restaurant, 'enter your restaurant'], [hours, 'say when you open'], [dishes, 'add a dish'], [firstOrder, 'try a first order'],
+]);
+
+const pathOf = id => `/v1/restaurants/${encodeURIComponent(id)}`;
+const onward = () => go(address('set-up'));
+
+/** What is there: {settings, known, id, step, isDone}. `known` are the first restaurants of a cluster without the demo. */
+async function progress(signal) {
+  const [settings, me] = await Promise.all([get('/v1/settings', {signal}), get('/v1/sessions', {signal})]);
+  const known = settings.demo ? [] : (await get('/v1/office/restaurants', {signal})).items;
+  if (settings.business === 'MARKETPLACE') {
+    return {settings, step: business, isDone: settings.demo || known.length > 0};
+  }
+  // Another operator may be the owner.
+  const id = me.restaurants[0] ?? known.find(each => each.owner)?.id;
+  if (!id) {
+    return {settings, known, step: restaurant};
+  }
+  const [week, menu, orders] = await Promise.all(['hours', 'menu/items', 'orders?status=all&limit=1'].map(part => get(`${pathOf(id)}/${part}`, {signal})));
+  const step = Object.values(week.hours).every(spans => spans.length === 0) ? hours : menu.items.length === 0 ? dishes : firstOrder;
+  return {settings, id, step, isDone: orders.items.length > 0};
+}
+
+/** A notice that leads back into the set-up; null once it is done. */
+export async function unfinished(leaving) {
+  const {settings, step, isDone} = await progress(leaving);
+  const next = settings.business === 'MARKETPLACE' ? 'enter your restaurant, or invite an owner' : STEPS.get(step);
+  return isDone ? null : notice('warn', h('p', {}, `The set-up is not finished. Next: ${next}.`),
+    h('p', {}, h('a', {class: 'button main', id: 'go-on', href: address('set-up')}, 'Go on with the set-up')));
+}
+
+export async function setUpView({argument, leaving}) {
+  if (argument === 'owners') {
+    return owners();
+  }
+  const state = await progress(leaving);
+  const step = argument === 'business' ? business : state.step;
+  const [title, ...content] = await step(state, leaving);
+  // All steps have one address, so the router would stay at the foot of the last form.
+  window.scrollTo(0, 0);
+  return [title, step !== business && h('p', {class: 'soft'}, `Step ${[...STEPS.keys()].indexOf(step) + 1} of ${STEPS.size}. You can stop here, and go on later from the office.`), content];
+}
+
+function business({settings}) {
+  // A marketplace is also what a cluster is before anybody has chosen.
+  const choices = [businessChoice(settings.business === 'MARKETPLACE' ? null : settings.business), lookupsChoice(settings.postcodeLookups)];
+  return [h('h1', {}, 'Your business'),
+    settings.demo && notice('warn', h('p', {}, 'This is the demo: customers also see invented restaurants. For real business, start with ', h('code', {}, '--no-demo'), '.')),
+    saving({
+      id: 'business', label: 'Go on', read: () => Object.assign({}, ...choices.map(each => each.read())),
+      save: async (wanted, key) => {
+        await put('/v1/settings', wanted, {key});
+        go(address('set-up', wanted.business === 'MARKETPLACE' ? 'owners' : ''));
+      },
+    }, choices, h('p', {class: 'hint'}, 'You can change both later, under Settings.'))];
+}
+
+const owners = () => [
+  h('h1', {}, 'Your first restaurant'), ownerInvitation(),
+  h('p', {}, 'Customers can order as soon as its owner has entered hours and dishes. Couriers sign up at ', h('a', {href: '/courier'}, '/courier'),
+    ', and wait until you approve them. There is no service fee unless the ', h('a', {href: address('settings')}, 'settings'), ' have one.'),
+  h('p', {}, h('a', {class: 'button', href: '#/'}, 'To the office')),
+];
+
+function restaurant({known}) {
+  const said = saying();
+  const own = async id => {
+    await put(`${pathOf(id)}/owner`, {account: account().name});
+    onward();
+  };
+  return [h('h1', {}, 'Your restaurant'),
+    // The last try may have ended between opening the restaurant and owning it.
+    known.map(({id, name}) => notice('info', h('p', {}, `${typed(name)} is here already, and has no owner.`), action('It is mine', 'own', said, () => own(id)))),
+    said, openingForm(own), h('p', {}, h('a', {href: address('set-up', 'business')}, 'Back'))];
+}
+
+async function hours({id}, signal) {
+  const path = pathOf(id);
+  const [{delivery}, terms] = await Promise.all([get(`${path}/profile`, {signal}), get(`${path}/terms`, {signal})]);
+  const line = hoursLine();
+  line.input.required = true;
+  const drivers = driversField('OWN');
+  const fee = field('Delivery fee in pounds', {id: 'fee', ...pounds()}, '0 for free delivery.');
+  const minimum = field('Minimum order in pounds', {id: 'minimum', ...pounds(terms.minimumOrderPence)});
+  const [first, ...others] = terms.bands;
+  return [h('h1', {}, delivery ? 'Hours and delivery' : 'Opening hours'), saving({
+    id: 'hours', label: 'Go on', fields: () => ({'/hours': line, '/minimumOrderPence': minimum}),
+    read: () => ({line: line.input.value, who: drivers.read(), feePence: penceOf(fee), minimumOrderPence: penceOf(minimum)}),
+    save: async ({line: week, who, feePence, minimumOrderPence}) => {
+      if (delivery) {
+        await put(`${path}/drivers`, who);
+        await put(`${path}/terms`, {minimumOrderPence, bands: [{...first, feePence}, ...others], zones: terms.zones ?? []});
+      }
+      // The hours come last, because they show that this step is done.
+      await put(`${path}/hours`, {hours: week});
+      onward();
+    },
+  }, line, delivery && [h('h2', {}, 'Delivery'), drivers, h('div', {class: 'pair'}, fee, minimum)])];
+}
+
+function dishes({id}) {
+  return [h('h1', {}, 'Your menu'), h('div', {class: 'panel editor'},
+    h('p', {}, 'One dish is enough to begin. If you have your menu as a spreadsheet, or from another service, read it in at once.'),
+    h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'Add a dish'),
+      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Menu from a file')))];
+}
+
+async function firstOrder({id}, signal) {
+  const [shown, {postcode}] = await Promise.all([get(pathOf(id), {signal}), get(`${pathOf(id)}/profile`, {signal})]);
+  const inKitchen = (view, label) => h('a', {href: `/kitchen${address(view, id)}`, target: '_blank', id: `to-${view}`}, label);
+  return [h('h1', {}, `${typed(shown.name)} is ready`),
+    !shown.openNow && notice('info', h('p', {}, `${openingOf(shown)}. Until then, customers can only order for later. You can `, inKitchen('hours', 'change the hours'), '.')),
+    h('div', {class: 'panel editor'}, h('p', {}, 'Try a first order. Each link opens a new tab.'), h('ol', {},
+      h('li', {}, inKitchen('inbox', 'Open your kitchen'), ', and leave it open. It rings for every order.'),
+      h('li', {}, h('a', {href: `/${address('menu', id, {postcode})}`, target: '_blank', id: 'to-order'}, 'Order as a customer'), '. This is also the link for your customers.'),
+      h('li', {}, 'In the kitchen, accept the order and cook it. Then hand it to a driver, or take it out yourself.')),
+    h('p', {}, 'Then ', inKitchen('staff', 'invite your drivers and cooks'), ', and ', inKitchen('menu', 'add the rest of your menu'), '.')),
+    h('p', {}, h('a', {class: 'button', href: '#/'}, 'To the office'))];
+}

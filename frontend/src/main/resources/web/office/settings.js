@@ -1,0 +1,80 @@
+// How the cluster does business.
+
+import {penceOf, pounds, saving, tick} from '../restaurants/kitchen-form.js';
+import {get, put} from '../shared/api.js';
+import {field, h} from '../shared/dom.js';
+import {money} from '../shared/format.js';
+import {address} from '../shared/router.js';
+
+const BUSINESSES = [['ONE_RESTAURANT', 'One restaurant: my own'], ['MARKETPLACE', 'A marketplace: several restaurants, each with its owner']];
+const FEE_POUNDS_MAX = 20;
+
+export async function settingsView({leaving}) {
+  let saved = await get('/v1/settings', {signal: leaving});
+  const all = [businessChoice(saved.business), lookupsChoice(saved.postcodeLookups), couriersChoice(saved.openToCouriers), feeChoice(saved.serviceFee)];
+  return [
+    h('h1', {}, 'Settings'),
+    saving({
+      id: 'settings', label: 'Save the settings',
+      read() {
+        const read = all.map(each => each.read());
+        // Only what was changed here is sent, so that another operator's change stays.
+        const isChanged = ([name, value]) => JSON.stringify(value) !== JSON.stringify(saved[name]);
+        return read.includes(null) ? null : Object.fromEntries(read.flatMap(Object.entries).filter(isChanged));
+      },
+      save: async (changes, key) => {
+        await put('/v1/settings', changes, {key});
+        saved = {...saved, ...changes};
+        return 'Saved. Orders that were placed keep their prices.';
+      },
+    }, all),
+    h('p', {}, h('a', {href: address('set-up')}, 'Go through the set-up'), ' · ', h('a', {href: '/cluster'}, 'Watch the cluster')),
+  ];
+}
+
+/** A group of fields, with read(): the settings that it stands for, or null if something typed is wrong. */
+const group = (legend, read, ...content) => Object.assign(h('fieldset', {}, h('legend', {}, legend), content), {read});
+
+/** @param business null if nothing is chosen yet */
+export function businessChoice(business) {
+  const element = group('What do you run?', () => ({business: element.querySelector(':checked').value}), BUSINESSES.map(([value, label]) =>
+    h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'business', value, required: true, checked: value === business}), label)));
+  return element;
+}
+
+export function lookupsChoice(isOn) {
+  const on = tick('Look postcodes up at postcodes.io', {id: 'lookups', checked: isOn});
+  return group('Postcodes', () => ({postcodeLookups: on.input.checked}), on,
+    h('p', {class: 'hint'}, 'On: the server sends postcodes that customers, restaurants and couriers type to postcodes.io, a free outside service. ',
+      'It sends no names, streets or orders. Restaurants can then deliver by distance.'),
+    h('p', {class: 'hint'}, 'Off: no postcode is sent for this. Every UK postcode still works: restaurants list the districts that they deliver to, such as LS6.'));
+}
+
+function couriersChoice(isOpen) {
+  const open = tick('Everybody who signs up can deliver at once', {id: 'open-to-couriers', checked: isOpen});
+  return group('Couriers', () => ({openToCouriers: open.input.checked}), open,
+    h('p', {class: 'hint'}, 'Then a stranger can take a delivery, and read the customer’s name, address and phone. Without it, you approve each courier.'));
+}
+
+function feeChoice(fee) {
+  const charged = tick('Add a service fee to every delivery', {id: 'charged', checked: fee.maxPence > 0, onchange: () => turn()});
+  const percent = field('Per cent of the dishes', {id: 'fee-percent', type: 'number', min: 0, max: 25, inputmode: 'numeric', required: true, value: String(fee.percent)});
+  const least = field('At least, in pounds', {id: 'fee-least', ...pounds(fee.minPence), max: FEE_POUNDS_MAX});
+  const most = field('At most, in pounds', {id: 'fee-most', ...pounds(fee.maxPence || undefined), min: 0.01, max: FEE_POUNDS_MAX});
+  const amounts = h('div', {}, h('div', {class: 'pair'}, percent, least, most),
+    h('p', {class: 'hint'}, 'For a fixed fee, give the same amount twice. Customers see it before they order, and the takings show it as a line.'));
+  const turn = () => {
+    amounts.hidden = !charged.input.checked;
+    // Disabled as well, because hidden fields would block the form.
+    [percent, least, most].forEach(each => (each.input.disabled = amounts.hidden));
+  };
+  turn();
+  return group('Service fee', () => {
+    const serviceFee = amounts.hidden ? {percent: 0, minPence: 0, maxPence: 0}
+      : {percent: Number(percent.input.value), minPence: penceOf(least), maxPence: penceOf(most)};
+    const isWrong = serviceFee.maxPence < serviceFee.minPence;
+    most.say(isWrong ? `This cannot be below the least, ${money(serviceFee.minPence)}.` : '');
+    isWrong && most.input.focus();
+    return isWrong ? null : {serviceFee};
+  }, charged, amounts);
+}

@@ -4487,7 +4487,7 @@ components:
         permissions: {type: object, maxProperties: 50, additionalProperties: {type: array, items: {enum: [COOK, MANAGE, HIRE]}},
           description: 'What each of your jobs comes with, by the id of the restaurant. Owners and operators have all permissions'}
         deliversForAll: {type: boolean, description: 'Whether you may take the deliveries that are offered to all'}
-    NewPassword: {type: string, minLength: 8, maxLength: 200}
+    NewPassword: {type: string, minLength: 8, maxLength: 200, description: 'The most common passwords are refused'}
     PasswordChange:
       type: object
       additionalProperties: false

@@ -18,6 +18,7 @@
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>com.password4j</groupId><artifactId>password4j</artifactId></dependency>
     <dependency><groupId>de.mkammerer</groupId><artifactId>argon2-jvm</artifactId></dependency>
+    <dependency><groupId>com.nulab-inc</groupId><artifactId>zxcvbn</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

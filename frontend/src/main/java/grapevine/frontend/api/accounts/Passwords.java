@@ -1,9 +1,11 @@
 package grapevine.frontend.api.accounts;
 
+import grapevine.common.FieldRefused;
 import grapevine.common.time.HostClock;
 import grapevine.frontend.api.WorkerPool;
 import grapevine.frontend.password.Argon2id;
 import grapevine.frontend.password.Argon2id.Cost;
+import grapevine.frontend.password.CommonPasswords;
 import grapevine.ordering.accounts.PasswordHash;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -50,12 +52,17 @@ public final class Passwords {
     dummy = written(salt(), noHash);
   }
 
-  /** Refuses passwords that are too short or too long. */
+  /** Refuses passwords that are too short, too long or too common. */
   static String require(String password) {
     int chars = password == null ? 0 : password.codePointCount(0, password.length());
     if (chars < CHARS_MIN || chars > CHARS_MAX) {
       throw new IllegalArgumentException(
           "password must have " + CHARS_MIN + " to " + CHARS_MAX + " characters");
+    }
+    if (CommonPasswords.has(password)) {
+      throw new FieldRefused(
+          "password",
+          "This password is one of the most common, so it is easy to guess. Choose another, such as three words.");
     }
     return password;
   }

@@ -1,0 +1,31 @@
+package grapevine.frontend.password;
+
+import com.nulabinc.zxcvbn.StandardDictionaries;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * The passwords that a guesser tries first: the 30,000 of zxcvbn's list, in any case. The list is
+ * read when it is first needed.
+ */
+public final class CommonPasswords {
+  private static final Set<String> LISTED = load();
+
+  private CommonPasswords() {}
+
+  public static boolean has(String password) {
+    String plain = password.strip().toLowerCase(Locale.ROOT);
+    // zxcvbn finds repeats by a rule, so its list leaves most of them out.
+    return LISTED.contains(plain) || plain.codePoints().distinct().count() <= 1;
+  }
+
+  private static Set<String> load() {
+    try {
+      return Set.copyOf(StandardDictionaries.PASSWORDS_LOADER.load().getFrequencies());
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the common passwords from zxcvbn's jar", e);
+    }
+  }
+}

@@ -99,6 +99,14 @@ public final class Basket {
     return changed(next -> next.put("note", Objects.requireNonNull(note)));
   }
 
+  /**
+   * Sets a note for whoever delivers, of at most 500 characters. Then only the kitchen gets the
+   * other note.
+   */
+  public Basket withDoorNote(String note) {
+    return changed(next -> next.put("doorNote", Objects.requireNonNull(note)));
+  }
+
   /** Sets the code of a voucher. */
   public Basket withVoucher(String code) {
     return changed(next -> next.put("voucher", Objects.requireNonNull(code)));
@@ -125,6 +133,7 @@ public final class Basket {
     ObjectNode request = json.deepCopy();
     request.remove("deliverTo");
     request.remove("note");
+    request.remove("doorNote");
     return request;
   }
 

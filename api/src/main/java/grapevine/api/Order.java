@@ -36,9 +36,14 @@ public final class Order extends Document {
     return list("lines", Line::new);
   }
 
-  /** The customer's note for the kitchen and the courier. */
+  /** The customer's note for the kitchen. A courier finds the note for the door here. */
   public Optional<String> note() {
     return optionalText("note");
+  }
+
+  /** The customer's note for whoever delivers; empty for those who do not need it. */
+  public Optional<String> doorNote() {
+    return optionalText("doorNote").filter(text -> !text.isBlank());
   }
 
   /** What the customer pays, in pence. */

@@ -5,6 +5,7 @@ import static grapevine.client.ClientFixture.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.common.security.ClusterKey;
 import java.nio.file.Files;
@@ -208,6 +209,7 @@ class RunKitchenCommandsTest {
     assertThat(body.at("/lines/0/choices/0").asText()).isEqualTo("hot");
     assertThat(body.at("/lines/0/note").asText()).isEqualTo("No ghee");
     assertThat(body.path("note").asText()).isEqualTo("Nut allergy");
+    assertThat(body.has("doorNote")).isFalse();
     assertThat(body.path("deliverTo"))
         .isEqualTo(Json.read(EARLIER, JsonNode.class).path("deliverTo"));
   }
@@ -221,6 +223,37 @@ class RunKitchenCommandsTest {
     assertThat(body.at("/deliverTo/line2").textValue()).isNull();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"Gate 4711", ""})
+  void a_reorder_keeps_the_two_notes_apart(String door) throws Exception {
+    assertThat(reorderedFrom(withDoorNote(door)).path("doorNote").textValue()).isEqualTo(door);
+  }
+
+  @Test
+  void a_new_address_does_not_get_the_old_note_for_the_door() throws Exception {
+    JsonNode body = reorderedFrom(withDoorNote("Gate 4711"), "--line1", "1 North Road");
+    assertThat(body.path("doorNote").textValue()).isEmpty();
+  }
+
+  @Test
+  void an_order_is_shown_with_its_note_for_the_door_and_its_hand_over() {
+    ObjectNode order = Json.read(withDoorNote("Gate 4711"), ObjectNode.class);
+    order
+        .withArray("events")
+        .addObject()
+        .put("status", "HANDED_OVER")
+        .put("at", "2027-01-15T18:00:00.000Z")
+        .put("by", "restaurant");
+    client.first.enqueue(json(200, order.toString()).build());
+    assertThat(client.runFirst("show", "o-77")).isZero();
+    assertThat(client.out)
+        .contains("Note: Nut allergy", "At the door: Gate 4711", "HANDED_OVER by restaurant");
+  }
+
+  private static String withDoorNote(String note) {
+    return Json.read(EARLIER, ObjectNode.class).put("doorNote", note).toString();
+  }
+
   @Test
   void a_reorder_asks_for_an_address_if_the_earlier_order_shows_none() {
     client.first.enqueue(json(200, BASKET).build());
@@ -231,9 +264,13 @@ class RunKitchenCommandsTest {
 
   /** The body with which the order is placed again. */
   private JsonNode reordered(String... options) throws Exception {
+    return reorderedFrom(EARLIER, options);
+  }
+
+  private JsonNode reorderedFrom(String earlier, String... options) throws Exception {
     client.first.enqueue(
         json(200, BASKET.replace("\"quantity\"", "\"note\":\"No ghee\",\"quantity\"")).build());
-    client.first.enqueue(json(200, EARLIER).build());
+    client.first.enqueue(json(200, earlier).build());
     client.first.enqueue(json(200, ApiBodies.ORDERS).build());
     client.first.enqueue(json(201, ApiBodies.ORDER).build());
     Stream<String> command =

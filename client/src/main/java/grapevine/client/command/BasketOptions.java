@@ -54,7 +54,7 @@ final class BasketOptions {
     return collection;
   }
 
-  OrderRequest request(DeliverTo deliverTo, String note, Long expectedTotalPence) {
+  OrderRequest request(DeliverTo deliverTo, String note, String doorNote, Long expectedTotalPence) {
     if (!collection && postcode == null) {
       throw new UsageException("give --postcode, or --collection to collect the order yourself");
     }
@@ -69,7 +69,8 @@ final class BasketOptions {
         deliverTo,
         note,
         expectedTotalPence,
-        wantedAt == null ? null : wantedAt());
+        wantedAt == null ? null : wantedAt(),
+        doorNote);
   }
 
   private BasketLine noted(BasketLine line) {

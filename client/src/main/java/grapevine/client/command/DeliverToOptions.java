@@ -22,8 +22,14 @@ final class DeliverToOptions {
   @Option(names = "--phone", paramLabel = "NUMBER", description = "Phone number for questions.")
   private String phone;
 
-  @Option(names = "--note", paramLabel = "TEXT", description = "Note for the kitchen or courier.")
+  @Option(
+      names = "--note",
+      paramLabel = "TEXT",
+      description = "Note for the kitchen, and without --door-note for the courier too.")
   private String note;
+
+  @Option(names = "--door-note", paramLabel = "TEXT", description = "Note for whoever delivers.")
+  private String doorNote;
 
   @Option(
       names = "--expected-total-pence",
@@ -47,15 +53,19 @@ final class DeliverToOptions {
    * Takes what was not given from an earlier order, as the API shows it. {@code --note ""} means no
    * note.
    */
-  void fillFrom(Order order) {
+  void fillFrom(Order order, Order.Notes notes) {
     Order.Recipient to = order.recipient();
     name = orElse(name, to.name());
     phone = orElse(phone, to.phone());
     note = orElse(note, order.note());
-    // The flat of the old address does not belong to a new one.
+    // The flat and the door of the old address do not belong to a new one.
     if (line1 == null && order.isDelivery()) {
       line1 = orElse(null, to.line1());
       line2 = orElse(line2, to.line2());
+      doorNote = orElse(doorNote, order.doorNote());
+    }
+    if (doorNote == null && notes.areTwo()) {
+      doorNote = "";
     }
   }
 
@@ -73,6 +83,10 @@ final class DeliverToOptions {
 
   String note() {
     return note;
+  }
+
+  String doorNote() {
+    return doorNote;
   }
 
   Long expectedTotalPence() {

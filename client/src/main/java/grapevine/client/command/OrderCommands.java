@@ -43,7 +43,7 @@ final class OrderCommands {
         "  grapevine quote RESTAURANT --collection --item ITEM --at \"tomorrow 18:30\""
       })
   static void quote(@Mixin BasketOptions basket, @Mixin ApiCall call) {
-    Supplier<QuoteRequest> request = () -> basket.request(null, null, null).toQuoteRequest();
+    Supplier<QuoteRequest> request = () -> basket.request(null, null, null, null).toQuoteRequest();
     call.run(
         api -> api.send(Requests.quote(Requests.checked(request))),
         (screen, answer) -> QuoteText.whole(screen, answer.as(Quote.class)));
@@ -65,7 +65,7 @@ final class OrderCommands {
           "give --name and --line1, or --collection to collect the order yourself");
     }
     Supplier<OrderRequest> order =
-        () -> basket.request(to.deliverTo(), to.note(), to.expectedTotalPence());
+        () -> basket.request(to.deliverTo(), to.note(), to.doorNote(), to.expectedTotalPence());
     call.run(
         api -> api.send(Requests.place(Requests.checked(order), call.announceKey())),
         OrderText::placed);

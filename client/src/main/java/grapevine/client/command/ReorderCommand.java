@@ -55,7 +55,8 @@ final class ReorderCommand extends ApiWrite implements Runnable {
   private Answer ask(Connection api) {
     Reorder basket = api.send(Request.get("/v1/orders/{id}/basket", order.id())).as(Reorder.class);
     basket.missing().forEach(this::printMissing);
-    to.fillFrom(api.send(Requests.order(order.id())).as(Order.class));
+    Answer before = api.send(Requests.order(order.id()));
+    to.fillFrom(before.as(Order.class), before.as(Order.Notes.class));
     printDetails();
     if (!place) {
       return api.send(Requests.quote(basket.requestJson()));
@@ -82,7 +83,9 @@ final class ReorderCommand extends ApiWrite implements Runnable {
         tipPence,
         to.deliverTo(),
         to.note(),
-        to.expectedTotalPence());
+        to.expectedTotalPence(),
+        null,
+        to.doorNote());
   }
 
   private void printDetails() {
@@ -91,6 +94,9 @@ final class ReorderCommand extends ApiWrite implements Runnable {
     }
     if (to.note() != null) {
       screen().notice("Note: " + to.note());
+    }
+    if (to.doorNote() != null && !to.doorNote().isBlank()) {
+      screen().notice("At the door: " + to.doorNote());
     }
   }
 

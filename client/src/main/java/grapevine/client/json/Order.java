@@ -27,6 +27,7 @@ public record Order(
     Bill.Arrival arrival,
     Recipient deliverTo,
     FreeText note,
+    FreeText doorNote,
     boolean mentionsAllergy,
     String placedAt,
     String readyAt,
@@ -41,7 +42,14 @@ public record Order(
 
   public record Recipient(FreeText name, FreeText line1, FreeText line2, FreeText phone) {}
 
-  /** A change of the status. */
+  /** Tells an empty note for the door from none, with which the courier gets the other note. */
+  public record Notes(Object doorNote) {
+    public boolean areTwo() {
+      return doorNote != null;
+    }
+  }
+
+  /** A change of the status, or something else that has happened, like a hand-over. */
   public record Event(String status, String at, String by, FreeText reason) {}
 
   /** Who gets the order; all fields are empty if that is not known. */

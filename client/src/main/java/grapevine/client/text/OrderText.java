@@ -133,7 +133,11 @@ public final class OrderText {
     if (order.mentionsAllergy()) {
       lines.add("ALLERGY! Read the note.");
     }
-    order.note().lines().forEach(line -> lines.add("Note: " + line));
+    // A courier gets the note for the door in both fields.
+    if (!order.note().equals(order.doorNote())) {
+      order.note().lines().forEach(line -> lines.add("Note: " + line));
+    }
+    order.doorNote().lines().forEach(line -> lines.add("At the door: " + line));
     return lines;
   }
 

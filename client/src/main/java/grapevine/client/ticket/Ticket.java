@@ -139,6 +139,10 @@ public final class Ticket {
     for (String line : note) {
       paper.line(Size.TALL, isNew, line);
     }
+    // People write of an allergy in the wrong field too.
+    if (order.mentionsAllergy()) {
+      order.doorNote().lines().forEach(line -> paper.line(Size.TALL, "At the door: " + line));
+    }
   }
 
   /**

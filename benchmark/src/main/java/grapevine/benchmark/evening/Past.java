@@ -13,9 +13,11 @@ import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
+import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.GiveRestaurant;
 import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
@@ -78,6 +80,11 @@ final class Past {
     long firstMillis = nowMillis - DAY_MILLIS - HISTORY_MILLIS;
     for (Courier courier : country.couriers) {
       signUp(courier.account(), firstMillis);
+      // Before this level every courier may work.
+      if (level >= Standing.LEVEL) {
+        String id = courier.account().id();
+        write(Country.hash(id + "approval"), new ApproveCourier(id, true));
+      }
     }
     for (Restaurant restaurant : country.restaurants) {
       open(restaurant, firstMillis);

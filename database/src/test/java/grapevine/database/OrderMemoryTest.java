@@ -11,9 +11,11 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.places.PlaceQuery;
+import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import java.nio.file.Path;
@@ -41,12 +43,14 @@ class OrderMemoryTest {
   }
 
   @Test
-  void a_changed_owner_account_or_postcode_is_never_answered_from_memory() {
+  void a_changed_owner_account_setting_or_postcode_is_never_answered_from_memory() {
     requireSameAsRead(
         List.of(
             AccountQuery.GetOwner.class,
             AccountQuery.GetSession.class,
             AccountQuery.FindAccount.class,
+            RestaurantQuery.GetDrivers.class,
+            Settings.GetSettings.class,
             PlaceQuery.GetPostcode.class));
   }
 

@@ -5,6 +5,7 @@ import grapevine.ordering.Subjects;
 import grapevine.ordering.WatchResult;
 import grapevine.ordering.Watched;
 import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderView;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
@@ -167,10 +168,13 @@ final class Rounds {
       Item item = reading.known().get(version);
       if (item == null) {
         WatchResult.Body body = seen.bodies().get(version);
+        OrderView view = subscription.thing().view();
+        Order shown = view.show(body.order());
+        // Views that hide nothing of this order share one rendering.
         byte[] json =
             rendered.computeIfAbsent(
-                new Rendered(version, subscription.thing().view()),
-                it -> renderer.render(it.view.show(body.order()), seen.durability()));
+                new Rendered(version, shown.equals(body.order()) ? OrderView.ALL : view),
+                it -> renderer.render(shown, seen.durability()));
         item = new Item(body, seen.durability(), json);
       }
       items.add(item);

@@ -61,8 +61,7 @@ public final class FakeCluster implements ReplicaCluster {
   /** Of the accounts that {@link #signUp} creates. */
   public static final String PASSWORD = "correct horse";
 
-  /** At the lowest cost, since a hash names its own. */
-  private static final PasswordHash HASH = cheapHash();
+  private static final PasswordHash HASH = hashOf(PASSWORD);
 
   /** The way of a delivery from the kitchen to the door. */
   private static final List<OrderMove> DELIVERY =
@@ -88,9 +87,10 @@ public final class FakeCluster implements ReplicaCluster {
     level.learn(FeatureLevel.KNOWN);
   }
 
-  private static PasswordHash cheapHash() {
+  /** At the lowest cost, since a hash names its own. */
+  public static PasswordHash hashOf(String text) {
     byte[] salt = new byte[16];
-    byte[] password = PASSWORD.getBytes(StandardCharsets.UTF_8);
+    byte[] password = text.getBytes(StandardCharsets.UTF_8);
     byte[] hash = Argon2id.IN_JAVA.hash(password, salt, new Argon2id.Cost(8, 1, 1, 32));
     Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
     return new PasswordHash(
@@ -215,6 +215,10 @@ public final class FakeCluster implements ReplicaCluster {
 
   public void refuseWith(Outcome outcome) {
     forEach(replica -> replica.refuseWith(outcome));
+  }
+
+  public void loseMajority() {
+    forEach(FakeReplica::loseMajority);
   }
 
   public void refuseQueries() {

@@ -32,6 +32,7 @@ final class FakeReplica {
   private Outcome outcome = Outcome.DONE;
   private boolean isSilentToQueries;
   private boolean isMute;
+  private boolean hasMajority = true;
   private boolean forgetsAnswers;
   private long digest = 7;
 
@@ -45,6 +46,11 @@ final class FakeReplica {
   /** Refuses every call with this outcome. With a full disk, queries still work. */
   synchronized void refuseWith(Outcome refusal) {
     outcome = refusal;
+  }
+
+  /** Refuses forced updates from now on, and takes all else. */
+  synchronized void loseMajority() {
+    hasMajority = false;
   }
 
   /** Refuses all queries from now on. */
@@ -141,6 +147,9 @@ final class FakeReplica {
   private ReplicaReply decide(long call, Update update) {
     if (outcome != Outcome.DONE) {
       return ReplicaReply.ForcedReply.refused(call, outcome, state.lamport());
+    }
+    if (!hasMajority) {
+      return ReplicaReply.ForcedReply.refused(call, Outcome.NO_MAJORITY, state.lamport());
     }
     SharedState.Decided decided = state.decide(update);
     timestamp = timestamp.withForced(state.forced());

@@ -1,13 +1,21 @@
 package grapevine.frontend.fake;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import okhttp3.Response;
 
 /** An event from a stream. */
 public record StreamedEvent(String id, String name, JsonNode data) {
+  /** Requires that the stream ends within seconds, and sends nothing more. */
+  public static void requireEnd(Response stream) {
+    assertThatThrownBy(() -> next(stream)).isInstanceOf(EOFException.class);
+  }
+
   /** Waits for the next event. */
   public static StreamedEvent next(Response stream) throws IOException {
     String id = "";

@@ -1,6 +1,7 @@
 package grapevine.ordering.answer;
 
 import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -21,14 +22,16 @@ public final class LastRows {
    */
   private volatile AtomicLongArray last;
 
-  /** Events count for their order, and postcodes for their register. */
+  /** Events count for their order, postcodes and a restaurant's drivers for their register. */
   void executed(OperationRow row) {
     if (last == null) {
       last = new AtomicLongArray(SLOTS);
     }
     OperationKind kind = row.indexEntry().kind();
     boolean isOfSubject =
-        kind == OperationKind.ORDER_EVENT || kind == ProviderFact.PostcodeResolved.KIND;
+        kind == OperationKind.ORDER_EVENT
+            || kind == KitchenEdit.SetDrivers.KIND
+            || kind == ProviderFact.PostcodeResolved.KIND;
     last.set(slot(isOfSubject ? row.indexEntry().subject() : row.callId().high()), row.sequence());
   }
 

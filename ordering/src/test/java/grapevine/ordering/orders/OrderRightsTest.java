@@ -47,9 +47,11 @@ class OrderRightsTest {
   }
 
   @Test
-  void an_operator_sees_every_order_and_has_none() {
+  void an_operator_sees_every_order_and_has_only_those_of_an_own_restaurant() {
     Viewer operator = new Viewer("g-3", "a-operator", Role.OPERATOR);
-    assertThat(rights("g-ann", "a-operator", "a-operator").actors(operator)).isEmpty();
+    assertThat(rights("g-ann", "a-kitchen", "a-operator").actors(operator)).isEmpty();
+    assertThat(rights("g-ann", "a-operator", null).actors(operator))
+        .containsExactly(Actor.RESTAURANT);
     assertThat(rights("g-ann", null, null).view(operator).isPresent()).isTrue();
     assertThat(rights("g-bob", null, null).view(ANN).isPresent()).isFalse();
   }

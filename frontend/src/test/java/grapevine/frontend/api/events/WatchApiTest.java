@@ -1,8 +1,8 @@
 package grapevine.frontend.api.events;
 
 import static grapevine.frontend.fake.StreamedEvent.next;
+import static grapevine.frontend.fake.StreamedEvent.requireEnd;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.frontend.fake.Basket;
@@ -15,7 +15,6 @@ import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.places.OfferCell;
-import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -236,10 +235,6 @@ class WatchApiTest {
     String id = place();
     event(board, "order");
     return id;
-  }
-
-  private static void requireEnd(Response stream) {
-    assertThatThrownBy(() -> next(stream)).isInstanceOf(EOFException.class);
   }
 
   private static JsonNode event(Response stream, String name) throws IOException {

@@ -1,0 +1,100 @@
+package grapevine.frontend.api.cluster;
+
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.frontend.fake.Basket;
+import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.frontend.fake.Shop;
+import grapevine.ordering.accounts.Role;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The settings of new, upgraded and demo clusters. */
+class SettingsTest {
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
+
+  @Test
+  void a_new_cluster_for_real_business_has_no_service_fee() {
+    frontEnd.cluster().dropDemo();
+    frontEnd.cluster().beginEmpty();
+    assertThat(feeOnTwentyPounds()).isZero();
+    assertThat(frontEnd.get("/v1/settings").text("openToCouriers")).isEqualTo("false");
+  }
+
+  @Test
+  void an_upgraded_cluster_keeps_its_fee_and_its_couriers() {
+    frontEnd.cluster().dropDemo();
+    Person before = Person.account(frontEnd, "cat", Role.COURIER);
+    frontEnd.cluster().raiseLevel();
+    Person after = Person.account(frontEnd, "wes", Role.COURIER);
+
+    assertThat(feeOnTwentyPounds()).isEqualTo(100);
+    assertThat(before.get("/v1/deliveries").status()).isEqualTo(200);
+    assertThat(after.get("/v1/deliveries").refusal()).isEqualTo("403 NOT_APPROVED");
+    assertThat(frontEnd.get("/v1/settings").text("needsSetUp")).isEqualTo("false");
+  }
+
+  @Test
+  void a_new_demo_keeps_the_fee_and_is_open_to_couriers() {
+    frontEnd.cluster().beginEmpty();
+    assertThat(feeOnTwentyPounds()).isEqualTo(100);
+    assertThat(Person.account(frontEnd, "wes", Role.COURIER).get("/v1/deliveries").status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void an_operator_sets_the_fee_and_other_changes_leave_it() {
+    frontEnd.cluster().beginEmpty();
+    done(change("{'serviceFee':{'percent':10,'minPence':0,'maxPence':150}}"));
+    done(change("{'business':'ONE_RESTAURANT'}"));
+    assertThat(feeOnTwentyPounds()).isEqualTo(150);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'percent':26,'minPence':0,'maxPence':99",
+        "'percent':5,'minPence':99,'maxPence':50",
+        "'percent':5,'minPence':0,'maxPence':2001",
+        "'percent':5"
+      })
+  void a_fee_has_all_its_parts_within_their_limits(String fee) {
+    assertThat(change("{'serviceFee':{" + fee + "}}").refusal()).isEqualTo("400 FIELD_INVALID");
+  }
+
+  @Test
+  void below_level_6_the_new_routes_wait_and_accounts_order_as_before() {
+    frontEnd.cluster().hasLevel(5);
+    Person ann = Person.account(frontEnd, "ann", Role.CUSTOMER);
+    assertThat(
+            List.of(
+                frontEnd.get("/v1/settings"),
+                change("{'openToCouriers':true}"),
+                Person.withCredential(frontEnd).post("/v1/links", "{'purpose':'OWNER'}"),
+                ann.put(
+                    "/v1/password", "{'oldPassword':'correct horse','password':'olives and oil'}"),
+                ann.post("/v1/orders", Basket.order("'doorNote':'Gate 4711'"))))
+        .extracting(HttpAnswer::refusal)
+        .containsOnly("503 UPGRADE_UNDER_WAY");
+    done(ann.post("/v1/orders", Basket.order()));
+    done(ann.put("/v1/favourites/vine", "{}"));
+    assertThat(ann.ids("/v1/orders")).hasSize(1);
+    assertThat(ann.ids("/v1/favourites")).containsExactly("vine");
+  }
+
+  private HttpAnswer change(String settings) {
+    return Person.withCredential(frontEnd).put("/v1/settings", settings);
+  }
+
+  private int feeOnTwentyPounds() {
+    Shop shop = new Shop(frontEnd);
+    var basket = shop.basket(shop.addDish("Pies", "Leek pie", 2000)).put("service", "DELIVERY");
+    return done(shop.order("ann", basket)).path("serviceFeePence").asInt(-1);
+  }
+}

@@ -1,0 +1,123 @@
+package grapevine.frontend.fake;
+
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.ordering.accounts.Role;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import okhttp3.Response;
+
+/** Somebody who calls the API. Bodies have single quotes for double ones. */
+public final class Person {
+  private final RunningFrontEnd frontEnd;
+  private final List<String> headers;
+
+  private Person(RunningFrontEnd frontEnd, String... headers) {
+    this.frontEnd = frontEnd;
+    this.headers = List.of(headers);
+  }
+
+  /** A new guest. */
+  public static Person guest(RunningFrontEnd frontEnd) {
+    return new Person(
+        frontEnd, "Grapevine-Guest", frontEnd.get("/v1/sessions").header("Grapevine-Guest"));
+  }
+
+  /** An account whose id is its name, with a session of its first password. */
+  public static Person account(RunningFrontEnd frontEnd, String name, Role role) {
+    return new Person(frontEnd, "Authorization", frontEnd.bearer(name, role));
+  }
+
+  public static Person withCredential(RunningFrontEnd frontEnd) {
+    return new Person(frontEnd, "Grapevine-Credential", RunningFrontEnd.KEY.linkCredential());
+  }
+
+  /** Creates an account through the API, and returns it logged in. */
+  public Person signUp(String name, Role role) {
+    done(
+        post(
+            "/v1/accounts",
+            "{'name':'%s','password':'%s','role':'%s'}"
+                .formatted(name, FakeCluster.PASSWORD, role)));
+    return logIn(name, FakeCluster.PASSWORD);
+  }
+
+  public HttpAnswer tryLogIn(String name, String password) {
+    return frontEnd.post(
+        "/v1/sessions", json("{'name':'%s','password':'%s'}".formatted(name, password)));
+  }
+
+  public Person logIn(String name, String password) {
+    return withSessionOf(tryLogIn(name, password));
+  }
+
+  public Person withSessionOf(HttpAnswer loggedIn) {
+    return new Person(
+        frontEnd, "Authorization", "Bearer " + done(loggedIn).path("session").asText());
+  }
+
+  public HttpAnswer get(String path) {
+    return frontEnd.get(path, headers());
+  }
+
+  /** The ids in a list that may be read. */
+  public List<String> ids(String path) {
+    List<String> ids = new ArrayList<>();
+    done(get(path)).path("items").forEach(item -> ids.add(item.path("id").asText()));
+    return ids;
+  }
+
+  public HttpAnswer post(String path, String body) {
+    return post(path, body, UUID.randomUUID().toString());
+  }
+
+  public HttpAnswer post(String path, String body, String key) {
+    return frontEnd.post(path, json(body), headers("Idempotency-Key", key));
+  }
+
+  /** For the POSTs that write nothing. */
+  public HttpAnswer ask(String path, String body) {
+    return frontEnd.post(path, json(body), headers());
+  }
+
+  /** Gives commands such as accept, which must succeed. Returns the last answer. */
+  public JsonNode work(String orderId, String... commands) {
+    JsonNode answer = null;
+    for (String command : commands) {
+      answer = done(command(orderId, command));
+    }
+    return answer;
+  }
+
+  public HttpAnswer command(String orderId, String command) {
+    return post("/v1/orders/" + orderId + "/" + command, "{}");
+  }
+
+  public HttpAnswer put(String path, String body, String... more) {
+    return frontEnd.put(path, json(body), headers(more));
+  }
+
+  public HttpAnswer delete(String path) {
+    return frontEnd.send(frontEnd.request(path, headers()).delete().build());
+  }
+
+  /** Opens a stream, which the caller must close. */
+  public Response watch(String thing) throws IOException {
+    Response stream = frontEnd.stream("/v1/events?watch=" + thing, headers());
+    assertThat(stream.code()).as(thing).isEqualTo(200);
+    return stream;
+  }
+
+  private String[] headers(String... more) {
+    return Stream.concat(headers.stream(), Stream.of(more)).toArray(String[]::new);
+  }
+
+  private static String json(String singleQuoted) {
+    return singleQuoted.replace('\'', '"');
+  }
+}

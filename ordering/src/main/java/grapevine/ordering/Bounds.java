@@ -34,6 +34,9 @@ public final class Bounds {
   public static final int PORTIONS = 100_000;
   public static final int VOUCHER_USES = 1_000_000;
 
+  /** Vouchers of one restaurant, with those that have ended. Each takes a code from all others. */
+  public static final int RESTAURANT_VOUCHERS = 1_000;
+
   /** Orders that a restaurant takes for a quarter of an hour. */
   public static final int QUARTER_ORDERS = 1_000;
 

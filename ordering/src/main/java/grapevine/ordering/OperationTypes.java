@@ -11,8 +11,10 @@ import grapevine.ordering.messages.MessageOperations;
 import grapevine.ordering.orders.OrderOperations;
 import grapevine.ordering.places.ProviderOperations;
 import grapevine.ordering.restaurants.RestaurantOperations;
+import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +36,9 @@ public final class OperationTypes extends TypeIdResolverBase {
               OrderOperations.TYPES,
               DeliveryOperations.TYPES,
               MessageOperations.TYPES,
-              List.of(WriteReview.TYPE),
+              List.of(WriteReview.TYPE, AnswerReview.TYPE),
               ClusterOperations.TYPES,
-              List.of(IssueVoucher.TYPE))
+              List.of(IssueVoucher.TYPE, EndVoucher.TYPE))
           .flatMap(List::stream)
           .toList();
 

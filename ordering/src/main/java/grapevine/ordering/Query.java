@@ -10,9 +10,11 @@ import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.vouchers.GetVoucher;
+import grapevine.ordering.vouchers.ListVouchers;
 
 /**
  * A question about the replicated state. If the answer depends on the time, the query contains the
@@ -31,7 +33,9 @@ import grapevine.ordering.vouchers.GetVoucher;
   DeliveryQuery.class,
   MessageQuery.class,
   ListReviews.class,
+  GetReview.class,
   GetVoucher.class,
+  ListVouchers.class,
   GetTakings.class,
   Settings.class,
   OfficeQuery.class,

@@ -62,6 +62,8 @@ public enum ProblemCode {
       "Start the replica manager with --chaos (./launch.sh --chaos), but never in production."),
   NOT_FOUND(404, "No such path", "GET /openapi.json lists all paths."),
   RESTAURANT_UNKNOWN(404, "No such restaurant", "Take an id from GET /v1/restaurants?postcode=..."),
+  VOUCHER_UNKNOWN(404, "No such voucher", "Check the code. Built-in vouchers cannot be ended."),
+  REVIEW_UNKNOWN(404, "No such review", "Take an id from the restaurant's reviews."),
   POSTCODE_UNKNOWN(404, "Unknown postcode", "Check the postcode, or try one nearby."),
   ORDER_UNKNOWN(
       404,
@@ -94,6 +96,10 @@ public enum ProblemCode {
   VOUCHER_USED_UP(
       409, "The voucher is used up", "No order was placed. Order again without the voucher."),
   VOUCHER_TAKEN(409, "Another voucher has this code", "Nothing was changed. Choose another code."),
+  VOUCHERS_FULL(
+      409,
+      "The restaurant has issued 1,000 vouchers",
+      "No more can be issued. Use one that has uses left."),
   MENU_FULL(
       409,
       "The menu is full",

@@ -31,6 +31,7 @@ import grapevine.ordering.restaurants.FavouriteReader;
 import grapevine.ordering.restaurants.KitchenReader;
 import grapevine.ordering.restaurants.RestaurantAnswers;
 import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.reviews.ReviewReader;
 import grapevine.ordering.state.CommittedState;
@@ -38,6 +39,7 @@ import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.TakingsReader;
 import grapevine.ordering.vouchers.GetVoucher;
+import grapevine.ordering.vouchers.ListVouchers;
 import grapevine.ordering.vouchers.VoucherReader;
 import grapevine.protocol.Payload;
 
@@ -116,6 +118,12 @@ record QueryAnswers(
     }
     if (query instanceof ListReviews asked) {
       return reviews.answer(asked);
+    }
+    if (query instanceof GetReview asked) {
+      return reviews.answer(asked);
+    }
+    if (query instanceof ListVouchers asked) {
+      return vouchers.answer(asked);
     }
     if (query instanceof GetVoucher asked) {
       return vouchers.answer(asked);

@@ -34,7 +34,7 @@ public record BasketAnswers(
     PlaceReader places) {
   Answer quoted(OrderQuery.GetQuote get) throws CommittedState.Outdated {
     QuoteRequest request = meant(get.request());
-    Optional<Restaurant> restaurant = restaurant(request.restaurantId());
+    Optional<Restaurant> restaurant = restaurant(request.restaurantId(), get.byTelephone());
     if (restaurant.isEmpty()) {
       return CatalogueQueries.restaurantUnknown();
     }
@@ -49,7 +49,7 @@ public record BasketAnswers(
     QuoteRequest request = meant(prepare.request());
     Optional<VoucherUse> voucherUse = vouchers.use(request.voucher());
     Limits limits = facts.limits(request, voucherUse, prepare.customerId(), prepare.atMillis());
-    Optional<Restaurant> restaurant = restaurant(request.restaurantId());
+    Optional<Restaurant> restaurant = restaurant(request.restaurantId(), prepare.byTelephone());
     Optional<Quote> quote =
         restaurant.isEmpty()
             ? Optional.empty()
@@ -203,5 +203,11 @@ public record BasketAnswers(
   /** The restaurant as its owner runs it now. Empty if there is no such restaurant. */
   private Optional<Restaurant> restaurant(String restaurantId) throws CommittedState.Outdated {
     return kitchens.find(restaurantId).map(Run::restaurant);
+  }
+
+  private Optional<Restaurant> restaurant(String restaurantId, Boolean byTelephone)
+      throws CommittedState.Outdated {
+    return restaurant(restaurantId)
+        .map(found -> byTelephone == null ? found : found.onTheTelephone());
   }
 }

@@ -69,10 +69,16 @@ public record Limits(
   }
 
   /**
-   * The discount of an issued voucher, or 0 if the voucher is used up. Empty for any other voucher,
-   * or for none.
+   * The discount of an issued voucher, or 0 if it cannot be used. Empty for any other voucher, or
+   * for none.
    */
-  Optional<Long> discount(long subtotalPence, List<QuoteIssue> issues) {
+  Optional<Long> discount(String restaurantId, long subtotalPence, List<QuoteIssue> issues) {
+    Optional<String> whyNot =
+        Optional.ofNullable(voucher).flatMap(issued -> issued.whyNotAt(restaurantId));
+    if (whyNot.isPresent()) {
+      issues.add(new QuoteIssue(QuoteIssue.Code.VOUCHER_UNKNOWN, "/voucher", whyNot.get()));
+      return Optional.of(0L);
+    }
     if (isVoucherUsedUp) {
       issues.add(VOUCHER_USED_UP);
       return Optional.of(0L);

@@ -57,6 +57,8 @@ public record Order(
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Drivers drivers,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         Boolean handedOver) {
+  static final String BY_RESTAURANT = "restaurant";
+
   public Order {
     lines = List.copyOf(lines);
     events = List.copyOf(events);
@@ -232,6 +234,11 @@ public record Order(
    */
   public Timing timing() {
     return Timing.placed(arrival, wantedAt, placedAtMillis());
+  }
+
+  /** Whether the restaurant has entered it for a caller. */
+  public boolean cameByTelephone() {
+    return !events.isEmpty() && events.get(0).by().equals(BY_RESTAURANT);
   }
 
   /** Whether the kitchen has taken dishes off. */

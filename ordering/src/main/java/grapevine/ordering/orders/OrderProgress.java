@@ -94,13 +94,13 @@ public record OrderProgress(
   }
 
   /**
-   * An order without events, only for its {@link #listings}. Nobody is offered it yet, so its body
-   * is parsed only if it may be for later.
+   * An order without events, only for its {@link #listings}. Most are offered to nobody yet, so its
+   * body is parsed only if it may be for later, or accepted already.
    */
   public static OrderProgress ofNew(OperationRow row) {
     String body = new String(row.body().bytes(), StandardCharsets.ISO_8859_1);
-    boolean mayBeForLater = body.contains("dueAtMillis");
-    return placed(row, mayBeForLater ? row.as(PlaceOrder.class) : Optional.empty());
+    boolean isParsed = body.contains("dueAtMillis") || body.contains("byTelephone");
+    return placed(row, isParsed ? row.as(PlaceOrder.class) : Optional.empty());
   }
 
   private static OrderProgress placed(OperationRow row, Optional<PlaceOrder> facts) {
@@ -118,10 +118,11 @@ public record OrderProgress(
                         order.privacyOrNone().drivers()))
             .orElse(null);
     Placed placed = new Placed(row.callId(), row.indexEntry(), isForLater, delivery);
+    OrderStatus status = facts.map(PlaceOrder::firstStatus).orElse(OrderStatus.PLACED);
     return new OrderProgress(
         placed,
-        OrderStatus.PLACED,
-        null,
+        status,
+        status == OrderStatus.ACCEPTED ? row.indexEntry().atMillis() : null,
         null,
         null,
         OrderChange.Cooking.NOT_BEGUN,

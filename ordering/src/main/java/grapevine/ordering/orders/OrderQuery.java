@@ -19,16 +19,18 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   /**
    * @param customerId whose uses of the voucher count; null, and then not written, without a
    *     voucher and below {@link #CUSTOMER_LEVEL}
+   * @param byTelephone as in {@link PlaceOrder}
    */
   record GetQuote(
       QuoteRequest request,
       long atMillis,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String customerId)
+      @JsonInclude(JsonInclude.Include.NON_NULL) String customerId,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone)
       implements OrderQuery<Quoted> {
     public static final int CUSTOMER_LEVEL = 6;
 
     public GetQuote(QuoteRequest request, long atMillis) {
-      this(request, atMillis, null);
+      this(request, atMillis, null, null);
     }
   }
 
@@ -42,8 +44,18 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * would find it, so the front end must know it earlier only if it is about to refuse the order.
    */
   record PrepareOrder(
-      String orderId, String customerId, QuoteRequest request, long atMillis, boolean thorough)
-      implements OrderQuery<Prepared> {}
+      String orderId,
+      String customerId,
+      QuoteRequest request,
+      long atMillis,
+      boolean thorough,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone)
+      implements OrderQuery<Prepared> {
+    public PrepareOrder(
+        String orderId, String customerId, QuoteRequest request, long atMillis, boolean thorough) {
+      this(orderId, customerId, request, atMillis, thorough, null);
+    }
+  }
 
   /**
    * The answer to {@link OrderQuery.PrepareOrder}. {@code existing} is the order that an earlier

@@ -135,17 +135,12 @@ public record OrderReader(CommittedState committed, Safety safety) {
     if (placed == null || !customerId.orElse(placed.customerId()).equals(placed.customerId())) {
       return Optional.empty();
     }
-    OrderStatus status = OrderStatus.PLACED;
+    OrderStatus status = placed.firstStatus();
     Long readyAt = null;
     long since = placed.placedAtMillis();
     long version = row.contentHash();
     List<Dot> dots = new ArrayList<>(List.of(row.dot()));
-    List<Order.Event> shown = new ArrayList<>();
-    shown.add(
-        new Order.Event(
-            OrderStatus.PLACED.publicName(),
-            Rfc3339.ofMillis(placed.placedAtMillis()),
-            "customer"));
+    List<Order.Event> shown = new ArrayList<>(placed.firstEvents());
     Map<Integer, Integer> left = new HashMap<>();
     Event handed = null;
     for (Event event : events(eventRows, placed.orderId())) {

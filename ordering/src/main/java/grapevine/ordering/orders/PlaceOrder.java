@@ -9,6 +9,7 @@ import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Timing;
@@ -34,6 +35,7 @@ import java.util.Optional;
  *     feature level 6, and if it is not known
  * @param district the restaurant's postcode district; null in the same cases
  * @param privacy null, and then not written, if the order has nothing of it
+ * @param byTelephone true if the restaurant has entered it; else null, and not written
  */
 public record PlaceOrder(
     String orderId,
@@ -57,11 +59,12 @@ public record PlaceOrder(
     @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
     @JsonInclude(JsonInclude.Include.NON_NULL) Timing timing,
     @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String district,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Privacy privacy)
+@JsonInclude(JsonInclude.Include.NON_NULL) String district, @JsonInclude(JsonInclude.Include.NON_NULL) Privacy privacy, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone)
     implements ForcedOperation {
   static final OperationType TYPE =
       new OperationType("place-order", PlaceOrder.class, OperationKind.ORDER, PlaceOrder::index);
+
+  public static final int TELEPHONE_LEVEL = 6;
 
   public PlaceOrder {
     lines = List.copyOf(lines);
@@ -111,9 +114,25 @@ public record PlaceOrder(
         note,
         voucherUse,
         timing,
-        pickUp,
-        null,
-        null);
+        pickUp, null, null, null);
+  }
+
+  /**
+   * A telephone order is accepted by its own row, so no replica manager ever sees it unanswered.
+   */
+  public OrderStatus firstStatus() {
+    return byTelephone == null ? OrderStatus.PLACED : OrderStatus.ACCEPTED;
+  }
+
+  /** The beginning of its history. */
+  public List<Order.Event> firstEvents() {
+    String at = Rfc3339.ofMillis(placedAtMillis);
+    String placed = OrderStatus.PLACED.publicName();
+    return byTelephone == null
+        ? List.of(new Order.Event(placed, at, "customer"))
+        : List.of(
+            new Order.Event(placed, at, Order.BY_RESTAURANT),
+            new Order.Event(firstStatus().publicName(), at, Order.BY_RESTAURANT));
   }
 
   Privacy privacyOrNone() {
@@ -122,8 +141,9 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-    boolean isByDistrict = district != null || (timing != null && timing.travelUnknown() != null);
-    if (pickUp != null || privacy != null || isByDistrict) {
+if (byTelephone != null) { return TELEPHONE_LEVEL; }
+boolean isByDistrict = district != null || (timing != null && timing.travelUnknown() != null);
+if (pickUp != null || privacy != null || isByDistrict) {
       return OfferCell.LEVEL;
     }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);

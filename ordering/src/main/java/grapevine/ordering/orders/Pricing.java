@@ -167,7 +167,7 @@ public record Pricing(Catalogue catalogue) {
     if (request.voucher() == null || request.voucher().isBlank()) {
       return 0;
     }
-    Optional<Long> limited = limits.discount(subtotal, issues);
+    Optional<Long> limited = limits.discount(request.restaurantId(), subtotal, issues);
     if (limited.isPresent()) {
       return limited.get();
     }

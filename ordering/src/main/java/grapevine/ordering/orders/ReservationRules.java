@@ -46,6 +46,7 @@ final class ReservationRules {
                 () ->
                     vouchers.otherDiscount(
                         order.voucher(), order.subtotalPence(), order.discountPence()))
+            .or(() -> vouchers.notValid(wanted.voucher(), order.restaurantId()))
             .or(() -> quarters.refusal(wanted));
     if (refusal.isPresent()) {
       return refusal.get();

@@ -64,4 +64,10 @@ public record DeliveryTerms(
   public DeliveryTerms withRadius(int metres) {
     return new DeliveryTerms(minimumOrderPence, bands, metres, zones);
   }
+
+  DeliveryTerms withoutMinimum() {
+    List<Zone> free =
+        zones.stream().map(zone -> new Zone(zone.fromMetres(), zone.extraFeePence(), 0)).toList();
+    return new DeliveryTerms(0, bands, radiusMetres, free);
+  }
 }

@@ -123,6 +123,26 @@ public record Restaurant(
         isListed);
   }
 
+  /**
+   * Hours, pause and minimum order speak for a kitchen that cannot be asked. On the telephone it
+   * decides itself.
+   */
+  public Restaurant onTheTelephone() {
+    return new Restaurant(
+        id,
+        name,
+        cuisine,
+        position,
+        terms.withoutMinimum(),
+        OpeningHours.always(),
+        preparationMinutes,
+        menu,
+        0,
+        real,
+        profile,
+        true);
+  }
+
   /** Whether it is a real place whose owner has not told its menu. */
   public boolean hasInventedMenu() {
     return real != null && menu.demo();

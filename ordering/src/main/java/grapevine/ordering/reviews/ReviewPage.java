@@ -1,5 +1,8 @@
 package grapevine.ordering.reviews;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import java.util.List;
 
 /**
@@ -15,10 +18,22 @@ public record ReviewPage(
     items = List.copyOf(items);
   }
 
-  /** A review without the id of its order, which is private. */
-  public record Item(int stars, String text, String by, String at) {
-    public static Item of(Review review) {
-      return new Item(review.stars(), review.text(), review.by(), review.at());
-    }
-  }
+  /**
+   * A review without the id of its order, which is private.
+   *
+   * @param id of this version of the review; null, and then not written, below feature level 6
+   * @param answer null, and then not written, if the restaurant has given none
+   */
+  public record Item(
+      int stars,
+      String text,
+      String by,
+      String at,
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String id,
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Said answer) {}
+
+  /**
+   * @param reviewChanged whether the customer has changed the review that the restaurant saw
+   */
+  public record Said(String text, String at, boolean reviewChanged) {}
 }

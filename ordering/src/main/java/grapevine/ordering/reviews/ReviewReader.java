@@ -1,9 +1,12 @@
 package grapevine.ordering.reviews;
 
+import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.answer.PageCursor;
+import grapevine.ordering.answer.Registers;
 import grapevine.ordering.answer.RestaurantMemory;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
@@ -45,13 +48,48 @@ public record ReviewReader(CommittedState committed, RestaurantMemory memory) {
     for (OperationRow row : rows.subList(0, Math.min(limit, rows.size()))) {
       Optional<Written> written = read(row, restaurantId);
       if (written.isPresent() && counts(written.get())) {
-        items.add(ReviewPage.Item.of(Review.of(written.get().facts)));
+        items.add(item(written.get()));
       }
     }
     String next = rows.size() > limit ? PageCursor.REVIEWS.after(rows.get(limit - 1)) : null;
     Rating rating = readRating(restaurantId);
     return new ListReviews.FoundReviews(
         new ReviewPage(restaurantId, rating.average(), rating.count(), items, next));
+  }
+
+  public Answer answer(GetReview get) throws CommittedState.Outdated {
+    Optional<CallId> id = Hash128.parseBase32(get.reviewId()).map(Hash128::toCallId);
+    Optional<Written> written =
+        id.isEmpty()
+            ? Optional.empty()
+            : committed
+                .operation(id.get())
+                .filter(row -> row.indexEntry().kind() == WriteReview.KIND)
+                .flatMap(row -> read(row, get.restaurantId()));
+    return written.isEmpty()
+        ? new Answer.NotFound("REVIEW_UNKNOWN", "this restaurant has no review with this id")
+        : new GetReview.FoundReview(written.get().facts.orderId(), item(written.get()));
+  }
+
+  private ReviewPage.Item item(Written written) throws CommittedState.Outdated {
+    Review review = Review.of(written.facts);
+    String id = Hash128.of(written.row.callId()).base32();
+    ReviewPage.Said said =
+        new Registers(committed)
+            .newest(
+                AnswerReview.class,
+                AnswerReview.KIND.register(review.orderId()),
+                AnswerReview.KIND,
+                answer -> answer.orderId().equals(review.orderId()))
+            .filter(answer -> answer.text() != null)
+            .map(
+                answer ->
+                    new ReviewPage.Said(
+                        answer.text(),
+                        Rfc3339.ofMillis(answer.atMillis()),
+                        !answer.reviewId().equals(id)))
+            .orElse(null);
+    return new ReviewPage.Item(review.stars(), review.text(), review.by(), review.at(), id, said);
   }
 
   /**

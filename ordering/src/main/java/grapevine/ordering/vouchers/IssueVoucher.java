@@ -15,14 +15,17 @@ import java.util.Optional;
  * Forced: creates a voucher that all customers together may use {@code limit} times.
  *
  * @param each how often one customer may use it; null, and then not written, for no limit
- * @param spelled true if the code is also kept without its dashes; else null, and not written
+ * @param spelled true if the code is also kept without its dashes, and in the {@link VoucherList
+ *     lists}; else null, and not written
+ * @param restaurantId the only restaurant that takes it; null, and then not written, for all
  */
 public record IssueVoucher(
     String code,
     long discountPence,
     int limit,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer each,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean spelled)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean spelled,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String restaurantId)
     implements ForcedOperation {
   public static final OperationType TYPE = new OperationType("issue-voucher", IssueVoucher.class);
 
@@ -33,6 +36,11 @@ public record IssueVoucher(
     Bounds.number("discountPence", discountPence, 1, Bounds.PENCE);
     Bounds.number("limit", limit, 1, Bounds.VOUCHER_USES);
     VoucherUse.requireUses("each", each);
+    Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
+  }
+
+  public IssueVoucher(String code, long discountPence, int limit, Integer each, Boolean spelled) {
+    this(code, discountPence, limit, each, spelled, null);
   }
 
   public IssueVoucher(String code, long discountPence, int limit) {
@@ -41,7 +49,7 @@ public record IssueVoucher(
 
   @Override
   public int level() {
-    if (spelled != null) {
+    if (spelled != null || restaurantId != null) {
       return SPELLED_LEVEL;
     }
     return each == null ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
@@ -55,13 +63,21 @@ public record IssueVoucher(
       if (spelled != null && !VoucherSpelling.claim(state, code)) {
         return new ForcedResult.VoucherTaken(code);
       }
-      state.keep(key, new VoucherFact(discountPence, limit, 0, each));
+      state.keep(key, new VoucherFact(discountPence, limit, 0, each, restaurantId, null));
+      if (spelled != null) {
+        VoucherList.ALL.add(state, code);
+      }
+      if (restaurantId != null) {
+        new VoucherList(restaurantId).add(state, code);
+      }
       return ForcedResult.DONE;
     }
     boolean isSame =
         before.get().discountPence() == discountPence
             && before.get().limit() == limit
-            && Objects.equals(before.get().each(), each);
+            && Objects.equals(before.get().each(), each)
+            && Objects.equals(before.get().restaurantId(), restaurantId)
+            && before.get().ended() == null;
     return isSame ? ForcedResult.DONE : new ForcedResult.VoucherTaken(code);
   }
 }

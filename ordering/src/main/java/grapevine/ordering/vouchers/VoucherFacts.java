@@ -2,6 +2,7 @@ package grapevine.ordering.vouchers;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.ForcedFacts;
+import java.util.Optional;
 
 /**
  * The forced facts about vouchers, and their keys. They are on disks, so they must never change.
@@ -14,12 +15,16 @@ public final class VoucherFacts {
    * A voucher that was issued, and how often it was used.
    *
    * @param each how often one customer may use it; null, and then not written, for no limit
+   * @param restaurantId the only restaurant that takes it; null, and then not written, for all
+   * @param ended true if no new order may have it; else null, and not written
    */
   public record VoucherFact(
       long discountPence,
       int limit,
       int used,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Integer each) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer each,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String restaurantId,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean ended) {
     public int left() {
       return limit - used;
     }
@@ -30,7 +35,19 @@ public final class VoucherFacts {
     }
 
     VoucherFact plus(int uses) {
-      return new VoucherFact(discountPence, limit, used + uses, each);
+      return new VoucherFact(discountPence, limit, used + uses, each, restaurantId, ended);
+    }
+
+    VoucherFact afterEnd() {
+      return new VoucherFact(discountPence, limit, used, each, restaurantId, true);
+    }
+
+    /** Why a new order at this restaurant cannot have it, however many uses are left. */
+    public Optional<String> whyNotAt(String restaurant) {
+      if (restaurantId != null && !restaurantId.equals(restaurant)) {
+        return Optional.of("it is for another restaurant");
+      }
+      return ended == null ? Optional.empty() : Optional.of("it has ended");
     }
   }
 

@@ -5,7 +5,10 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.text.TypedVoucher;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -16,6 +19,44 @@ public record VoucherReader(CommittedState committed, FactReader facts, Catalogu
     return catalogue.hasVoucher(code)
         ? new GetVoucher.FoundVoucher(code.strip().toUpperCase(Locale.ROOT), true, 0, 0, 0)
         : facts.voucher(meant(code).orElse(code));
+  }
+
+  public Answer answer(ListVouchers query) throws CommittedState.Outdated {
+    if (query.code() != null) {
+      Optional<String> code = VoucherCode.parse(meant(query.code()).orElse(query.code()));
+      List<ListVouchers.Item> found =
+          code.isEmpty() ? List.of() : item(code.get()).stream().toList();
+      return new ListVouchers.FoundVouchers(found, found.size(), null);
+    }
+    VoucherList list = new VoucherList(query.restaurantId());
+    int total =
+        facts
+            .find(list.lengthKey(), VoucherList.Length.class)
+            .map(VoucherList.Length::codes)
+            .orElse(0);
+    int number = query.cursor() == null ? total : Math.min(total, numberIn(query.cursor()));
+    List<ListVouchers.Item> items = new ArrayList<>();
+    for (int read = 0; number > 0 && read < query.limit(); number--, read++) {
+      Optional<VoucherList.Entry> entry =
+          facts.find(list.entryKey(number), VoucherList.Entry.class);
+      if (entry.isPresent()) {
+        item(entry.get().code()).ifPresent(items::add);
+      }
+    }
+    return new ListVouchers.FoundVouchers(items, total, number > 0 ? "v" + number : null);
+  }
+
+  private static int numberIn(String cursor) {
+    if (!cursor.matches("v[0-9]{1,9}")) {
+      throw new ListCursor.Refused();
+    }
+    return Integer.parseInt(cursor.substring(1));
+  }
+
+  private Optional<ListVouchers.Item> item(String code) throws CommittedState.Outdated {
+    return facts
+        .find(VoucherFacts.voucherKey(code), VoucherFacts.VoucherFact.class)
+        .map(fact -> ListVouchers.Item.of(code, fact));
   }
 
   /**

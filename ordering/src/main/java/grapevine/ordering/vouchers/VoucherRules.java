@@ -32,6 +32,14 @@ public record VoucherRules(ForcedState state) {
         : Optional.empty();
   }
 
+  /** Only for new orders: one that a merge brings back keeps a voucher that has ended since. */
+  public Optional<ForcedResult> notValid(ReservedVoucher voucher, String restaurantId) {
+    return Optional.ofNullable(voucher)
+        .flatMap(wanted -> issued(wanted.code()))
+        .flatMap(issued -> issued.whyNotAt(restaurantId))
+        .map(why -> new ForcedResult.VoucherUsedUp(voucher.code()));
+  }
+
   /** Empty unless the order's discount is not that of its issued voucher. */
   public Optional<ForcedResult> otherDiscount(
       String typed, long subtotalPence, long discountPence) {

@@ -49,7 +49,7 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
   }
 
   public OrderStatus status() {
-    OrderStatus status = OrderStatus.PLACED;
+    OrderStatus status = facts().firstStatus();
     for (Row event : events) {
       if (event.operation instanceof OrderCommand command) {
         status = status.join(command.target());

@@ -14,6 +14,7 @@ public final class OrderRoutes {
     new QuoteApi(calls, openData).addTo(router);
     router.post("/v1/orders", calls.firstWrite(new PlaceOrderApi(calls, openData)::answer));
     new OrderApi(calls).addTo(router);
+    new TelephoneOrderApi(calls, new PlaceOrderApi(calls)).addTo(router);
     new SlotApi(calls, operators).addTo(router);
   }
 }

@@ -14,6 +14,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue.Code;
@@ -50,6 +51,12 @@ public final class PlaceOrderApi {
     return level <= call.level()
         ? place(call, request)
         : call.whenOn(level).thenCompose(ready -> place(call, request));
+  }
+
+  /** The cache has only the prices for customers. */
+  CompletableFuture<Reply> placeByTelephone(ClusterCall call, OrderRequest request) {
+    Placement placement = Placement.ofTelephone(call, request, calls.nowMillis());
+    return call.ask(placement.toQuery(true)).thenCompose(seen -> carryOut(call, placement, seen));
   }
 
   private CompletableFuture<Reply> place(ClusterCall call, OrderRequest request) {
@@ -187,11 +194,15 @@ public final class PlaceOrderApi {
   }
 
   private static Reply created(Order order, int durability) {
-    return Reply.json(201, ShownOrder.of(order, durability))
-        .with("Location", OrderApi.pathOf(order.id()));
+    return Reply.json(201, shown(order, durability)).with("Location", OrderApi.pathOf(order.id()));
   }
 
   private static Reply replayed(Order order, int durability) {
-    return Reply.json(200, ShownOrder.of(order, durability)).with(REPLAYED, "true");
+    return Reply.json(200, shown(order, durability)).with(REPLAYED, "true");
+  }
+
+  private static ShownOrder shown(Order order, int durability) {
+    return ShownOrder.of(
+        order.cameByTelephone() ? OrderView.KITCHEN.show(order) : order, durability);
   }
 }

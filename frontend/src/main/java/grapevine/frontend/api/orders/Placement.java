@@ -6,19 +6,17 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Timing;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
-import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Privacy;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Drivers;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
 
 /**
  * An order that is about to be placed. Its id is derived from the customer and the idempotency key,
@@ -31,7 +29,10 @@ record Placement(
     QuoteRequest basket,
     Hash128 callId,
     Hash128 requestHash,
-    long atMillis) {
+    long atMillis,
+    Boolean byTelephone) {
+
+  private static final int NATIONAL_DIGITS = 10;
 
   static Placement of(ClusterCall call, OrderRequest request, long atMillis) {
     return new Placement(
@@ -41,7 +42,34 @@ record Placement(
         request.toQuoteRequest(),
         call.callId(),
         request.canonicalHash(),
-        atMillis);
+        atMillis,
+        null);
+  }
+
+  /** An order that the restaurant enters. It belongs to the caller, whom nobody can log in as. */
+  static Placement ofTelephone(ClusterCall call, OrderRequest request, long atMillis) {
+    return new Placement(
+        caller(request.deliverTo().phone(), call.callId()),
+        false,
+        request,
+        request.toQuoteRequest(),
+        call.callId(),
+        call.requestHash(request),
+        atMillis,
+        true);
+  }
+
+  /**
+   * One id for each number, with or without +44, so that a voucher's limit for each customer holds.
+   */
+  private static String caller(String phone, Hash128 callId) {
+    String digits = phone == null ? "" : phone.replaceAll("[^0-9]", "");
+    String national = digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS));
+    Hash128 id =
+        national.isEmpty()
+            ? callId
+            : Hash128.of("grapevine/caller/1", national.getBytes(StandardCharsets.UTF_8));
+    return "t-" + id.base32();
   }
 
   String orderId() {
@@ -49,7 +77,8 @@ record Placement(
   }
 
   Query<OrderQuery.Prepared> toQuery(boolean thorough) {
-    return new OrderQuery.PrepareOrder(orderId(), customerId, basket, atMillis, thorough);
+    return new OrderQuery.PrepareOrder(
+        orderId(), customerId, basket, atMillis, thorough, byTelephone);
   }
 
   /**
@@ -59,7 +88,7 @@ record Placement(
   PlaceOrder toOperation(OrderQuery.Prepared prepared) {
     Quote quote = prepared.quote();
     if ((basket.level() >= FeatureLevel.ABOVE_FIRST && quote.arrival() == null)
-        || (request.doorNote() != null && prepared.drivers() == null)) {
+        || ((request.doorNote() != null || byTelephone != null) && prepared.drivers() == null)) {
       // R26: the replica manager that made the quote has not executed the rise yet. It left out the
       // time and the notes, so the order would be another one.
       throw ProblemCode.UPGRADE_UNDER_WAY.refused();
@@ -86,8 +115,7 @@ record Placement(
         prepared.voucherUse(),
         Timing.placed(quote.arrival(), request.wantedAt(), atMillis),
         prepared.pickUp(),
-        prepared.district(),
-        privacy(prepared.drivers()));
+prepared.district(), privacy(prepared.drivers()), byTelephone);
   }
 
   /**
@@ -101,10 +129,6 @@ record Placement(
 
   /** The order right after its acknowledgement, before anything else can have happened to it. */
   static Order placed(PlaceOrder facts, int durability) {
-    OrderStatus status = OrderStatus.PLACED;
-    Order.Event placed =
-        new Order.Event(
-            status.publicName(), Rfc3339.ofMillis(facts.placedAtMillis()), OrderApi.BY_CUSTOMER);
-    return Order.of(facts, status, false, durability, List.of(placed));
+    return Order.of(facts, facts.firstStatus(), false, durability, facts.firstEvents());
   }
 }

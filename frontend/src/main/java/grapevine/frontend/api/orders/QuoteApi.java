@@ -27,6 +27,6 @@ record QuoteApi(CallHandler calls, OpenDataQueries openData) {
     boolean isPersonal =
         basket.voucher() != null && call.level() >= OrderQuery.GetQuote.CUSTOMER_LEVEL;
     return new OrderQuery.GetQuote(
-        basket, calls.nowMillis(), isPersonal ? call.customer().id() : null);
+        basket, calls.nowMillis(), isPersonal ? call.customer().id() : null, null);
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.orders;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Timing;
@@ -19,9 +20,14 @@ import java.util.stream.IntStream;
  * @param number the short number that people call out
  * @param answerBy until when the restaurant must answer; null if it has answered
  * @param mentionsAllergy whether a note, for the order or for a dish, may speak of an allergy
+ * @param byTelephone true if the restaurant has entered it; else null, and not written
  */
 public record ShownOrder(
-    @JsonUnwrapped Order order, String number, String answerBy, boolean mentionsAllergy) {
+    @JsonUnwrapped Order order,
+    String number,
+    String answerBy,
+    boolean mentionsAllergy,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone) {
   /** A page of a list. */
   public record Page(List<?> items, String nextCursor) {}
 
@@ -35,7 +41,8 @@ public record ShownOrder(
         answerBy(order),
         AllergyWords.isIn(order.note())
             || AllergyWords.isIn(order.doorNote())
-            || order.lines().stream().anyMatch(line -> AllergyWords.isIn(line.note())));
+            || order.lines().stream().anyMatch(line -> AllergyWords.isIn(line.note())),
+        order.cameByTelephone() ? true : null);
   }
 
   /** An order right after an update that a concurrent one may still overrule. */

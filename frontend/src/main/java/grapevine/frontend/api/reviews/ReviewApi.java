@@ -1,6 +1,8 @@
 package grapevine.frontend.api.reviews;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
 import grapevine.frontend.api.PathIds;
@@ -13,10 +15,13 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.reviews.AnswerReview;
+import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.reviews.Review;
 import grapevine.ordering.reviews.WriteReview;
@@ -24,13 +29,14 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code PUT /v1/orders/{id}/review} and {@code GET /v1/restaurants/{id}/reviews}. An order has one
- * review, which a later one replaces, so the idempotency key is optional.
+ * Reviews, and the answers of restaurants. An order has one review and one answer, which later ones
+ * replace, so the idempotency key is optional.
  */
 public record ReviewApi(CallHandler calls) {
   public void addTo(Router router) {
     router
         .put("/v1/orders/{id}/review", calls.repeatableWrite(this::write))
+        .put("/v1/restaurants/{id}/reviews/{reviewId}/answer", calls.repeatableWrite(this::answer))
         .get("/v1/restaurants/{id}/reviews", this::list, "limit", "cursor");
   }
 
@@ -40,6 +46,33 @@ public record ReviewApi(CallHandler calls) {
       Bounds.number("stars", stars, 1, Bounds.STARS);
       Bounds.optional("text", text, Bounds.TEXT_CHARS);
     }
+  }
+
+  /** Null or nothing but spaces takes the answer back; the field is required. */
+  record AnswerRequest(@JsonProperty(required = true) String text) {
+    AnswerRequest {
+      text =
+          text == null || text.isBlank() ? null : Bounds.optional("text", text, Bounds.TEXT_CHARS);
+    }
+  }
+
+  private CompletableFuture<Reply> answer(ClusterCall call) {
+    AnswerRequest body = call.body(AnswerRequest.class);
+    GetReview review = new GetReview(PathIds.restaurant(call.request()), call.request().capture(1));
+    return CallerRights.require(call, Permission.MANAGE, review.restaurantId())
+        .thenCompose(allowed -> call.whenOn(AnswerReview.LEVEL))
+        .thenCompose(ready -> call.ask(review))
+        .thenCompose(
+            seen ->
+                call.update(
+                    body,
+                    new AnswerReview(
+                        seen.answer().orderId(),
+                        review.reviewId(),
+                        body.text(),
+                        calls.nowMillis())))
+        .thenCompose(acknowledged -> call.readBack(review))
+        .thenApply(seen -> Reply.json(200, seen.answer().review()));
   }
 
   private CompletableFuture<Reply> list(ApiRequest request) {

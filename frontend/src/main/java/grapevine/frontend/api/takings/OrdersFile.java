@@ -40,7 +40,8 @@ final class OrdersFile {
           "Tip (\u00a3)",
           "Total (\u00a3)",
           "Id",
-          "Wanted (London)");
+          "Wanted (London)",
+          "By telephone");
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT)
@@ -75,6 +76,7 @@ final class OrdersFile {
     }
     cells.add(order.id());
     cells.add(order.wantedAt() == null ? "" : time(order.wantedAt()));
+    cells.add(order.cameByTelephone() ? "Yes" : "");
     file.add(cells);
   }
 

@@ -3,24 +3,43 @@ package grapevine.frontend.api.vouchers;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.FieldRefused;
 import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.text.TypedVoucher;
+import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
+import grapevine.ordering.vouchers.ListVouchers;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code POST /v1/vouchers}: operators issue vouchers with a limited number of uses. */
+/**
+ * Issues, lists and ends vouchers: operators those for all restaurants, and a restaurant its own.
+ */
 public record VoucherApi(CallHandler calls, OperatorRights operators) {
+  private static final String OWN = "/v1/restaurants/{id}/vouchers";
+
   public void addTo(Router router) {
-    router.post("/v1/vouchers", calls.firstWrite(this::issue));
+    router
+        .post("/v1/vouchers", calls.firstWrite(this::issue))
+        .get("/v1/vouchers", calls.endpoint(this::all), "code", "limit", "cursor")
+        .delete("/v1/vouchers/{code}", calls.firstRepeatableWrite(this::end))
+        .post(OWN, calls.firstWrite(this::issueOwn))
+        .get(OWN, calls.endpoint(this::own), "limit", "cursor");
   }
 
   /** Also the reply, in which the code has its normal spelling. */
@@ -36,19 +55,116 @@ public record VoucherApi(CallHandler calls, OperatorRights operators) {
       }
     }
 
-    Operation toOperation(int level) {
+    Operation toOperation(int level, String restaurantId) {
       Boolean spelled = level >= IssueVoucher.SPELLED_LEVEL ? true : null;
-      return new IssueVoucher(code, discountPence, limit, limitPerCustomer, spelled);
+      return new IssueVoucher(code, discountPence, limit, limitPerCustomer, spelled, restaurantId);
     }
   }
 
   private CompletableFuture<Reply> issue(ClusterCall call) {
     operators.require(call);
     VoucherRequest body = call.body(VoucherRequest.class);
+    return issue(call, body, null);
+  }
+
+  private CompletableFuture<Reply> issueOwn(ClusterCall call) {
+    String restaurantId = PathIds.restaurant(call.request());
+    VoucherRequest body = call.body(VoucherRequest.class);
+    return requireManager(call, restaurantId)
+        .thenCompose(allowed -> ask(call, new ListVouchers(restaurantId, null, 1, null)))
+        .thenCompose(
+            newest -> {
+              // The retry of the last one that had room must succeed.
+              if (newest.total() >= Bounds.RESTAURANT_VOUCHERS
+                  && !newest.items().get(0).code().equals(body.code())) {
+                throw ProblemCode.VOUCHERS_FULL.refused();
+              }
+              return issue(call, body, restaurantId);
+            });
+  }
+
+  private static CompletableFuture<Reply> issue(
+      ClusterCall call, VoucherRequest body, String restaurantId) {
     return call.askIfKnown(new GetVoucher(body.code()))
         .thenAccept(known -> requireFree(body.code(), known))
-        .thenCompose(free -> ForcedCall.decide(call, body, body.toOperation(call.level())))
+        .thenCompose(
+            free -> ForcedCall.decide(call, body, body.toOperation(call.level(), restaurantId)))
         .thenApply(done -> Reply.json(201, body));
+  }
+
+  private record Page(List<ListVouchers.Item> items, String nextCursor) {}
+
+  private CompletableFuture<Reply> all(ClusterCall call) {
+    operators.require(call);
+    return page(
+        call, null, TypedVoucher.clean(call.request().parameters().text("code").orElse(null)));
+  }
+
+  private CompletableFuture<Reply> own(ClusterCall call) {
+    String restaurantId = PathIds.restaurant(call.request());
+    return requireManager(call, restaurantId)
+        .thenCompose(allowed -> page(call, restaurantId, null));
+  }
+
+  private static CompletableFuture<Reply> page(ClusterCall call, String restaurantId, String code) {
+    QueryParameters parameters = call.request().parameters();
+    return ask(
+            call,
+            new ListVouchers(
+                restaurantId, code, Paging.limit(parameters), Paging.cursor(parameters)))
+        .thenApply(found -> Reply.json(200, new Page(found.items(), found.nextCursor())));
+  }
+
+  private CompletableFuture<Reply> end(ClusterCall call) {
+    if (!operators.hasCredential(call)) {
+      CallerRights.requireAccount(call);
+    }
+    return find(call, TypedVoucher.clean(call.request().capture(0)))
+        .thenCompose(
+            voucher ->
+                requireIssuer(call, voucher).thenApply(allowed -> new EndVoucher(voucher.code())))
+        .thenCompose(
+            end ->
+                ForcedCall.decide(call, end, end)
+                    .thenCompose(done -> call.readBack(byCode(end.code()))))
+        .thenApply(seen -> Reply.json(200, seen.answer().items().get(0)));
+  }
+
+  private static CompletableFuture<ListVouchers.Item> find(ClusterCall call, String code) {
+    return ask(call, byCode(code))
+        .thenApply(
+            found ->
+                found.items().stream()
+                    .findFirst()
+                    .orElseThrow(() -> ProblemCode.VOUCHER_UNKNOWN.refused()));
+  }
+
+  private static ListVouchers byCode(String code) {
+    return new ListVouchers(null, code, 1, null);
+  }
+
+  private CompletableFuture<Void> requireIssuer(ClusterCall call, ListVouchers.Item voucher) {
+    if (voucher.restaurantId() != null) {
+      return operators.require(call, Permission.MANAGE, voucher.restaurantId());
+    }
+    operators.require(call);
+    return CompletableFuture.completedFuture(null);
+  }
+
+  /** Operators may do everything, so this also checks that the restaurant exists. */
+  private CompletableFuture<?> requireManager(ClusterCall call, String restaurantId) {
+    return operators
+        .require(call, Permission.MANAGE, restaurantId)
+        .thenCompose(
+            allowed ->
+                call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis())));
+  }
+
+  private static CompletableFuture<ListVouchers.FoundVouchers> ask(
+      ClusterCall call, ListVouchers query) {
+    return call.whenOn(ListVouchers.LEVEL)
+        .thenCompose(ready -> call.ask(query))
+        .thenApply(Seen::answer);
   }
 
   /**

@@ -47,7 +47,14 @@ class PlacementTest {
             null,
             wantedAt);
     return new Placement(
-        "c", false, request, request.toQuoteRequest(), new Hash128(1, 2), new Hash128(3, 4), NOW);
+        "c",
+        false,
+        request,
+        request.toQuoteRequest(),
+        new Hash128(1, 2),
+        new Hash128(3, 4),
+        NOW,
+        null);
   }
 
   private static OrderQuery.Prepared prepared(Quote quote) {

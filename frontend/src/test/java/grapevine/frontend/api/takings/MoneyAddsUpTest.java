@@ -259,7 +259,7 @@ class MoneyAddsUpTest {
     Map<String, List<String>> rows = new LinkedHashMap<>();
     try (Response file = frontEnd.stream(path, "Authorization", shop.owner())) {
       List<String> lines = file.body().string().lines().toList();
-      assertThat(lines.get(0)).endsWith(",Id,Wanted (London)");
+      assertThat(lines.get(0)).endsWith(",Id,Wanted (London),By telephone");
       for (String line : lines.subList(1, lines.size())) {
         List<String> row = List.of(BETWEEN_CELLS.split(line, -1));
         assertThat(rows.put(row.get(ID), row)).as("a second row of an order").isNull();

@@ -1,0 +1,69 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Quote;
+import grapevine.ordering.orders.QuoteIssue;
+import grapevine.ordering.orders.QuoteRequest;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * {@code /v1/telephone-orders}: the kitchen enters what a caller wants. Such an order is priced and
+ * placed like any other, but is accepted at once.
+ */
+record TelephoneOrderApi(CallHandler calls, PlaceOrderApi placing) {
+  void addTo(Router router) {
+    router
+        .post("/v1/telephone-orders", calls.write(this::place))
+        .post("/v1/telephone-orders/quotes", calls.endpoint(this::quote));
+  }
+
+  /**
+   * @param waived why a customer could not order this online. The cook should know, and decides
+   */
+  private record Priced(Quote quote, List<QuoteIssue> waived) {
+    static Priced of(Quote quote, Quote online) {
+      return new Priced(
+          quote, online.issues().stream().filter(issue -> !quote.has(issue.code())).toList());
+    }
+  }
+
+  private CompletableFuture<Reply> place(ClusterCall call) {
+    OrderRequest request = call.body(OrderRequest.class);
+    OrderRules.require(request);
+    if (request.deliverTo() == null) {
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/deliverTo", "deliverTo is required: the caller's name.");
+    }
+    return allowed(call, request.restaurantId())
+        .thenCompose(ready -> placing.placeByTelephone(call, request));
+  }
+
+  private CompletableFuture<Reply> quote(ClusterCall call) {
+    QuoteRequest basket = call.body(QuoteRequest.class);
+    OrderRules.requirePostcode(basket.postcode());
+    return allowed(call, basket.restaurantId())
+        .thenCompose(ready -> ask(call, basket, true))
+        .thenCompose(quote -> ask(call, basket, null).thenApply(online -> Priced.of(quote, online)))
+        .thenApply(priced -> Reply.json(200, priced));
+  }
+
+  private CompletableFuture<Quote> ask(ClusterCall call, QuoteRequest basket, Boolean byTelephone) {
+    return call.ask(new OrderQuery.GetQuote(basket, calls.nowMillis(), null, byTelephone))
+        .thenApply(seen -> seen.answer().quote());
+  }
+
+  private static CompletableFuture<Void> allowed(ClusterCall call, String restaurantId) {
+    return CallerRights.require(call, Permission.COOK, restaurantId)
+        .thenCompose(allowed -> call.whenOn(PlaceOrder.TELEPHONE_LEVEL));
+  }
+}

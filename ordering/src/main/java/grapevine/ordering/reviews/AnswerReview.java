@@ -1,0 +1,41 @@
+package grapevine.ordering.reviews;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.Optional;
+
+/**
+ * What the restaurant says to the review of an order. The newest by (lamport, call id) counts. It
+ * stays when the customer changes the review.
+ *
+ * @param reviewId the version of the review that it answers
+ * @param text null to take the answer back
+ */
+public record AnswerReview(String orderId, String reviewId, String text, long atMillis)
+    implements Operation {
+  public static final int LEVEL = 6;
+  static final OperationKind KIND = new OperationKind(45, "review_answer");
+  public static final OperationType TYPE =
+      new OperationType("answer-review", AnswerReview.class, KIND, AnswerReview::index);
+
+  public AnswerReview {
+    CanonicalHash.requireOrderId(orderId);
+    Bounds.required("reviewId", reviewId, Bounds.ID_CHARS);
+    Bounds.optional("text", text, Bounds.TEXT_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return LEVEL;
+  }
+
+  private static Optional<IndexEntry> index(IndexedFields fields) {
+    return Optional.ofNullable(fields.orderId())
+        .map(orderId -> new IndexEntry(KIND, KIND.register(orderId), null, fields.lamport()));
+  }
+}

@@ -1,0 +1,19 @@
+package grapevine.ordering.reviews;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+
+/**
+ * A review by its public id, also if its customer has replaced it. Needs {@link
+ * AnswerReview#LEVEL}.
+ */
+public record GetReview(String restaurantId, String reviewId)
+    implements Query<GetReview.FoundReview> {
+  public GetReview {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    Bounds.present("reviewId", reviewId);
+  }
+
+  public record FoundReview(String orderId, ReviewPage.Item review) implements Answer {}
+}

@@ -1,0 +1,34 @@
+package grapevine.ordering.vouchers;
+
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedState;
+
+/**
+ * The codes of vouchers, numbered from 1 as they were issued. Each has a fact of its own, because
+ * no index has the vouchers' rows, and a new index would change the digests of old ones.
+ *
+ * @param restaurantId null for the list of all vouchers
+ */
+record VoucherList(String restaurantId) {
+  static final VoucherList ALL = new VoucherList(null);
+
+  record Length(int codes) {}
+
+  record Entry(String code) {}
+
+  String lengthKey() {
+    return restaurantId == null
+        ? ForcedFacts.key("vouchers")
+        : ForcedFacts.key("vouchers-of", restaurantId);
+  }
+
+  String entryKey(int number) {
+    return lengthKey() + "/" + number;
+  }
+
+  void add(ForcedState state, String code) {
+    int number = state.find(lengthKey(), Length.class).map(Length::codes).orElse(0) + 1;
+    state.keep(entryKey(number), new Entry(code));
+    state.keep(lengthKey(), new Length(number));
+  }
+}

@@ -232,6 +232,41 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/reviews/{reviewId}/answer':
+    parameters: [{name: reviewId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}},
+      {$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      tags: [talk]
+      summary: Answer a review in public (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: A later answer replaces the first.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReviewAnswerRequest'}
+            example: {text: Thank you!}
+      responses:
+        '200':
+          description: The review with its answer.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicReview'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchReview'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
   '/v1/restaurants/{restaurantId}/orders':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -1288,6 +1323,79 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/telephone-orders:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [kitchen]
+      summary: Enter an order for a caller, accepted at once (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      description: Opening hours, a pause and the minimum order do not apply. `deliverTo` is required, also for a collection.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OrderRequest'}
+            example: {restaurantId: vine, service: COLLECTION, lines: [{itemId: chana, quantity: 2}], deliverTo: {name: Ada, phone: 0191 334 2000}}
+      responses:
+        '200':
+          description: The order was already placed with this key. This is its current state.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+            Idempotent-Replayed: {$ref: '#/components/headers/Replayed'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
+        '201':
+          description: The order.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+            Location: {$ref: '#/components/headers/Location'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/OrderRefused'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/NotOrderable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
+  /v1/telephone-orders/quotes:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [kitchen]
+      summary: Price a telephone order (owner, managers, cooks, operators)
+      x-roles: [its-owner, its-manager, its-cook, OPERATOR]
+      description: Writes nothing.
+      security: [{session: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/QuoteRequest'}
+            example: {restaurantId: vine, service: COLLECTION, lines: [{itemId: chana, quantity: 2}]}
+      responses:
+        '200':
+          description: The quote.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TelephoneQuote'}}}
+        '400': {$ref: '#/components/responses/BadBody'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/NotAPostcode'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
   '/v1/orders/{orderId}':
     parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -1659,6 +1767,107 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+    get:
+      tags: [scarce]
+      summary: All issued vouchers with their uses, newest first (operators)
+      x-roles: [OPERATOR]
+      description: Vouchers that were issued below feature level 6 are found only by their code.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{name: code, in: query, description: Finds only this voucher, schema: {type: string, maxLength: 100}},
+        {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
+      responses:
+        '200':
+          description: A page of vouchers.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/VoucherPage'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
+  '/v1/vouchers/{code}':
+    parameters: [{name: code, in: path, required: true, description: 'Case and dashes do not matter', schema: {$ref: '#/components/schemas/Id'}},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    delete:
+      tags: [scarce]
+      summary: End a voucher (its restaurant's owner and managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: Orders that have it keep it, and its code stays taken.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The voucher.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/IssuedVoucher'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchVoucher'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
+  '/v1/restaurants/{restaurantId}/vouchers':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [scarce]
+      summary: Issue a voucher that only this restaurant takes (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Voucher'}
+            example: {code: VINE-3, discountPence: 300, limit: 10}
+      responses:
+        '201':
+          description: The voucher, with its code in upper case.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Voucher'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/NoOwnVoucher'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    get:
+      tags: [scarce]
+      summary: A restaurant's vouchers with their uses, newest first (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
+      responses:
+        '200':
+          description: A page of vouchers.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/VoucherPage'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
   /v1/notices:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
@@ -2950,6 +3159,27 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [VOUCHER_TAKEN]}}}]}}}
+    NoOwnVoucher:
+      description: Another voucher has this code, or the restaurant has issued too many.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [VOUCHER_TAKEN, VOUCHERS_FULL]}}}]}}}
+
+    NoSuchReview:
+      description: The restaurant has no such review.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [REVIEW_UNKNOWN]}}}]}}}
+
+    NoSuchVoucher:
+      description: No such voucher.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [VOUCHER_UNKNOWN]}}}]}}}
+
     MenuFull:
       description: The menu is full (300 dishes).
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -3964,6 +4194,14 @@ components:
         orderable: {type: boolean, description: 'True if there are no issues'}
         issues: {type: array, items: {$ref: '#/components/schemas/QuoteIssue'}}
         arrival: {$ref: '#/components/schemas/Arrival', description: 'Absent if no orders are taken for this time'}
+    TelephoneQuote:
+      type: object
+      additionalProperties: false
+      required: [quote, waived]
+      properties:
+        quote: {$ref: '#/components/schemas/Quote'}
+        waived: {type: array, description: 'Why a customer could not order this online', items: {$ref: '#/components/schemas/QuoteIssue'}}
+
     QuotedLine:
       type: object
       additionalProperties: false
@@ -4052,6 +4290,7 @@ components:
         doorNote: {type: string, description: 'Absent if the order has only one note. The kitchen sees it only if it delivers itself, or if it may speak of an allergy'}
         drivers: {$ref: '#/components/schemas/Drivers', description: 'As the restaurant had chosen when the order was placed. Absent for PUBLIC'}
         handedOver: {const: true, description: 'Present while the courier is one whom the restaurant has chosen'}
+        byTelephone: {const: true, description: 'Present if the restaurant has entered the order for a caller'}
         mentionsAllergy: {type: boolean, description: 'Whether a note, for the order or for a dish, may speak of an allergy'}
         placedAt: {$ref: '#/components/schemas/Time'}
         answerBy: {type: [string, 'null'], format: date-time, description: 'When the order expires; null if the restaurant has answered'}
@@ -4254,6 +4493,27 @@ components:
         limit: {type: integer, minimum: 1, maximum: 1000000, description: 'The number of uses in total'}
         limitPerCustomer: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: 'The number of uses for each customer. Absent means no such limit.'}
 
+    IssuedVoucher:
+      type: object
+      additionalProperties: false
+      required: [code, discountPence, limit, limitPerCustomer, used, restaurantId, ended]
+      properties:
+        code: {type: string}
+        discountPence: {$ref: '#/components/schemas/Pence'}
+        limit: {type: integer, minimum: 1}
+        limitPerCustomer: {type: [integer, 'null'], minimum: 1}
+        used: {type: integer, minimum: 0, description: 'Orders that came to nothing give their use back'}
+        restaurantId: {type: [string, 'null'], description: 'The only restaurant that takes it; null for all'}
+        ended: {type: boolean}
+
+    VoucherPage:
+      type: object
+      additionalProperties: false
+      required: [items, nextCursor]
+      properties:
+        items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/IssuedVoucher'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+
     # Messages, notices and reviews.
     TextRequest:
       type: object
@@ -4336,19 +4596,35 @@ components:
         restaurantId: {$ref: '#/components/schemas/Id'}
         rating: {type: [number, 'null'], minimum: 1, maximum: 5}
         reviewCount: {type: integer, minimum: 0}
-        items:
-          type: array
-          maxItems: 100
-          items:
-            type: object
-            additionalProperties: false
-            required: [stars, text, by, at]
-            properties:
-              stars: {type: integer, minimum: 1, maximum: 5}
-              text: {type: [string, 'null']}
-              by: {type: string}
-              at: {$ref: '#/components/schemas/Time'}
+        items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/PublicReview'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
+
+    PublicReview:
+      type: object
+      additionalProperties: false
+      required: [stars, text, by, at]
+      properties:
+        stars: {type: integer, minimum: 1, maximum: 5}
+        text: {type: [string, 'null']}
+        by: {type: string}
+        at: {$ref: '#/components/schemas/Time'}
+        id: {$ref: '#/components/schemas/Id', description: 'A changed review has a new one. Absent below feature level 6'}
+        answer:
+          type: object
+          description: The restaurant's. Absent if it has given none
+          additionalProperties: false
+          required: [text, at, reviewChanged]
+          properties:
+            text: {type: string}
+            at: {$ref: '#/components/schemas/Time'}
+            reviewChanged: {type: boolean, description: 'Whether it answers an earlier version of the review'}
+
+    ReviewAnswerRequest:
+      type: object
+      additionalProperties: false
+      required: [text]
+      properties:
+        text: {type: [string, 'null'], maxLength: 1000, description: 'Null takes the answer back'}
 
     # Accounts.
     AccountRequest:
@@ -4869,7 +5145,8 @@ components:
         IDEMPOTENCY_KEY_INVALID, GUEST_INVALID, TOKEN_INVALID, TOKEN_EXPIRED, TOKEN_DATA_LOST, CREDENTIAL_REQUIRED, SESSION_INVALID, SESSION_EXPIRED,
         LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
-        SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, MENU_FULL, MENU_FILE_REFUSED, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
+        SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, REVIEW_UNKNOWN,
+        MENU_FULL, MENU_FILE_REFUSED, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
         NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,
         NOT_APPROVED, STAFF_FULL, LINK_GONE]

@@ -13,7 +13,9 @@ import {hoursView, pauseView} from './restaurants/kitchen-hours.js';
 import {fileView} from './restaurants/kitchen-menu-file.js';
 import {menuView} from './restaurants/kitchen-menu.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
+import {reviewsView} from './restaurants/kitchen-reviews.js';
 import {staffView} from './restaurants/kitchen-staff.js';
+import {telephoneView} from './restaurants/kitchen-telephone.js';
 import {termsView} from './restaurants/kitchen-terms.js';
 import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
@@ -23,16 +25,20 @@ import {openingOf} from './shared/opening.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, place, start} from './shared/router.js';
 import {ledgerView} from './takings/ledger.js';
+import {vouchersView} from './vouchers/vouchers.js';
 
 const main = document.getElementById('main');
 /** The views of one restaurant, with the permission that each needs. A view has a tab, or is part of one that has. */
 const VIEWS = new Map([
   ['inbox', {tab: 'Orders', needs: 'COOK', show: inboxView}],
+  ['telephone', {tab: 'Telephone', needs: 'COOK', show: telephoneView}],
   ['menu', {tab: 'Menu', needs: 'COOK', show: menuView}],
   ['dish', {partOf: 'menu', needs: 'MANAGE', show: dishView}],
   ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
   ['hours', {tab: 'Hours', needs: 'COOK', show: allHours}],
   ['terms', {tab: 'Delivery', needs: 'MANAGE', show: allTerms}],
+  ['vouchers', {tab: 'Vouchers', needs: 'MANAGE', show: vouchersView}],
+  ['reviews', {tab: 'Reviews', needs: 'COOK', show: reviewsView}],
   ['profile', {tab: 'Profile', needs: 'MANAGE', show: profileView}],
   ['staff', {tab: 'Staff', needs: 'HIRE', show: staffView}],
   ['ledger', {tab: 'Past', needs: 'COOK', show: ledgerView}],

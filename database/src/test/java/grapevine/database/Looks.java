@@ -1,5 +1,6 @@
 package grapevine.database;
 
+import grapevine.common.Hash128;
 import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
 import grapevine.ordering.Service;
@@ -21,10 +22,12 @@ import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
+import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.takings.BusinessDay;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.vouchers.GetVoucher;
+import grapevine.ordering.vouchers.ListVouchers;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +74,7 @@ final class Looks {
     all.add(new OfficeQuery.SeekAccounts("", null, null));
     all.add(new OfficeQuery.SeekRestaurants("", Universe.RESTAURANTS.get(0)));
     all.add(new OfficeQuery.SeekStuck(Stuck.UNANSWERED, Universe.NOW, null));
+    all.add(new ListVouchers(null, null, LIMIT, null));
     all.add(new MessageQuery.ListNotices(LIMIT, null));
     all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW));
     OfferArea durham = new OfferArea(new Position(54.77, -1.57), OfferArea.METRES_USUAL);
@@ -130,6 +134,8 @@ final class Looks {
     all.add(new OfficeQuery.SeekOrders("", restaurant, 0, null));
     all.add(new RestaurantQuery.GetStock(restaurant, List.of()));
     all.add(new ListReviews(restaurant, LIMIT, null));
+    all.add(new ListVouchers(restaurant, null, LIMIT, null));
+    Universe.CALLS.forEach(call -> all.add(new GetReview(restaurant, Hash128.of(call).base32())));
     all.add(new RestaurantQuery.GetRestaurant(restaurant, Universe.NOW));
     all.add(new RestaurantQuery.GetMenu(restaurant, Universe.NOW));
     all.add(new RestaurantQuery.GetKitchen(restaurant, OPERATOR));

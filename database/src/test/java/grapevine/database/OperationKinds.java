@@ -38,7 +38,9 @@ import grapevine.ordering.orders.SetQuarterLimit;
 import grapevine.ordering.orders.ShortenOrder;
 import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.restaurants.SetStock;
+import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
+import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.protocol.CallId;
 import java.util.ArrayList;
@@ -98,7 +100,21 @@ final class OperationKinds {
         IssueVoucher.class,
         (some, call) ->
             new IssueVoucher(
-                some.pick(Universe.VOUCHERS), 100L + some.below(2), 1 + some.below(2)));
+                some.pick(Universe.VOUCHERS),
+                100L + some.below(2),
+                1 + some.below(2),
+                null,
+                some.chance(0.7) ? true : null,
+                some.chance(0.5) ? some.pick(Universe.RESTAURANTS) : null));
+    all.put(EndVoucher.class, (some, call) -> new EndVoucher(some.pick(Universe.VOUCHERS)));
+    all.put(
+        AnswerReview.class,
+        (some, call) ->
+            new AnswerReview(
+                some.order(),
+                Hash128.of(some.pick(Universe.CALLS)).base32(),
+                some.chance(0.8) ? some.text() : null,
+                some.millis()));
     all.put(
         SetQuarterLimit.class,
         (some, call) ->
@@ -195,7 +211,8 @@ final class OperationKinds {
             : new Privacy(
                 some.chance(0.5),
                 some.chance(0.5) ? some.text() : null,
-                some.pick(List.of(Drivers.values()))));
+                some.pick(List.of(Drivers.values()))),
+        some.chance(0.2) ? true : null);
   }
 
   private static Timing timing(Universe some) {

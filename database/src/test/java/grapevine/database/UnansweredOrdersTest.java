@@ -2,6 +2,9 @@ package grapevine.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Json;
+import grapevine.ordering.Operation;
 import grapevine.ordering.Service;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.UnansweredOrders;
@@ -44,6 +47,18 @@ class UnansweredOrdersTest {
     assertThat(orders.due(all.get(9).place(), 40, 100)).isEqualTo(all.subList(10, 40));
     assertThat(orders.due(ListCursor.endOf(0), 40, 10)).isEqualTo(all.subList(0, 10));
     assertThat(orders.due(ListCursor.endOf(5), 12, 100)).isEqualTo(all.subList(5, 12));
+  }
+
+  @Test
+  void a_telephone_order_is_never_unanswered() {
+    ObjectNode order = Json.mapper().valueToTree(Samples.order("call", Service.DELIVERY, 1_000));
+    rows.make("call", Json.read(order.put("byTelephone", true).toString(), Operation.class));
+    rows.place("online", Service.DELIVERY, 1_000);
+    rows.commit();
+
+    assertThat(orders.due(ListCursor.endOf(0), 1_000, 10))
+        .extracting(Listing::orderId)
+        .containsExactly(Samples.orderId("online"));
   }
 
   @Test

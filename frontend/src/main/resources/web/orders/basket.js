@@ -9,12 +9,13 @@ const LINES_MAX = 50;
 const listeners = new Set();
 /** The menu that was shown last. It is not stored with the basket, because its portions are soon out of date. */
 let lastMenu = null;
+let stored = 'basket';
 
 /**
  * {restaurantId, restaurantName, services, etaMinutes, demo, isAgain, lines}, or null. A line is {itemId, name, heading, choices, choiceNames,
  * unitPence, quantity, note}.
  */
-export const basketNow = () => read('basket');
+export const basketNow = () => read(stored);
 
 export const basketCount = () => (basketNow()?.lines ?? []).reduce((sum, line) => sum + line.quantity, 0);
 
@@ -28,19 +29,25 @@ export function onBasket(listener, signal = undefined) {
 
 const notify = () => listeners.forEach(listener => listener());
 
-onChange(['basket', 'placing'], notify);
+onChange([stored, 'placing'], notify);
+
+/** Gives this page a basket of its own. */
+export function keepBasketAs(name) {
+  stored = name;
+  onChange([name], notify);
+}
 
 export function keep(basket) {
   if (basket.lines.length) {
-    write('basket', basket);
+    write(stored, basket);
   } else {
-    forget('basket');
+    forget(stored);
   }
   notify();
 }
 
 export function empty() {
-  forget('basket');
+  forget(stored);
   notify();
 }
 
@@ -112,7 +119,7 @@ export function setNote(index, note) {
   const basket = basketNow();
   if (basket?.lines[index]) {
     basket.lines[index].note = note;
-    write('basket', basket);
+    write(stored, basket);
   }
 }
 

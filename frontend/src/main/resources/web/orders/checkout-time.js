@@ -9,6 +9,13 @@ const DAYS_AHEAD = 14;
 const DAY_MILLIS = 86_400_000;
 const PATIENCE_MILLIS = 5_000;
 
+/** The days for which orders are taken, each as [date, name]. */
+export function orderDays() {
+  // From noon, so that a change of the clocks neither skips nor repeats a day.
+  const noon = Date.parse(`${dateOf(Date.now())}T12:00Z`);
+  return Array.from({length: DAYS_AHEAD + 1}, (_, ahead) => noon + ahead * DAY_MILLIS).map(at => [dateOf(at), dayOf(at)]);
+}
+
 /**
  * Offers only what the restaurant would take.
  *
@@ -19,12 +26,9 @@ const PATIENCE_MILLIS = 5_000;
  */
 export function timeForm(restaurantId, chosen, order, changed, leaving) {
   const today = dateOf(Date.now());
-  // From noon, so that a change of the clocks neither skips nor repeats a day.
-  const days = Array.from({length: DAYS_AHEAD + 1}, (_, ahead) => Date.parse(`${today}T12:00Z`) + ahead * DAY_MILLIS)
-    .map(at => [dateOf(at), dayOf(at)]);
   let wanted = chosen;
   let turn = 0;
-  const day = select('Day', days, wanted ? dateOf(wanted) : today, () => refresh(), {id: 'day'});
+  const day = select('Day', orderDays(), wanted ? dateOf(wanted) : today, () => refresh(), {id: 'day'});
   let dayOfWanted = day.input.value;
   const time = select('Time', [], null, value => {
     wanted = value || null;

@@ -179,7 +179,7 @@ class Checkout {
       priceChanges(quote).map(text => notice('warn', h('p', {}, text))),
       // Nobody has made a mistake by not having typed yet.
       quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
-        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, named(issue)))),
+        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, named(issue, read('checkout', {}).voucher)))),
       isPriced && sums(quote));
     this.placeButton.disabled = !quote.orderable;
     this.placeButton.textContent = isPriced ? `Place order for ${money(quote.totalPence)}` : 'Place order';
@@ -228,10 +228,10 @@ class Checkout {
 const hasPrice = quote => !quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');
 
 /** An issue with the dish or the field that it points at. Its own words often name neither. */
-function named({code, pointer, detail}) {
+export function named({code, pointer, detail}, voucher) {
   const [, part, index] = pointer.split('/');
   const line = part === 'lines' && basketNow()?.lines[index];
-  const subject = line ? dishName(line) : {voucher: `Voucher ${typed(read('checkout', {}).voucher ?? '')}`, postcode: 'Postcode'}[part];
+  const subject = line ? dishName(line) : {voucher: voucher ? `Voucher ${typed(voucher)}` : 'Voucher', postcode: 'Postcode'}[part];
   // That detail has the name already, but not the heading that tells two dishes of one name apart.
   return subject ? `${subject}: ${code === 'ITEM_OUT_OF_STOCK' ? 'it is sold out' : detail}` : detail;
 }
@@ -245,7 +245,7 @@ function notYetKnown(problem) {
 function refusal(problem) {
   return notice('bad',
     h('p', {}, problem.message),
-    (problem.document?.issues ?? []).map(issue => h('p', {}, named(issue))),
+    (problem.document?.issues ?? []).map(issue => h('p', {}, named(issue, read('checkout', {}).voucher))),
     problem.wasOpen && h('p', {}, 'An earlier try got no answer. ', h('a', {href: address('orders')}, 'Check your orders'), ' before you order again.'));
 }
 
@@ -265,7 +265,7 @@ export function sums(priced) {
   return h('dl', {class: 'sums'},
     row('Dishes', priced.subtotalPence),
     priced.discountPence > 0 && row('Voucher', priced.discountPence, '−'),
-    row('Delivery', priced.deliveryFeePence), row('Service', priced.serviceFeePence),
+    row('Delivery', priced.deliveryFeePence), priced.serviceFeePence > 0 && row('Service', priced.serviceFeePence),
     priced.tipPence > 0 && row('Tip', priced.tipPence),
     h('dt', {class: 'total'}, 'Total'), h('dd', {class: 'total', id: 'total'}, money(priced.totalPence)));
 }

@@ -55,11 +55,12 @@ export function openOrder(first, minutes) {
   show(first);
   const path = `/v1/orders/${encodeURIComponent(first.id)}`;
   const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
-    h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${first.service === 'DELIVERY' ? 'Delivery' : 'Collection'}`),
+    h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${first.service === 'DELIVERY' ? 'Delivery' : 'Collection'}`, first.byTelephone && ' · By telephone'),
       button('Back to the list', () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
     state, actions, delivery, said, facts,
     h('p', {class: 'actions'}, button('Print for the kitchen', () => printOrder(now, false), {class: 'quiet', 'data-do': 'print'}),
       button('Print for the bag', () => printOrder(now, true), {class: 'quiet', 'data-do': 'print-bag'})),
+    first.byTelephone && h('p', {class: 'soft small'}, 'The caller cannot read messages. Ring them if something changes.'),
     workerTalk(path, leaving.signal, role, message => markHeard(first.id, message)));
   const closed = answerOf(dialog).finally(() => leaving.abort());
   return {id: first.id, show, order: () => now, closed};

@@ -28,7 +28,7 @@ function tidy() {
 const head = order => [
   CALLED_OFF.includes(order.status) && h('p', {class: 'warned'}, 'CANCELLED'),
   h('h1', {}, order.number),
-  h('p', {}, order.service === 'DELIVERY' ? 'Delivery' : 'Collection', dueAt(order) && `, ready at ${clock(dueAt(order))}`),
+  h('p', {}, order.service === 'DELIVERY' ? 'Delivery' : 'Collection', order.byTelephone && ', by telephone', dueAt(order) && `, ready at ${clock(dueAt(order))}`),
   order.wantedAt && h('p', {class: 'warned'}, `For ${DATED.format(new Date(order.wantedAt))}`),
 ];
 

@@ -34,6 +34,7 @@ export function ticket(first, board) {
   const mark = () => fill(marks,
     (now.mentionsAllergy || talk.mentionsAllergy) && h('strong', {class: 'mark bad'}, 'Allergy'),
     talk.unread > 0 && h('strong', {class: 'mark warn'}, plural(talk.unread, 'new message')),
+    now.byTelephone && h('span', {class: 'mark'}, 'By telephone'),
     now.wantedAt && h('strong', {class: 'mark'}, `For ${when(now.wantedAt)}`),
     now.note && h('span', {class: 'mark'}, now.note),
     // The allergy may have been written into the wrong field.

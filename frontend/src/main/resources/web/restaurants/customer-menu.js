@@ -12,8 +12,8 @@ import {money, plural, rating, word} from '../shared/format.js';
 import {dateOf, momentOf, openingOf} from '../shared/opening.js';
 import {address} from '../shared/router.js';
 import {read} from '../shared/store.js';
-import {dishDialog} from './customer-dish.js';
 import {delivers, favouriteIds, heart, minutes, tags} from './customer-restaurants.js';
+import {lineFor} from './dish-dialog.js';
 
 const REVIEWS = 5;
 
@@ -100,7 +100,7 @@ function dishRow(restaurant, menu, dish, phone, said) {
     if (!(await mayFill(restaurant))) {
       return;
     }
-    const line = dish.options.length ? await dishDialog(dish, phone) : plain(dish);
+    const line = await lineFor(dish, phone);
     const isTooMany = line && !areLeft(restaurant.id, dish.id, line.quantity);
     fill(refused, isTooMany && notice('bad', h('p', {}, `Not added: your basket can have only ${plural(dish.portionsLeft, 'portion')} of this.`)));
     if (line && !isTooMany) {
@@ -119,9 +119,6 @@ function dishRow(restaurant, menu, dish, phone, said) {
     h('button', {type: 'button', disabled: gone, 'aria-label': `${gone ? 'Sold out' : 'Add'}: ${dish.name}`, onclick: choose},
       gone ? 'Sold out' : dish.options.length ? 'Choose' : 'Add'));
 }
-
-const plain = dish =>
-  ({itemId: dish.id, name: dish.name, choices: [], choiceNames: [], unitPence: dish.pricePence, quantity: 1});
 
 function basketLines(restaurant, show) {
   const basket = basketNow();

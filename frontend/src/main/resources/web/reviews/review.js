@@ -1,8 +1,9 @@
 // The reviews of a restaurant, and the form to write one.
 
-import {put} from '../shared/api.js';
+import {get, put, withQuery} from '../shared/api.js';
 import {field, fill, h, notice} from '../shared/dom.js';
 import {clock, plural, typed, when} from '../shared/format.js';
+import {paged} from '../shared/paged.js';
 
 /** The form for reviewing a completed order. A later review replaces the first. */
 export function reviewForm(path) {
@@ -27,12 +28,18 @@ export function reviewForm(path) {
   return form;
 }
 
-export function reviewList(reviews) {
-  return h('section', {'aria-labelledby': 'reviews'},
-    h('h2', {id: 'reviews'}, 'Reviews'),
-    reviews.items.length === 0 && h('p', {class: 'soft'}, 'None yet.'),
-    h('ul', {class: 'plain'}, reviews.items.map(review => h('li', {class: 'panel'},
-      h('p', {}, h('span', {'aria-hidden': 'true'}, '★'.repeat(review.stars) + '☆'.repeat(5 - review.stars)),
-        h('span', {class: 'unseen'}, plural(review.stars, 'star')), ` ${typed(review.by)}, `, h('time', {datetime: review.at, title: clock(review.at)}, when(review.at))),
-      review.text && h('p', {class: 'typed'}, review.text)))));
-}
+export const reviewList = reviews => h('section', {'aria-labelledby': 'reviews'}, h('h2', {id: 'reviews'}, 'Reviews'),
+  paged(reviews, olderReviews(reviews.restaurantId), review => h('li', {class: 'panel'}, reviewAndAnswer(review)), 'None yet.'));
+
+export const olderReviews = id => cursor => get(withQuery(`/v1/restaurants/${encodeURIComponent(id)}/reviews`, {cursor}));
+
+const dated = at => h('time', {datetime: at, title: clock(at)}, when(at));
+
+export const reviewAndAnswer = ({stars, by, at, text, answer}) => [
+  h('p', {}, h('span', {'aria-hidden': 'true'}, '★'.repeat(stars) + '☆'.repeat(5 - stars)),
+    h('span', {class: 'unseen'}, plural(stars, 'star')), ` ${typed(by)}, `, dated(at)),
+  text && h('p', {class: 'typed'}, text),
+  answer && h('div', {class: 'notice answer'},
+    h('p', {class: 'soft small'}, answer.reviewChanged ? 'The restaurant answered an earlier version, ' : 'The restaurant answered, ', dated(answer.at)),
+    h('p', {class: 'typed'}, answer.text)),
+];

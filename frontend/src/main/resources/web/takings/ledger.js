@@ -43,6 +43,7 @@ function row(order) {
   return h('li', {class: 'line', 'data-order': order.id},
     button(order.number, () => openOrder(order, settings().minutes), {class: 'quiet', 'data-do': 'open', 'aria-haspopup': 'dialog'}),
     h('span', {}, h('bdi', {}, order.deliverTo?.name ?? 'No name'), ` · ${when(order.placedAt)} · ${money(order.totalPence)} · ${statusText(order.status)}`,
+      order.byTelephone && ' · By telephone',
       h('span', {class: 'soft small'}, ` ${order.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')}`)));
 }
 

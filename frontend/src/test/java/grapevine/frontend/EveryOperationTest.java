@@ -50,6 +50,7 @@ class EveryOperationTest {
     runIt();
     hireAndHandOver();
     watch();
+    serveTheDay();
     talk();
     beSomebody();
     operate();
@@ -271,6 +272,19 @@ class EveryOperationTest {
     done(frontEnd.get("/v1/deliveries/history", driver));
     delete(RESTAURANT + "/staff/driver", owner);
     put("/v1/accounts/driver/approval", "{\"approved\":true}", OPERATOR);
+  }
+
+  private void serveTheDay() {
+    String[] owner = {"Authorization", frontEnd.bearer("owner", Role.RESTAURANT)};
+    post("/v1/telephone-orders/quotes", Basket.quote("chana", "1"), owner);
+    post("/v1/telephone-orders", Basket.order(), owner);
+    post(
+        RESTAURANT + "/vouchers", "{\"code\":\"VINE-3\",\"discountPence\":300,\"limit\":1}", owner);
+    done(frontEnd.get(RESTAURANT + "/vouchers", owner));
+    done(frontEnd.get("/v1/vouchers", OPERATOR));
+    delete("/v1/vouchers/VINE-3", owner);
+    String review = frontEnd.get(RESTAURANT + "/reviews").json().at("/items/0/id").asText();
+    put(RESTAURANT + "/reviews/" + review + "/answer", HELLO, owner);
   }
 
   private void talk() {

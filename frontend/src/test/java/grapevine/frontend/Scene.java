@@ -23,6 +23,7 @@ import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.protocol.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -139,6 +140,15 @@ final class Scene {
       Link link = new Link(Link.Purpose.OWNER, null, null, null, null, null, expiry);
       frontEnd.cluster().force(new IssueLink(Link.idOf("secret" + number), link));
     }
+    if (path.contains("{code}")) {
+      names.put("code", "ENDING" + number);
+      frontEnd
+          .cluster()
+          .force(new IssueVoucher("ENDING" + number, 100, 1, null, null, FakeCluster.RESTAURANT));
+    }
+    if (path.contains("{reviewId}") && !names.containsKey("reviewId")) {
+      names.put("reviewId", review());
+    }
     if (path.contains("{orderId}") && orderId == null) {
       orderId = place(path.endsWith("/" + OrderCommandKind.COLLECT.word()) && !isRefused);
       names.put("orderId", orderId);
@@ -147,6 +157,18 @@ final class Scene {
       }
       frontEnd.cluster().move(orderId, statusFor(sample));
     }
+  }
+
+  /** Returns the id of a review of the restaurant. */
+  private String review() {
+    String order = place(false);
+    frontEnd.cluster().move(order, OrderStatus.COMPLETED);
+    frontEnd.put("/v1/orders/" + order + "/review", "{\"stars\":4}", "Grapevine-Guest", guest());
+    return frontEnd
+        .get("/v1/restaurants/" + FakeCluster.RESTAURANT + "/reviews")
+        .json()
+        .at("/items/0/id")
+        .asText();
   }
 
   private String place(boolean isCollected) {

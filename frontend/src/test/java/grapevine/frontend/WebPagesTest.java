@@ -42,6 +42,7 @@ class WebPagesTest {
           Map.entry("orders", Set.of("places", "messages", "reviews")),
           Map.entry("restaurants", Set.of("places", "reviews", "orders")),
           Map.entry("deliveries", Set.of("accounts", "places", "orders")),
+          Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("takings", Set.of("orders")),
           Map.entry("office", Set.of("orders", "restaurants")),
           Map.entry("diagram", Set.of()),

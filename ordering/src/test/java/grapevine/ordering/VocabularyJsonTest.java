@@ -44,6 +44,8 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.restaurants.SetStock;
+import grapevine.ordering.reviews.AnswerReview;
+import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.vouchers.VoucherUse;
@@ -146,6 +148,26 @@ class VocabularyJsonTest {
         """
         {"op":"retire-process","role":"FRONT_END","name":"fe3","atMillis":7}\
         """);
+  }
+
+  @Test
+  void what_a_restaurant_says_of_vouchers_and_reviews_is_written_in_a_fixed_order() {
+    assertReadsBack(
+        new IssueVoucher("OAK", 300, 10, null, true, "r"),
+        Operation.class,
+        """
+        {"op":"issue-voucher","code":"OAK","discountPence":300,"limit":10,"spelled":true,"restaurantId":"r"}\
+        """);
+    assertReadsBack(
+        new EndVoucher("oak"), Operation.class, "{\"op\":\"end-voucher\",\"code\":\"OAK\"}");
+    String order = CanonicalHash.orderId(new Hash128(1, 2));
+    assertReadsBack(
+        new AnswerReview(order, "v", "Thanks", 7),
+        Operation.class,
+        """
+        {"op":"answer-review","orderId":"%s","reviewId":"v","text":"Thanks","atMillis":7}\
+        """
+            .formatted(order));
   }
 
   @Test

@@ -59,7 +59,9 @@ public record PlaceOrder(
     @JsonInclude(JsonInclude.Include.NON_NULL) VoucherUse voucherUse,
     @JsonInclude(JsonInclude.Include.NON_NULL) Timing timing,
     @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
-@JsonInclude(JsonInclude.Include.NON_NULL) String district, @JsonInclude(JsonInclude.Include.NON_NULL) Privacy privacy, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone)
+    @JsonInclude(JsonInclude.Include.NON_NULL) String district,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Privacy privacy,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone)
     implements ForcedOperation {
   static final OperationType TYPE =
       new OperationType("place-order", PlaceOrder.class, OperationKind.ORDER, PlaceOrder::index);
@@ -114,7 +116,10 @@ public record PlaceOrder(
         note,
         voucherUse,
         timing,
-        pickUp, null, null, null);
+        pickUp,
+        null,
+        null,
+        null);
   }
 
   /**
@@ -141,9 +146,11 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-if (byTelephone != null) { return TELEPHONE_LEVEL; }
-boolean isByDistrict = district != null || (timing != null && timing.travelUnknown() != null);
-if (pickUp != null || privacy != null || isByDistrict) {
+    if (byTelephone != null) {
+      return TELEPHONE_LEVEL;
+    }
+    boolean isByDistrict = district != null || (timing != null && timing.travelUnknown() != null);
+    if (pickUp != null || privacy != null || isByDistrict) {
       return OfferCell.LEVEL;
     }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);

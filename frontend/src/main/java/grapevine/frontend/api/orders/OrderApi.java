@@ -12,9 +12,7 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Query;
 import grapevine.ordering.Watched;
-import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderQuery;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -22,8 +20,6 @@ import java.util.concurrent.CompletableFuture;
  * Everybody else gets the same answer as for an order that does not exist.
  */
 public final class OrderApi {
-  static final String BY_CUSTOMER = Actor.CUSTOMER.name().toLowerCase(Locale.ROOT);
-
   private final CallHandler calls;
 
   private final BodyCache<OrderQuery.FoundOrder> bodies =

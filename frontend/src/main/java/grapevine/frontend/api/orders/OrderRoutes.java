@@ -12,9 +12,10 @@ public final class OrderRoutes {
   public static void addTo(
       Router router, CallHandler calls, OperatorRights operators, OpenDataQueries openData) {
     new QuoteApi(calls, openData).addTo(router);
-    router.post("/v1/orders", calls.firstWrite(new PlaceOrderApi(calls, openData)::answer));
+    PlaceOrderApi placing = new PlaceOrderApi(calls, openData);
+    router.post("/v1/orders", calls.firstWrite(placing::answer));
     new OrderApi(calls).addTo(router);
-    new TelephoneOrderApi(calls, new PlaceOrderApi(calls)).addTo(router);
+    new TelephoneOrderApi(calls, placing, openData).addTo(router);
     new SlotApi(calls, operators).addTo(router);
   }
 }

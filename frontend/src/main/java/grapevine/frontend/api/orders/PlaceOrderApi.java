@@ -53,10 +53,12 @@ public final class PlaceOrderApi {
         : call.whenOn(level).thenCompose(ready -> place(call, request));
   }
 
-  /** The cache has only the prices for customers. */
+  /** Leaves out the cache, which holds what customers may order. */
   CompletableFuture<Reply> placeByTelephone(ClusterCall call, OrderRequest request) {
     Placement placement = Placement.ofTelephone(call, request, calls.nowMillis());
-    return call.ask(placement.toQuery(true)).thenCompose(seen -> carryOut(call, placement, seen));
+    return openData
+        .ask(call, placement.toQuery(true))
+        .thenCompose(seen -> carryOut(call, placement, seen));
   }
 
   private CompletableFuture<Reply> place(ClusterCall call, OrderRequest request) {

@@ -115,7 +115,9 @@ record Placement(
         prepared.voucherUse(),
         Timing.placed(quote.arrival(), request.wantedAt(), atMillis),
         prepared.pickUp(),
-prepared.district(), privacy(prepared.drivers()), byTelephone);
+        prepared.district(),
+        privacy(prepared.drivers()),
+        byTelephone);
   }
 
   /**

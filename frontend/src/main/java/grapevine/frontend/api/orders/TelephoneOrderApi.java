@@ -3,6 +3,7 @@ package grapevine.frontend.api.orders;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -20,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
  * {@code /v1/telephone-orders}: the kitchen enters what a caller wants. Such an order is priced and
  * placed like any other, but is accepted at once.
  */
-record TelephoneOrderApi(CallHandler calls, PlaceOrderApi placing) {
+record TelephoneOrderApi(CallHandler calls, PlaceOrderApi placing, OpenDataQueries openData) {
   void addTo(Router router) {
     router
         .post("/v1/telephone-orders", calls.write(this::place))
@@ -58,7 +59,8 @@ record TelephoneOrderApi(CallHandler calls, PlaceOrderApi placing) {
   }
 
   private CompletableFuture<Quote> ask(ClusterCall call, QuoteRequest basket, Boolean byTelephone) {
-    return call.ask(new OrderQuery.GetQuote(basket, calls.nowMillis(), null, byTelephone))
+    return openData
+        .ask(call, new OrderQuery.GetQuote(basket, calls.nowMillis(), null, byTelephone))
         .thenApply(seen -> seen.answer().quote());
   }
 

@@ -6,8 +6,10 @@ import {money, plural} from '../shared/format.js';
 
 let dialogs = 0;
 
-/** Returns the chosen line for the basket, or null. */
-export async function dishDialog(dish, phone) {
+/** Returns the line for the basket, or null if the user cancels. Only a dish with options needs the dialog. */
+export const lineFor = (dish, phone) => dish.options.length ? dishDialog(dish, phone) : lineOf(dish, new Map(), 1);
+
+async function dishDialog(dish, phone) {
   const id = `dish-${++dialogs}`;
   const chosen = new Map(dish.options.map(option => [option.id, new Set()]));
   let line = null;

@@ -1,0 +1,73 @@
+// The form for what a caller says besides the dishes. It is kept, because a new order may call the cook away.
+
+import {field, h, select} from '../shared/dom.js';
+import {clock} from '../shared/format.js';
+import {read, write} from '../shared/store.js';
+import {orderDays} from './checkout-time.js';
+
+const HOUR_MILLIS = 3_600_000;
+const SERVICES = {COLLECTION: 'Collection', DELIVERY: 'Delivery'};
+
+/** The instant at which London's clocks show this. They are on UTC, or an hour ahead. */
+function inLondon(date, time) {
+  const utc = Date.parse(`${date}T${time}Z`);
+  return new Date(clock(utc) === time ? utc : utc - HOUR_MILLIS).toISOString();
+}
+
+/**
+ * @param services those that the restaurant offers
+ * @param changed called when the price may have changed
+ * @return {element, priced(): the fields of a quote, rest(): the other fields of an order, at(pointer): the field that a refusal means}
+ */
+export function callerForm(services, changed) {
+  const kept = read('caller', {});
+  const offered = Object.entries(SERVICES).filter(([service]) => services.includes(service));
+  const attributes = key => ({id: `caller-${key}`, autocomplete: 'off'});
+  const text = (label, key, more) => field(label, {...attributes(key), value: kept[key] ?? '', maxlength: 100, ...more});
+  const note = (label, key) => text(label, key, {tag: 'textarea', rows: 2, maxlength: 500});
+  const days = orderDays();
+  // A day that has passed since must not turn into "now".
+  const gone = kept.day && !days.some(([date]) => date === kept.day) ? [[kept.day, kept.day]] : [];
+  const fields = {
+    service: select('How', offered, kept.service, null, attributes('service')),
+    day: select('When', [['', 'As soon as possible'], ...gone, ...days], kept.day ?? '', null, attributes('day')),
+    time: text('Time in the UK', 'time', {type: 'time', required: true, maxlength: null}),
+    name: text('Name', 'name', {required: true}),
+    phone: text('Phone', 'phone', {type: 'tel'}),
+    postcode: text('Postcode', 'postcode', {required: true}),
+    line1: text('Address', 'line1', {required: true}),
+    line2: text('Flat (optional)', 'line2'),
+    voucher: text('Voucher (optional)', 'voucher'),
+    note: note('Note for the kitchen (optional)', 'note'),
+    doorNote: note('Note for the door (optional)', 'doorNote'),
+  };
+  const value = key => fields[key].hidden ? '' : fields[key].input.value.trim();
+  const given = (...keys) => Object.fromEntries(keys.map(key => [key, value(key)]).filter(([, typed]) => typed));
+  const isDelivery = () => value('service') === 'DELIVERY';
+  // Disabled, because required fields would block the form even while hidden.
+  const showIf = (isShown, ...keys) => keys.forEach(key => (fields[key].hidden = fields[key].input.disabled = !isShown));
+  const arrange = () => {
+    showIf(isDelivery(), 'postcode', 'line1', 'line2', 'doorNote');
+    showIf(value('day') !== '', 'time');
+  };
+  for (const [key, each] of Object.entries(fields)) {
+    const keep = () => write('caller', {...read('caller', {}), [key]: each.input.value});
+    each.input.addEventListener('input', keep);
+    each.input.addEventListener('change', () => {
+      keep();
+      each.say('');
+      arrange();
+      if (['service', 'day', 'time', 'postcode', 'voucher'].includes(key)) {
+        changed();
+      }
+    });
+  }
+  arrange();
+  const {note: forKitchen, doorNote, ...short} = fields;
+  return {
+    element: h('fieldset', {class: 'panel'}, h('legend', {}, 'The caller'), h('div', {class: 'pair'}, Object.values(short)), forKitchen, doorNote),
+    priced: () => ({...given('service', 'postcode', 'voucher'), ...(value('time') && {wantedAt: inLondon(value('day'), value('time'))})}),
+    rest: () => ({deliverTo: given('name', 'phone', 'line1', 'line2'), ...given('note'), ...(isDelivery() && {doorNote: value('doorNote')})}),
+    at: pointer => fields[pointer?.split('/').pop()],
+  };
+}

@@ -1,0 +1,40 @@
+// What customers say of a restaurant. Its owner and managers answer them.
+
+import {olderReviews, reviewAndAnswer} from '../reviews/review.js';
+import {get, put} from '../shared/api.js';
+import {button, field, fill, h} from '../shared/dom.js';
+import {rating} from '../shared/format.js';
+import {paged} from '../shared/paged.js';
+import {may} from '../shared/rights.js';
+import {saving} from './kitchen-form.js';
+
+export async function reviewsView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}/reviews`;
+  const first = await get(path, {signal: leaving});
+  return [
+    h('h1', {}, 'Reviews'), first.reviewCount > 0 && h('p', {}, rating(first.rating, first.reviewCount)),
+    paged(first, olderReviews(id), review => row(path, review, may('MANAGE', id)), 'None yet. Customers can write one when their order is completed.'),
+  ];
+}
+
+function row(path, first, mayAnswer) {
+  const element = h('li', {class: 'panel editor', 'data-review': first.id});
+  // Before an upgrade has ended, reviews have no ids.
+  const show = review => fill(element, reviewAndAnswer(review), mayAnswer && Boolean(review.id)
+    && button(review.answer ? 'Change the answer' : 'Answer', () => edit(review), {class: 'quiet', 'data-do': 'answer'}));
+  const close = review => show(review).querySelector('button').focus();
+  const edit = review => {
+    const text = field('Your answer', {tag: 'textarea', rows: 3, maxlength: 1000, value: review.answer?.text ?? '', required: !review.answer},
+      `Everybody can read it.${review.answer ? ' Leave it empty to take your answer back.' : ''}`);
+    const form = saving({
+      id: `answer-${review.id}`, label: 'Publish',
+      fields: () => ({'/text': text}),
+      read: () => ({text: text.input.value.trim() || null}),
+      save: async (wanted, key) => close(await put(`${path}/${review.id}/answer`, wanted, {key})),
+    }, text);
+    form.querySelector('.actions').append(button('Cancel', () => close(review), {class: 'quiet'}));
+    fill(element, reviewAndAnswer(review), form);
+    text.input.focus();
+  };
+  return show(first);
+}

@@ -1,0 +1,202 @@
+// A cook enters an order for somebody on the telephone. The request is stored with its key until the answer arrives,
+// so a lost answer or a reload repeats the same order.
+
+import {learnFacts, lineList} from '../orders/basket-lines.js';
+import {add, areLeft, basketNow, empty, headingOf, keepBasketAs, limitBy, linesOf, mayFill, onBasket} from '../orders/basket.js';
+import {named, sums} from '../orders/checkout.js';
+import {callerForm} from '../orders/kitchen-caller.js';
+import {printOrder} from '../orders/kitchen-print.js';
+import {ask, get, newKey, post} from '../shared/api.js';
+import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {clock, money, plural, when} from '../shared/format.js';
+import {address} from '../shared/router.js';
+import {forget, read, write} from '../shared/store.js';
+import {lineFor} from './dish-dialog.js';
+
+const WAIVED = {BELOW_MINIMUM: 'This is below your minimum for a delivery.', CLOSED: 'You are closed or paused for online orders at this time.'};
+
+// Apart from the basket that the cook may have as a customer.
+keepBasketAs('caller-basket');
+
+/** What has become of the last order, to be shown once. */
+let outcome = null;
+
+export async function telephoneView({argument: id, leaving, again}) {
+  const redraw = () => leaving.aborted || again();
+  if (read('caller-sent')) {
+    return [h('h1', {}, 'Telephone order'), unanswered(redraw)];
+  }
+  const path = `/v1/restaurants/${encodeURIComponent(id)}`;
+  // The caller needs the number of an order that is placed, even if the menu cannot be read now.
+  const found = await Promise.all([get(path), get(`${path}/menu`)]).catch(problem => outcome ? null : Promise.reject(problem));
+  const told = outcome;
+  outcome = null;
+  window.scrollTo(0, 0);
+  if (!found) {
+    return [h('h1', {}, 'Telephone order'), told, button('Next order', redraw)];
+  }
+  const [restaurant, menu] = found;
+  limitBy(menu);
+  return [h('h1', {}, 'Telephone order'), told, h('div', {class: 'telephone'}, dishes(restaurant, menu), order(restaurant, leaving, redraw))];
+}
+
+function dishes(restaurant, menu) {
+  const search = field('Find a dish', {id: 'find-dish', type: 'search', autocomplete: 'off'});
+  const list = h('div', {class: 'choosing'});
+  const said = h('p', {role: 'status', id: 'added', class: 'small'});
+  const choose = async dish => {
+    const line = await mayFill(restaurant) && await lineFor(dish);
+    if (line) {
+      said.textContent = !areLeft(restaurant.id, dish.id, line.quantity) ? `Not added: only ${plural(dish.portionsLeft, 'portion')} left.`
+        : add(restaurant, {...line, heading: headingOf(menu, dish)}) ? `Added ${line.quantity} × ${dish.name}.` : 'Not added: the order is full.';
+    }
+  };
+  const press = dish => {
+    const isGone = !dish.inStock || dish.portionsLeft === 0;
+    return button([dish.name, h('span', {class: 'soft'}, isGone ? 'Sold out' : money(dish.pricePence))], () => choose(dish),
+      {class: 'quiet', disabled: isGone, 'data-dish': dish.id});
+  };
+  const show = () => {
+    const words = search.input.value.toLowerCase().split(/\s+/);
+    const found = menu.categories
+      .map(({name, items}) => [name, items.filter(dish => words.every(word => `${name} ${dish.name}`.toLowerCase().includes(word)))])
+      .filter(([, items]) => items.length > 0);
+    fill(list, found.map(([name, items]) => [h('h2', {}, name), items.map(press)]), found.length === 0 && h('p', {class: 'soft'}, 'No such dish.'));
+  };
+  search.input.addEventListener('input', show);
+  show();
+  return h('section', {class: 'panel', 'aria-label': 'Menu'}, search, list, said);
+}
+
+function order(restaurant, leaving, redraw) {
+  const lines = h('section', {class: 'panel basket'});
+  const price = h('div', {id: 'price', 'aria-live': 'polite'});
+  const said = h('div', {id: 'said'});
+  const press = h('button', {type: 'submit', class: 'main', id: 'place'}, 'Place order');
+  const basket = () => basketNow()?.restaurantId === restaurant.id ? basketNow() : {lines: []};
+  const request = () => ({restaurantId: restaurant.id, lines: linesOf(basket()), ...caller.priced()});
+  let totalPence = null;
+  let turn = 0;
+  const quote = async () => {
+    const mine = ++turn;
+    // Until the new price is shown, the cook has told the caller none.
+    totalPence = null;
+    try {
+      const priced = basket().lines.length > 0 && await ask('/v1/telephone-orders/quotes', request(), {signal: leaving});
+      if (mine === turn) {
+        totalPence = priced && priced.quote.orderable ? priced.quote.totalPence : null;
+        fill(price, priced && shownPrice(restaurant.id, priced));
+      }
+    } catch (problem) {
+      if (mine === turn) {
+        fill(price, notice('bad', h('p', {}, problem.message)));
+      }
+    }
+  };
+  const caller = callerForm(restaurant.services, quote);
+  const show = () => {
+    fill(lines, h('h2', {tabindex: -1}, 'Dishes'), basket().lines.length > 0 ? lineList(basket(), () => {}, true) : h('p', {class: 'soft'}, 'None yet.'));
+    quote();
+  };
+  const place = async event => {
+    event.preventDefault();
+    if (read('caller-sent')) {
+      // Another tab has sent it.
+      redraw();
+      return;
+    }
+    write('caller-sent', {key: newKey(), body: {...request(), ...caller.rest(), ...(totalPence !== null && {expectedTotalPence: totalPence})}});
+    fill(said, notice('info', h('p', {}, 'Placing …')));
+    all.disabled = true;
+    const problem = await send(false);
+    all.disabled = false;
+    if (!problem) {
+      redraw();
+      return;
+    }
+    fill(said, refusal(problem));
+    const wrong = caller.at(problem.document?.pointer);
+    wrong?.say(problem.message);
+    (wrong?.input ?? press).focus();
+    quote();
+  };
+  const clear = async () => {
+    if (await confirmed('Start again?', 'The dishes and the caller’s details are removed.', 'Start again', 'Keep them')) {
+      forgetCall();
+      redraw();
+    }
+  };
+  const all = h('fieldset', {class: 'bare'}, lines, caller.element, price, said,
+    h('p', {class: 'actions'}, press, button('Start again', clear, {class: 'quiet'})));
+  onBasket(show, leaving);
+  show();
+  return h('form', {onsubmit: place}, all);
+}
+
+function shownPrice(restaurantId, {quote, waived}) {
+  learnFacts(restaurantId, quote);
+  const lacksPostcode = quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');
+  return [
+    quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED' ? h('p', {}, 'Enter the postcode to get the price.') : notice('bad', h('p', {}, named(issue)))),
+    waived.map(issue => notice('warn', h('p', {}, `${WAIVED[issue.code] ?? issue.detail} You can still take the order.`))),
+    !lacksPostcode && sums(quote),
+    quote.orderable && h('p', {}, `Expected ${arrival(quote)}.`),
+  ];
+}
+
+const arrival = ({arrival: {from, to, travelUnknown}}) => `${travelUnknown ? 'to leave ' : ''}${when(from)}–${clock(to)}`;
+
+/** Sends the stored order. Returns the refusal; nothing if it is placed, or if that is not known yet. */
+async function send(mayBePlaced) {
+  const sent = read('caller-sent');
+  let isOpen = mayBePlaced;
+  try {
+    if (sent) {
+      outcome = placed(await post('/v1/telephone-orders', sent.body, {key: sent.key, waiting: problem => (isOpen = isOpen || problem.isOpen)}));
+      if (read('caller-sent')?.key === sent.key) {
+        forgetCall();
+      }
+    }
+    return null;
+  } catch (problem) {
+    // A temporary refusal says nothing about earlier tries.
+    if (problem.isOpen || (isOpen && problem.retryable)) {
+      return null;
+    }
+    forget('caller-sent');
+    problem.wasOpen = isOpen;
+    return problem;
+  }
+}
+
+function forgetCall() {
+  ['caller', 'caller-sent'].forEach(forget);
+  empty();
+}
+
+const placed = made => notice('good',
+  h('p', {id: 'placed', 'data-order': made.id}, h('strong', {}, `Order ${made.number} is accepted.`), ` ${money(made.totalPence)}`,
+    made.arrival && `, expected ${arrival(made)}`, '.'),
+  h('p', {class: 'actions'}, button('Print for the kitchen', () => printOrder(made, false), {class: 'quiet'}),
+    h('a', {href: address('inbox', made.restaurantId), class: 'button quiet'}, 'To the orders')));
+
+const refusal = problem => notice('bad', h('p', {}, problem.message),
+  (problem.document?.issues ?? []).map(issue => h('p', {}, named(issue))),
+  problem.wasOpen && h('p', {}, 'An earlier try got no answer. Look under Orders before you enter it again.'));
+
+function unanswered(redraw) {
+  const repeat = async () => {
+    const problem = await send(true);
+    outcome = problem ? refusal(problem) : outcome;
+    redraw();
+  };
+  const stop = () => {
+    forget('caller-sent');
+    outcome = refusal({message: 'You have stopped trying.', wasOpen: true});
+    redraw();
+  };
+  return notice('warn',
+    h('p', {id: 'unanswered'}, 'It is not known yet whether the order for ', h('bdi', {}, read('caller-sent').body.deliverTo.name),
+      ' was placed. Trying again cannot place it twice.'),
+    h('p', {class: 'actions'}, button('Try again', repeat, {class: 'main', id: 'repeat'}), button('Stop trying', stop, {class: 'quiet'})));
+}

@@ -1,0 +1,34 @@
+// A list that the API gives in pages.
+
+import {button, fill, h, notice} from './dom.js';
+
+/**
+ * @param first the first page: {items, nextCursor}
+ * @param next (cursor) => a promise of another page
+ * @param row (item) => a list item
+ * @param none the words for an empty list
+ */
+export function paged(first, next, row, none) {
+  const list = h('ul', {class: 'plain'});
+  const foot = h('div');
+  const said = h('div');
+  const show = ({items, nextCursor}) => {
+    const rows = items.map(item => row(item));
+    list.append(...rows);
+    fill(foot, nextCursor ? [fill(said), button('Show more', () => more(nextCursor), {class: 'quiet', 'data-do': 'more'})]
+      : list.childElementCount === 0 && h('p', {class: 'soft'}, none));
+    return rows;
+  };
+  const more = async cursor => {
+    try {
+      const [added] = show(await next(cursor));
+      // The button that had the focus is gone.
+      added?.setAttribute('tabindex', '-1');
+      added?.focus();
+    } catch (problem) {
+      fill(said, notice('bad', h('p', {}, problem.message)));
+    }
+  };
+  show(first);
+  return [list, foot];
+}

@@ -1,0 +1,93 @@
+// Makes, lists and ends vouchers: those of one restaurant, or all of them for an operator.
+
+import {penceOf, pounds, saving} from '../restaurants/kitchen-form.js';
+import {get, post, remove, withQuery} from '../shared/api.js';
+import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {money, plural} from '../shared/format.js';
+import {paged} from '../shared/paged.js';
+
+const ALL = '/v1/vouchers';
+const USES_MAX = 1_000_000;
+
+export const vouchersView = async ({argument: id, leaving}) =>
+  [h('h1', {}, 'Vouchers'), await vouchersPanel(`/v1/restaurants/${encodeURIComponent(id)}/vouchers`, leaving)];
+
+export async function vouchersPanel(path, leaving) {
+  const list = h('div', {id: 'vouchers'});
+  const show = async code => {
+    const page = cursor => get(withQuery(path, {code, cursor}), {signal: leaving});
+    fill(list, paged(await page(), page, voucher => row(voucher, path === ALL), code ? 'No voucher has this code.' : 'None yet.'));
+  };
+  const showAgain = code => show(code).catch(problem => fill(list, notice('bad', h('p', {}, problem.message))));
+  await show();
+  return [form(path, showAgain), h('h2', {}, 'Vouchers so far'), path === ALL && byCode(showAgain), list];
+}
+
+function form(path, made) {
+  const uses = {type: 'number', min: 1, max: USES_MAX, inputmode: 'numeric'};
+  const code = field('Code', {id: 'voucher-code', required: true, maxlength: 40, autocomplete: 'off', autocapitalize: 'characters'},
+    '3 to 32 letters, digits and dashes, like PIZZA-5.');
+  const amount = field('Pounds off the dishes', {id: 'voucher-pounds', ...pounds(), min: '0.01'});
+  const limit = field('Uses in all', {id: 'voucher-limit', ...uses, required: true});
+  const each = field('Uses for each customer', {id: 'voucher-each', ...uses}, 'Leave it empty for no limit.');
+  const element = saving({
+    id: 'voucher', label: 'Make the voucher',
+    fields: () => ({'/code': code, '/discountPence': amount, '/limit': limit, '/limitPerCustomer': each}),
+    read: () => {
+      if (Number(each.input.value) > Number(limit.input.value)) {
+        each.say('This cannot be more than the uses in all.');
+        return null;
+      }
+      return {code: code.input.value, discountPence: penceOf(amount), limit: Number(limit.input.value),
+        ...(each.input.value && {limitPerCustomer: Number(each.input.value)})};
+    },
+    save: async (wanted, key) => {
+      const voucher = await post(path, wanted, {key});
+      element.reset();
+      await made();
+      return `Customers can use ${voucher.code} from now on.`;
+    },
+  }, h('h2', {}, 'A new voucher'), h('p', {class: 'hint'}, path === ALL ? 'It is valid at all restaurants.' : 'It is valid only at your restaurant.'),
+  h('div', {class: 'pair'}, code, amount, limit, each));
+  return element;
+}
+
+function byCode(show) {
+  const code = field('Find by code', {id: 'voucher-find', type: 'search', maxlength: 40, autocomplete: 'off'},
+    'Vouchers from release 0.2.0 or earlier still work, but are not in the list. Find them by their code.');
+  return h('form', {class: 'panel editor', onsubmit: event => {
+    event.preventDefault();
+    show(code.input.value.trim());
+  }}, code, h('button', {type: 'submit'}, 'Find'));
+}
+
+function row(first, saysWhere) {
+  const element = h('li', {class: 'panel editor', 'data-voucher': first.code, tabindex: -1});
+  const said = h('div');
+  const place = saysWhere && where(first.restaurantId);
+  const end = async () => {
+    if (await confirmed(`End ${first.code}?`, 'No new order can use it, and the code cannot be used again. Orders that have it keep it.', 'End it', 'Keep it')) {
+      try {
+        show(await remove(`${ALL}/${first.code}`));
+        element.focus();
+      } catch (problem) {
+        fill(said, notice('bad', h('p', {}, problem.message)));
+      }
+    }
+  };
+  const show = ({code, discountPence, used, limit, limitPerCustomer, ended}) => fill(element,
+    h('div', {class: 'row'}, h('h3', {}, `${code}: ${money(discountPence)} off`),
+      ended ? h('span', {class: 'tag'}, 'Ended') : button('End', end, {class: 'quiet', 'data-do': 'end', 'aria-label': `End ${code}`})),
+    h('p', {}, `Used ${used} of ${plural(limit, 'time')}`, limitPerCustomer && `, at most ${limitPerCustomer} for each customer`, '.'),
+    place, !ended && said);
+  return show(first);
+}
+
+/** The id stands in until the name is known. */
+function where(id) {
+  const name = h('bdi', {}, id);
+  if (id) {
+    get(`/v1/restaurants/${encodeURIComponent(id)}`).then(restaurant => fill(name, restaurant.name), () => {});
+  }
+  return h('p', {class: 'soft'}, id ? ['Only at ', name] : 'At all restaurants');
+}

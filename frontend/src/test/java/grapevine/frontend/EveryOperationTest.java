@@ -276,7 +276,7 @@ class EveryOperationTest {
 
   private void serveTheDay() {
     String[] owner = {"Authorization", frontEnd.bearer("owner", Role.RESTAURANT)};
-    post("/v1/telephone-orders/quotes", Basket.quote("chana", "1"), owner);
+    done(frontEnd.post("/v1/telephone-orders/quotes", Basket.quote("chana", "1"), owner));
     post("/v1/telephone-orders", Basket.order(), owner);
     post(
         RESTAURANT + "/vouchers", "{\"code\":\"VINE-3\",\"discountPence\":300,\"limit\":1}", owner);

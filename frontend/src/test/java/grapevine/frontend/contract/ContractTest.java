@@ -115,6 +115,8 @@ class ContractTest {
     assertThat(without)
         .containsExactlyInAnyOrder(
             "/v1/quotes",
+            "/v1/telephone-orders/quotes",
+            "/v1/hours/reading",
             "/v1/sessions",
             "/v1/links/look",
             "/v1/restaurants/{restaurantId}/menu/import");
@@ -130,7 +132,12 @@ class ContractTest {
     for (Operation operation : Contract.shipped().operations()) {
       boolean isWrite =
           !operation.method().equals("GET")
-              && !List.of("/v1/quotes", "/v1/sessions", "/v1/links/look")
+              && !List.of(
+                      "/v1/quotes",
+                      "/v1/telephone-orders/quotes",
+                      "/v1/hours/reading",
+                      "/v1/sessions",
+                      "/v1/links/look")
                   .contains(operation.path());
       boolean isLogOut = operation.toString().equals("DELETE /v1/sessions");
       assertThat(operation.statuses().contains("504"))

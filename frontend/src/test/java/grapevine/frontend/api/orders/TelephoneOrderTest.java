@@ -109,7 +109,8 @@ class TelephoneOrderTest {
         "{'minimumOrderPence':1500,'bands':[{'minimumAmountPence':1500,'feePence':250}]}");
     shop.put("/pause", "{'until':'" + Rfc3339.ofMillis(frontEnd.nowMillis() + 3_600_000) + "'}");
     ObjectNode basket = shop.basket(pie).put("service", "DELIVERY");
-    JsonNode priced = Shop.done(shop.post(ORDERS + "/quotes", basket.toString(), cook));
+    JsonNode priced =
+        Shop.done(frontEnd.post(ORDERS + "/quotes", basket.toString(), "Authorization", cook));
     assertThat(priced.path("waived").findValuesAsText("code"))
         .containsExactly("BELOW_MINIMUM", "CLOSED");
     assertThat(priced.at("/quote/deliveryFeePence").asInt()).isEqualTo(250);

@@ -140,8 +140,9 @@ class KitchenPageTest {
     browser.awaitText("#pause", "Not paused");
     assertThat(isOpen()).isTrue();
     browser.type("#hours-line", "Mon whenever");
-    browser.click("#save-hours");
     browser.awaitText("#hours-line-wrong", "Write it like");
+    browser.click("#save-hours");
+    browser.awaitText("#hours-said", "Write it like");
     assertThat(browser.complaints()).as("the API has refused it").hasSize(1);
     browser.type("#hours-line", "24/7");
     browser.click("#save-hours");

@@ -10,17 +10,19 @@ const TYPING_MILLIS = 400;
 export function hoursLine(line = '') {
   const element = field('Days and hours', {id: 'hours-line', value: line, maxlength: 1000, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false'},
     'Like “Tue-Sun 5pm-10:30pm, Fri Sat till 11pm” or “Mon-Fri 12-2, 5-10; Sat 12-11”. Days that you leave out are closed.');
-  const reading = h('div', {id: 'hours-read', 'aria-live': 'polite'});
+  // The table is always there, so that the button below does not move under a finger.
+  const reading = h('div', {id: 'hours-read', 'aria-live': 'polite'}, table(null));
   let timer = null;
   const read = async () => {
     const typed = element.input.value;
     const {hours, issue} = typed.trim() ? await ask('/v1/hours/reading', {line: typed}).catch(problem => ({issue: problem.message})) : {};
     if (typed === element.input.value) {
       element.say(issue);
-      fill(reading, hours && table(hours));
+      fill(reading, table(hours));
     }
   };
   element.input.addEventListener('input', () => {
+    element.say('');
     clearTimeout(timer);
     timer = setTimeout(read, TYPING_MILLIS);
   });
@@ -31,7 +33,7 @@ export function hoursLine(line = '') {
 
 const table = hours => h('table', {}, h('caption', {class: 'hint'}, 'Read like this, in UK time'),
   h('tbody', {}, Object.entries(DAYS).map(([day, name]) =>
-    h('tr', {'data-day': day}, h('th', {scope: 'row'}, name), h('td', {}, hours[day].map(spoken).join(', ') || 'closed')))));
+    h('tr', {'data-day': day}, h('th', {scope: 'row'}, name), h('td', {}, hours ? hours[day].map(spoken).join(', ') || 'closed' : '–')))));
 
 function spoken([from, to]) {
   if (to === '00:00') {

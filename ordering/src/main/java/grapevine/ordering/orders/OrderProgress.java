@@ -99,7 +99,8 @@ public record OrderProgress(
    */
   public static OrderProgress ofNew(OperationRow row) {
     String body = new String(row.body().bytes(), StandardCharsets.ISO_8859_1);
-    boolean isParsed = body.contains("dueAtMillis") || body.contains("byTelephone");
+    boolean mayBeForLater = body.contains("dueAtMillis");
+    boolean isParsed = mayBeForLater || body.contains("byTelephone");
     return placed(row, isParsed ? row.as(PlaceOrder.class) : Optional.empty());
   }
 

@@ -17,7 +17,7 @@ function inLondon(date, time) {
 /**
  * @param services those that the restaurant offers
  * @param changed called when the price may have changed
- * @return {element, priced(): the fields of a quote, rest(): the other fields of an order, at(pointer): the field that a refusal means}
+ * @return {element, priced(): the fields of a quote, rest(): the other fields of an order, fieldOf(pointer): the one that a refusal means}
  */
 export function callerForm(services, changed) {
   const kept = read('caller', {});
@@ -68,6 +68,6 @@ export function callerForm(services, changed) {
     element: h('fieldset', {class: 'panel'}, h('legend', {}, 'The caller'), h('div', {class: 'pair'}, Object.values(short)), forKitchen, doorNote),
     priced: () => ({...given('service', 'postcode', 'voucher'), ...(value('time') && {wantedAt: inLondon(value('day'), value('time'))})}),
     rest: () => ({deliverTo: given('name', 'phone', 'line1', 'line2'), ...given('note'), ...(isDelivery() && {doorNote: value('doorNote')})}),
-    at: pointer => fields[pointer?.split('/').pop()],
+    fieldOf: pointer => fields[pointer?.split('/').pop()],
   };
 }

@@ -115,7 +115,7 @@ function order(restaurant, leaving, redraw) {
       return;
     }
     fill(said, refusal(problem));
-    const wrong = caller.at(problem.document?.pointer);
+    const wrong = caller.fieldOf(problem.document?.pointer);
     wrong?.say(problem.message);
     (wrong?.input ?? press).focus();
     quote();

@@ -228,6 +228,18 @@ public final class Grapevine implements AutoCloseable {
         Watch.claimed(pagesTo(claimed)));
   }
 
+  /**
+   * The same with only the offers that are picked up in some postcode districts, the longest
+   * waiting first. Needs feature level 6.
+   *
+   * @param districts as people list them, such as {@code LS6, LS7}
+   */
+  public Subscription followDeliveriesIn(
+      String districts, Watcher<List<Order>> offers, Watcher<List<Order>> claimed) {
+    return watch(
+        offers, Watch.offersIn(districts, pagesTo(offers)), Watch.claimed(pagesTo(claimed)));
+  }
+
   /** The kitchen of a restaurant, for its owner. */
   public Kitchen kitchen(String restaurantId) {
     return new Kitchen(this, restaurantId);

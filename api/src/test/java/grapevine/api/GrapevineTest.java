@@ -138,6 +138,10 @@ class GrapevineTest {
         "offers:DH1:800",
         "claimed",
         (offers, claimed) -> cluster.user.followDeliveries("DH1", 800, offers, claimed));
+    assertBothHear(
+        "districts:LS6",
+        "claimed",
+        (offers, claimed) -> cluster.user.followDeliveriesIn("LS6", offers, claimed));
   }
 
   private void assertBothHear(

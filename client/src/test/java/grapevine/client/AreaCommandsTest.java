@@ -50,6 +50,17 @@ class AreaCommandsTest {
   }
 
   @Test
+  void districts_need_no_quotes_and_no_postcode() throws Exception {
+    client.first.enqueue(json(200, NONE).build());
+    assertThat(deliveries("--districts|ls6|ls7")).isZero();
+    assertThat(client.first.takeRequest().getTarget())
+        .isEqualTo("/v1/deliveries?districts=ls6%20ls7");
+    assertThat(client.out).contains("No deliveries wait for a courier in LS6 LS7.");
+    assertThat(deliveries("--districts|LS6|--postcode|LS6 2UE")).isEqualTo(2);
+    assertThat(client.errText).contains("--districts does not go with --postcode");
+  }
+
+  @Test
   void a_postcode_needs_no_quotes() throws Exception {
     client.first.enqueue(json(200, NONE).build());
     assertThat(deliveries("--postcode|DH1|3LE|--within|3km")).isZero();

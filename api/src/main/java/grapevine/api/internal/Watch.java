@@ -43,6 +43,11 @@ public record Watch(String name, Call earlier, Consumer<JsonNode> watcher) {
     return new Watch("offers:" + postcode + ":" + withinMetres, null, watcher);
   }
 
+  /** The same in some postcode districts. */
+  public static Watch offersIn(String districts, Consumer<JsonNode> watcher) {
+    return new Watch("districts:" + districts, null, watcher);
+  }
+
   /** The courier's own deliveries. */
   public static Watch claimed(Consumer<JsonNode> watcher) {
     return new Watch("claimed", Call.get("/v1/deliveries/events?mine=true&limit=100"), watcher);

@@ -18,7 +18,8 @@ final class AreaOptions {
       paramLabel = "POSTCODE",
       arity = "1..2",
       hideParamSyntax = true,
-      description = "Only deliveries from restaurants near here, the nearest first.")
+      description =
+          "Only deliveries from restaurants near here, the nearest first. If its position is not known, those of its district.")
   private List<String> postcode;
 
   /** Two words, so that 2 miles needs no quotes. */
@@ -30,6 +31,14 @@ final class AreaOptions {
       completionCandidates = Distances.class,
       description = "How near, such as 3km, 2 miles or 800m. Default: 5km.")
   private List<String> within;
+
+  @Option(
+      names = "--districts",
+      paramLabel = "DISTRICTS",
+      arity = "1..*",
+      hideParamSyntax = true,
+      description = "Only deliveries from restaurants in these districts, such as LS6 LS7.")
+  private List<String> districts;
 
   /** What a shell offers. */
   static final class Distances implements Iterable<String> {
@@ -44,8 +53,13 @@ final class AreaOptions {
     if (postcode == null && within != null) {
       throw new UsageException("--within needs --postcode, the place to measure from");
     }
-    return Optional.ofNullable(postcode)
-        .map(words -> new Area(String.join(" ", words).strip(), metres()));
+    if (districts != null && postcode != null) {
+      throw new UsageException("--districts does not go with --postcode: leave one out");
+    }
+    return districts != null
+        ? Optional.of(new Area(null, 0, String.join(" ", districts).strip()))
+        : Optional.ofNullable(postcode)
+            .map(words -> new Area(String.join(" ", words).strip(), metres(), null));
   }
 
   private int metres() {

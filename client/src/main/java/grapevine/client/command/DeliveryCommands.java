@@ -23,6 +23,7 @@ final class DeliveryCommands {
       footer = {
         "  grapevine courier",
         "  grapevine courier --postcode \"DH1 3LE\" --within 3km",
+        "  grapevine courier --districts LS6 LS7",
         "  grapevine courier --session courier.json",
         "",
         "Type ? for the list of commands, q to quit."
@@ -58,7 +59,8 @@ final class DeliveryCommands {
     }
     Optional<Area> area = near.area();
     if (area.isPresent() && (mine || restaurant != null)) {
-      throw new UsageException("--postcode does not go with --mine or --restaurant: leave one out");
+      throw new UsageException(
+          area.get().option() + " does not go with --mine or --restaurant: leave one out");
     }
     Request everywhere =
         Requests.deliveries(mine).withOptionalParameter("restaurantId", restaurant);

@@ -54,10 +54,13 @@ final class SearchCommands {
         (screen, answer) -> {
           Restaurant.Found found = answer.as(Restaurant.Found.class);
           if (found.items().isEmpty()) {
-            return List.of(
+            String none =
                 found.degraded()
                     ? "Still looking for restaurants there. Try again in a moment."
-                    : "No restaurants found.");
+                    : "No restaurants found.";
+            return found.elsewhere() == null
+                ? List.of(none)
+                : List.of(none, found.elsewhere().advice());
           }
           List<String> lines =
               PageText.withCursor(

@@ -4,24 +4,37 @@ import grapevine.api.GrapevineException;
 import grapevine.api.Request;
 import grapevine.client.json.Answer;
 
-/** Where a courier works: at the restaurants within this distance of a postcode. */
-public record Area(String postcode, int withinMetres) {
+/**
+ * Where a courier works: at the restaurants within this distance of a postcode, or at those of some
+ * districts.
+ *
+ * @param districts as they were typed; null if the postcode counts
+ */
+public record Area(String postcode, int withinMetres, String districts) {
   /** How front ends of earlier releases refuse a parameter that they do not know. */
   private static final String UNKNOWN_PARAMETER = "The parameters of this path are";
 
   /** A page of the deliveries here that nobody has claimed, the nearest first. */
   public Answer offers(Connection api, Integer limit, String cursor) {
+    Request all = Requests.deliveries(false);
     Request offers =
-        Requests.deliveries(false)
-            .withParameter("postcode", postcode)
-            .withOptionalParameter("withinMetres", withinMetres);
+        districts != null
+            ? all.withParameter("districts", districts)
+            : all.withParameter("postcode", postcode)
+                .withOptionalParameter("withinMetres", withinMetres);
     try {
       return api.send(Requests.page(offers, limit, cursor));
     } catch (GrapevineException e) {
       throw e.detail().startsWith(UNKNOWN_PARAMETER)
           ? e.withDetail(
-              "This server is of an earlier release, which has no areas. Leave out --postcode.")
+              "This server is of an earlier release, which has no areas. Leave out "
+                  + option()
+                  + ".")
           : e;
     }
+  }
+
+  public String option() {
+    return districts == null ? "--postcode" : "--districts";
   }
 }

@@ -80,7 +80,11 @@ public final class Connection implements AutoCloseable {
     var offered = pages(offers, onEnd);
     var own = pages(claimed, onEnd);
     return area.map(
-            near -> grapevine.followDeliveries(near.postcode(), near.withinMetres(), offered, own))
+            near ->
+                near.districts() != null
+                    ? grapevine.followDeliveriesIn(near.districts(), offered, own)
+                    : grapevine.followDeliveries(
+                        near.postcode(), near.withinMetres(), offered, own))
         .orElseGet(() -> grapevine.followDeliveries(offered, own));
   }
 

@@ -10,8 +10,11 @@ import java.util.Locale;
 public final class AreaText {
   private AreaText() {}
 
-  /** As in "within 3.0 km of DH1 3LE". */
+  /** As in "within 3.0 km of DH1 3LE", or "in LS6". */
   public static String of(Area area) {
+    if (area.districts() != null) {
+      return "in " + Printable.clean(area.districts()).toUpperCase(Locale.ROOT);
+    }
     return "within %s of %s"
         .formatted(
             RestaurantsText.distance((long) area.withinMetres()),

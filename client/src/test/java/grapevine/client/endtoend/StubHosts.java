@@ -8,7 +8,9 @@ import java.io.InputStream;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,8 @@ final class StubHosts implements AutoCloseable {
   private final MockWebServer server = new MockWebServer();
   private final CountDownLatch closing = new CountDownLatch(1);
   private final List<String> askedMap = new CopyOnWriteArrayList<>();
+  private final List<String> asked = new CopyOnWriteArrayList<>();
+  private final Map<String, String> latitudes = new ConcurrentHashMap<>();
   private volatile Mood mood = Mood.WELL;
   private volatile CountDownLatch map = new CountDownLatch(0);
 
@@ -52,6 +56,7 @@ final class StubHosts implements AutoCloseable {
     try (InputStream first = server.url("/postcodes/DH13LE").url().openStream()) {
       first.readAllBytes();
     }
+    asked.clear();
   }
 
   ProviderSettings settings(String replica, ProviderMode mode) {
@@ -62,6 +67,16 @@ final class StubHosts implements AutoCloseable {
 
   void become(Mood other) {
     mood = other;
+  }
+
+  /** Puts a postcode north or south of the others, which are at 54.767. */
+  void place(String postcode, double latitude) {
+    latitudes.put(postcode, Double.toString(latitude));
+  }
+
+  /** The paths of all requests, in order. */
+  List<String> asked() {
+    return List.copyOf(asked);
   }
 
   /** Makes the map wait with its answers until the latch is counted down. */
@@ -77,6 +92,7 @@ final class StubHosts implements AutoCloseable {
 
   private MockResponse answer(RecordedRequest request) throws InterruptedException {
     String path = request.getUrl().encodedPath();
+    asked.add(path);
     if (path.equals(MAP) && request.getBody().utf8().contains("around")) {
       askedMap.add(asker(request));
     }
@@ -113,10 +129,12 @@ final class StubHosts implements AutoCloseable {
           .build();
     }
     Example found = Example.of("postcodes.io/lookup_200.json");
-    String asked = path.substring(path.lastIndexOf('/') + 1);
-    String written =
-        asked.substring(0, asked.length() - 3) + " " + asked.substring(asked.length() - 3);
-    return found.response(found.body().replace("DH1 3LE", written)).build();
+    String code = path.substring(path.lastIndexOf('/') + 1);
+    String written = code.substring(0, code.length() - 3) + " " + code.substring(code.length() - 3);
+    String body = found.body().replace("DH1 3LE", written);
+    return found
+        .response(body.replace("54.767", latitudes.getOrDefault(written, "54.767")))
+        .build();
   }
 
   private static String asker(RecordedRequest request) {

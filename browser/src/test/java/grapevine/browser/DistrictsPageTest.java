@@ -1,0 +1,106 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Owner, customer and courier in a town whose postcodes have no positions. */
+class DistrictsPageTest {
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
+
+  private final String home = cluster.frontEnd(1);
+  @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
+
+  @Test
+  void a_restaurant_in_leeds_is_opened_ordered_from_and_offered_to_a_courier() {
+    open();
+    String order = order();
+    Workers.move(home, order, "accept", Workers.session(home, "Olga"));
+
+    Workers.account(home, "Cora", "COURIER");
+    Workers.logIn(browser, home + "/courier", "Cora");
+    browser.click("#area");
+    browser.type("#districts", "ls5, 6");
+    look("courier");
+    browser.click("#choose-districts");
+    browser.awaitText("#area", "Picked up in LS5, 6");
+    assertThat(browser.find(Workers.card(order)).getText())
+        .contains("To LS7 3PD")
+        .doesNotContain("away");
+    assertThat(browser.complaints()).singleElement().asString().contains("/v1/restaurants", "422");
+
+    browser.click("#area");
+    browser.type("#postcode", "ls81aa");
+    browser.click("#choose-area");
+    browser.awaitText("#area", "in LS8 (the position of LS8 1AA is not known)");
+    browser.awaitText("#free-note", "Try more districts");
+  }
+
+  private void open() {
+    Workers.account(home, "Olga", "RESTAURANT");
+    Workers.logIn(browser, home + "/kitchen", "Olga");
+    browser.type("#name", "Oak");
+    browser.type("#postcode", "ls6 2ue");
+    browser.type("#districts", "ls6, <b>Hyde");
+    browser.click("#save-open");
+    browser.awaitText("#open-said", "\"<B>HYDE\" is not a district");
+    browser.type("#districts", "ls6 and 7");
+    browser.click("#save-open");
+    browser.type("#hours-line", "24/7");
+    browser.click("#save-hours");
+    browser.awaitText("#hours-said", "from now on");
+    String restaurant = browser.url().replaceAll(".*/hours/([^?]+).*", "$1");
+    Customer.post(
+        home + "/v1/restaurants/" + restaurant + "/menu/items",
+        "{\"category\":\"Pies\",\"name\":\"Pie\",\"pricePence\":650}",
+        Workers.session(home, "Olga"));
+
+    browser.visit(home + "/kitchen#/profile/" + restaurant);
+    browser.awaitText("#unplaced", "The position of LS6 2UE is not known");
+    assertThat(browser.find("#districts").getDomProperty("value")).isEqualTo("LS6, LS7");
+    look("profile");
+    browser.visit(home + "/kitchen#/terms/" + restaurant);
+    browser.awaitText("#unmeasured", "Fees by distance have no effect");
+    look("terms");
+    browser.run("localStorage.clear(); sessionStorage.clear()");
+  }
+
+  private String order() {
+    browser.visit(home + "/#/restaurants?postcode=LS7+3PD");
+    browser.awaitText(".card", "min to prepare");
+    assertThat(browser.find(".card").getText()).doesNotContainPattern("\\d k?m\\b");
+    look("search");
+    browser.click(".card h2 a");
+    Customer.addDishes(browser);
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    browser.awaitText(".pay", "Leaves");
+    browser.click("#place");
+    String order = Customer.placed(browser);
+    browser.awaitText("#arrival", "Leaves the restaurant");
+    return order;
+  }
+
+  @Test
+  void the_demo_leads_from_a_postcode_without_restaurants_to_a_town_with_some() {
+    browser.visit(home + "/#/restaurants?postcode=CF24+4HQ");
+    browser.awaitText("#elsewhere", "Cardiff");
+    look("elsewhere");
+    browser.click("#elsewhere");
+    browser.awaitText(".card", "Invented restaurant");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private void look(String view) {
+    Workers.look(browser, view);
+    browser.picture("districts-" + view);
+  }
+}

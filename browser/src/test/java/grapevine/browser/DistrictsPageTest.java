@@ -35,7 +35,12 @@ class DistrictsPageTest {
     assertThat(browser.find(Workers.card(order)).getText())
         .contains("To LS7 3PD")
         .doesNotContain("away");
-    assertThat(browser.complaints()).singleElement().asString().contains("/v1/restaurants", "422");
+    // The checkout asks for addresses to suggest, and gets 404 where there are none.
+    assertThat(browser.complaints())
+        .filteredOn(complaint -> !complaint.contains("/v1/postcodes/LS7"))
+        .singleElement()
+        .asString()
+        .contains("/v1/restaurants", "422");
 
     browser.click("#area");
     browser.type("#postcode", "ls81aa");

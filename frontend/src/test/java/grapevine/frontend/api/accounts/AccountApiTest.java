@@ -159,10 +159,20 @@ class AccountApiTest {
   void a_logout_at_another_front_end_is_noticed_after_some_seconds() {
     create("k1", "Ann", null);
     HttpAnswer loggedIn = logIn("Ann");
+    assertThat(frontEnd.get("/v1/orders", bearer(loggedIn)).status()).isEqualTo(200);
+    frontEnd.cluster().endSession(session(loggedIn));
+    assertThat(frontEnd.get("/v1/orders", bearer(loggedIn)).status()).isEqualTo(200);
+    frontEnd.skipMillis(5_000);
+    assertThat(frontEnd.get("/v1/orders", bearer(loggedIn)).refusal())
+        .isEqualTo("401 SESSION_INVALID");
+  }
+
+  @Test
+  void who_asks_for_the_own_identity_learns_of_a_logout_elsewhere_at_once() {
+    create("k1", "Ann", null);
+    HttpAnswer loggedIn = logIn("Ann");
     assertThat(frontEnd.get(SESSIONS, bearer(loggedIn)).status()).isEqualTo(200);
     frontEnd.cluster().endSession(session(loggedIn));
-    assertThat(frontEnd.get(SESSIONS, bearer(loggedIn)).status()).isEqualTo(200);
-    frontEnd.skipMillis(5_000);
     assertThat(frontEnd.get(SESSIONS, bearer(loggedIn)).refusal()).isEqualTo("401 SESSION_INVALID");
   }
 

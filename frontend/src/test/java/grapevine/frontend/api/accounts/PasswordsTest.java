@@ -97,7 +97,7 @@ class PasswordsTest {
 
   @Test
   void a_password_has_8_to_200_characters() {
-    assertThat(Passwords.require("\uD83D\uDE00".repeat(200))).isNotEmpty();
+    assertThat(Passwords.require("\uD83D\uDE00\uD83C\uDF47".repeat(100))).isNotEmpty();
     for (String refused : new String[] {null, "", "1234567", "x".repeat(201)}) {
       assertThatThrownBy(() -> Passwords.require(refused))
           .isInstanceOf(IllegalArgumentException.class)

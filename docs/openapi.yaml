@@ -2131,7 +2131,8 @@ paths:
       security: [{session: []}, {clusterCredential: []}]
       description: >-
         UNANSWERED: the restaurant has not answered for three minutes. NO_COURIER: the delivery is ready, and nobody has it. LATE: any other
-        order whose `arrival.to` has passed. A page looks at up to 200 orders of up to 200 restaurants, the oldest of each first.
+        order whose `arrival.to` has passed, or that has been on a way of unknown length for an hour.
+        A page looks at up to 200 orders of up to 200 restaurants, the oldest of each first.
       parameters:
         - {name: reason, in: query, required: true, schema: {enum: [UNANSWERED, NO_COURIER, LATE]}, example: LATE}
         - {$ref: '#/components/parameters/Cursor'}

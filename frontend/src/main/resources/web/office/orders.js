@@ -42,11 +42,19 @@ function facts(order) {
     h('h3', {}, order.number, h('bdi', {}, order.restaurantName)),
     h('p', {class: 'stands'}, statusText(order.status), reason && [': ', h('bdi', {}, reason)]),
     h('p', {class: 'soft'}, [`Placed ${when(order.placedAt)}`, order.answerBy && `expires ${when(order.answerBy)}`,
-      order.arrival && `expected by ${clock(order.arrival.to)}`, money(order.totalPence), courierOf(order)].filter(Boolean).join(' · ')),
+      expected(order), money(order.totalPence), courierOf(order)].filter(Boolean).join(' · ')),
     h('p', {}, parts(to?.name, ...(isDelivery ? [to?.line1, to?.line2, order.postcode] : ['collects']))),
     to?.phone && h('p', {}, 'Customer: ', ringing(to.phone)),
     h('details', {}, h('summary', {}, 'Dishes'), linesOf(order)),
   ];
+}
+
+/** Where the way is not known, the times say only when the food leaves. */
+function expected({arrival, status}) {
+  if (!arrival || (arrival.travelUnknown && status === 'OUT_FOR_DELIVERY')) {
+    return '';
+  }
+  return `${arrival.travelUnknown ? 'to leave' : 'expected'} by ${clock(arrival.to)}`;
 }
 
 const actions = (order, ...more) =>

@@ -129,7 +129,7 @@ async function firstOrder({id}, signal) {
     !shown.openNow && notice('info', h('p', {}, `${openingOf(shown)}. Until then, customers can only order for later. You can `, inKitchen('hours', 'change the hours'), '.')),
     h('div', {class: 'panel editor'}, h('p', {}, 'Try a first order. Each link opens a new tab.'), h('ol', {},
       h('li', {}, inKitchen('inbox', 'Open your kitchen'), ', and leave it open. It rings for every order.'),
-      h('li', {}, h('a', {href: `/${address('menu', id, {postcode})}`, target: '_blank', id: 'to-order'}, 'Order as a customer'), '. This is also the link for your customers.'),
+      h('li', {}, h('a', {href: `/${address('menu', id, {postcode})}`, target: '_blank', id: 'to-order'}, 'Order as a customer'), '.'),
       h('li', {}, 'In the kitchen, accept the order and cook it. Then hand it to a driver, or take it out yourself.')),
     h('p', {}, 'Then ', inKitchen('staff', 'invite your drivers and cooks'), ', and ', inKitchen('menu', 'add the rest of your menu'), '.')),
     h('p', {}, h('a', {class: 'button', href: '#/'}, 'To the office'))];

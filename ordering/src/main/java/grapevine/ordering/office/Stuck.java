@@ -2,6 +2,7 @@ package grapevine.ordering.office;
 
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
+import grapevine.ordering.orders.Arrival;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderStatus;
@@ -18,7 +19,9 @@ public enum Stuck {
   /** The time that the customer sees has passed. That time is at least ten minutes ahead. */
   LATE(10);
 
-  /** For orders of the first release, whose customers were told no time. */
+  /**
+   * If the customer sees no time: on a way of unknown length, and for orders of the first release.
+   */
   private static final long UNTIMED_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   private final long earliestMillis;
@@ -43,10 +46,18 @@ public enum Stuck {
         && order.courier() == null) {
       return this == NO_COURIER;
     }
-    long promisedMillis =
-        order.arrival() == null
-            ? order.dueAtMillis() + UNTIMED_MILLIS
-            : Rfc3339.toMillis(order.arrival().to());
-    return this == LATE && atMillis > promisedMillis;
+    return this == LATE && atMillis > lateFromMillis(found);
+  }
+
+  private static long lateFromMillis(OrderReader.Found found) {
+    Arrival arrival = found.order().arrival();
+    if (arrival == null) {
+      return found.order().dueAtMillis() + UNTIMED_MILLIS;
+    }
+    boolean isOnUnknownWay =
+        arrival.travelUnknown() != null && found.exactStatus() == OrderStatus.OUT_FOR_DELIVERY;
+    return isOnUnknownWay
+        ? Rfc3339.toMillis(arrival.from()) + UNTIMED_MILLIS
+        : Rfc3339.toMillis(arrival.to());
   }
 }

@@ -103,6 +103,21 @@ class OfficeApiTest {
   }
 
   @Test
+  void a_delivery_on_a_way_of_unknown_length_is_late_only_after_an_hour() {
+    shop.put("/profile", "{'postcode':'LS6 2UE','outcodes':['LS6']}");
+    String id =
+        done(shop.order(
+                "ann", shop.basket(pie).put("service", "DELIVERY").put("postcode", "LS6 1AB")))
+            .path("id")
+            .asText();
+    shop.work(id, "accept", "prepare", "ready", "hand-over", "pick-up");
+    frontEnd.skipMillis(TimeUnit.MINUTES.toMillis(50));
+    assertThat(reasons(id)).isEmpty();
+    frontEnd.skipMillis(TimeUnit.MINUTES.toMillis(11));
+    assertThat(reasons(id)).containsExactly("LATE");
+  }
+
+  @Test
   void an_order_for_later_is_not_stuck_before_its_time() {
     ObjectNode basket = shop.basket(pie);
     long quarter = TimeUnit.MINUTES.toMillis(15);

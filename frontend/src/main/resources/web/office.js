@@ -14,9 +14,10 @@ import {startBanner} from './shared/banner.js';
 import {button, fill, h, notice} from './shared/dom.js';
 import {clock} from './shared/format.js';
 import {address, go, place, start} from './shared/router.js';
+import {vouchersPanel} from './vouchers/vouchers.js';
 
 const main = document.getElementById('main');
-const TABS = [['', 'Today'], ['find', 'Find'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['settings', 'Settings']];
+const TABS = [['', 'Today'], ['find', 'Find'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['vouchers', 'Vouchers'], ['settings', 'Settings']];
 
 const isOperator = () => account()?.role === 'OPERATOR';
 
@@ -41,6 +42,8 @@ async function todayView({again, leaving}) {
   ];
 }
 
+const vouchersView = async ({leaving}) => [h('h1', {}, 'Vouchers'), await vouchersPanel('/v1/vouchers', leaving)];
+
 function links() {
   fill(document.getElementById('views'), isOperator() && [
     TABS.map(([view, label]) => h('a', {href: address(view), 'aria-current': view === place().name ? 'page' : null}, label)),
@@ -52,6 +55,7 @@ const VIEWS = {
   find: findView,
   couriers: couriersView,
   invite: inviteView,
+  vouchers: vouchersView,
   settings: settingsView,
   'set-up': setUpView,
   dish: dishView,

@@ -130,6 +130,46 @@ class OfficePageTest {
     assertThat(browser.complaints()).isEmpty();
   }
 
+  @Test
+  void a_voucher_is_made_for_all_restaurants() {
+    browser.click("#views a[href='#/vouchers']");
+    browser.type("#voucher-code", "sorry-3");
+    browser.type("#voucher-pounds", "3");
+    browser.type("#voucher-limit", "1", Keys.ENTER);
+
+    browser.awaitText("[data-voucher=SORRY-3]", "£3.00 off");
+    look("vouchers");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void somebody_with_an_account_joins_by_logging_in_and_then_with_one_click() {
+    Workers.account(home, "Kim", "CUSTOMER");
+    browser.click("//button[.='Log out']");
+    browser.find("form.login");
+
+    browser.visit(cooksLink("dh1-3le-mexican"));
+    browser.click("#known summary");
+    browser.type("#known-name", "Kim");
+    browser.type("#known-password", Workers.PASSWORD, Keys.ENTER);
+    browser.awaitText("#live", "Live");
+    browser.visit(cooksLink(Customer.RESTAURANT));
+    browser.click("#save-existing");
+    browser.awaitText("#live", "Live");
+
+    assertThat(
+            Customer.send("GET", home + "/v1/sessions", "", Workers.session(home, "Kim"))
+                .path("jobs"))
+        .hasSize(2);
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private String cooksLink(String restaurant) {
+    String wanted =
+        "{\"purpose\":\"STAFF\",\"job\":\"COOK\",\"restaurantId\":\"%s\"}".formatted(restaurant);
+    return home + Customer.post(home + "/v1/links", wanted, Workers.OPERATOR).path("path").asText();
+  }
+
   private JsonNode fee() {
     return Customer.send("GET", home + "/v1/settings", "").path("serviceFee");
   }

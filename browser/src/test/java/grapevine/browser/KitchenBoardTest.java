@@ -158,7 +158,7 @@ class KitchenBoardTest {
             + " static permission = 'granted';"
             + " constructor(text) { super(); window.notes.push(text); } };"
             + " Object.defineProperty(document, 'hidden', {get: () => true});");
-    browser.click("#views a:nth-child(2)");
+    browser.click("#views a[href*=menu]");
     browser.find(".dishes");
     Workers.order(home, customer);
     browser.awaitText("#calling", "New order");

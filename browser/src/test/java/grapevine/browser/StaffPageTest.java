@@ -47,8 +47,8 @@ class StaffPageTest {
     browser.click(Workers.press(order, "accept"));
     browser.find("[data-column=Accepted] " + Workers.card(order));
     assertThat(tabs())
-        .contains("Orders", "Menu", "Hours", "Past")
-        .doesNotContain("Delivery", "Profile", "Staff");
+        .contains("Orders", "Telephone", "Menu", "Hours", "Reviews", "Past")
+        .doesNotContain("Delivery", "Vouchers", "Profile", "Staff");
     view("menu");
     browser.find("[data-stock]");
     assertThat(browser.count("[data-price], #new-dish, #from-file, .dishes a")).isZero();

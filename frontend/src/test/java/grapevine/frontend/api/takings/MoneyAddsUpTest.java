@@ -81,14 +81,21 @@ class MoneyAddsUpTest {
   }
 
   @Test
-  void the_last_column_says_for_when_it_was_ordered_in_london() throws IOException {
+  void the_last_columns_say_for_when_it_was_ordered_in_london_and_whether_by_telephone()
+      throws IOException {
     shop.setClock("2027-07-02T12:00:00Z");
     String later = place(shop.basket(dishes.get(0)).put("wantedAt", "2027-07-04T18:00:00Z"));
-    String soon = place(shop.basket(dishes.get(1)));
+    ObjectNode call = shop.basket(dishes.get(1));
+    call.putObject("deliverTo").put("name", "Ada");
+    String soon =
+        Shop.done(shop.post("/v1/telephone-orders", call.toString(), shop.owner()))
+            .path("id")
+            .asText();
     Map<String, List<String>> rows = export("from=2027-07-02&to=2027-07-04");
     assertThat(rows.get(later))
         .contains("2027-07-02 13:00", "1 x Tikka (Starters)")
-        .endsWith(later, "2027-07-04 19:00");
+        .endsWith(later, "2027-07-04 19:00", "");
+    assertThat(rows.get(soon)).endsWith("Yes");
     assertThat(rows.get(soon).get(WANTED)).isEmpty();
   }
 

@@ -52,7 +52,7 @@ public record DeliveryAnswers(
         get.orderId(),
         order.service(),
         found.get().exactStatus(),
-        order.courier(),
+        order.handedOver() == null ? claimant : order.courier(),
         new ClaimTerms(
             order.restaurantId(), order.publicAtMillis(), order.handedOver() != null, claimant));
   }

@@ -178,7 +178,13 @@ class StaffPageTest {
     assertThat(browser.complaints()).isEmpty();
 
     String handed = ready(order());
-    Customer.post(home + "/v1/orders/" + handed + "/hand-over", "{\"driver\":\"Wim\"}", owner);
+    String handOver = home + "/v1/orders/" + handed + "/hand-over";
+    Customer.post(handOver, "{\"driver\":\"Wim\"}", owner);
+    browser.visit(home + "/courier#/");
+    browser.find("#mine " + Workers.card(handed));
+    Workers.move(home, handed, "take-back", owner);
+    browser.awaitText("#said", "is no longer yours");
+    Customer.post(handOver, "{\"driver\":\"Wim\"}", owner);
     browser.visit(home + "/courier#/order/" + handed);
     browser.awaitText("#main", "Gate 4711");
     Customer.send("DELETE", restaurant + "/staff/Wim", "", owner);

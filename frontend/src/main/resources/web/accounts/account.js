@@ -17,11 +17,9 @@ export async function accountView({again, leaving}) {
       loginForm({done: () => leaving.aborted || go(address('orders'))}),
     ];
   }
-  await recheckRights();
-  const work = new Set([WORK[me.role], kitchens().length > 0 && WORK.RESTAURANT].filter(Boolean));
-  return [
-    h('h1', {}, 'Your account'), whoIsIn(again),
-    h('ul', {}, h('li', {}, h('a', {href: address('orders')}, 'Your orders')), h('li', {}, h('a', {href: address('favourites')}, 'Your favourites')),
-      [...work].map(([href, label]) => h('li', {}, h('a', {href}, label)))),
-  ];
+  const item = ([href, label]) => h('li', {}, h('a', {href}, label));
+  const links = h('ul', {}, [[address('orders'), 'Your orders'], [address('favourites'), 'Your favourites'], WORK[me.role]].filter(Boolean).map(item));
+  // Not awaited, because logging out must work without a connection.
+  recheckRights().then(() => me.role !== 'RESTAURANT' && kitchens().length > 0 && links.append(item(WORK.RESTAURANT)));
+  return [h('h1', {}, 'Your account'), whoIsIn(again), links];
 }

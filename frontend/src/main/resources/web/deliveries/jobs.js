@@ -33,7 +33,11 @@ export async function jobsView({leaving, again}) {
   }, leaving);
   send();
   watch('claimed', {
-    list: (orders, hasMore) => (mine.show(orders), own.count(hasMore)),
+    list: (orders, hasMore) => {
+      tellOfLoss(said, mine.all().map(card => card.order()), orders);
+      mine.show(orders);
+      own.count(hasMore);
+    },
     state: state => {
       live.say(state);
       state === 'live' && recheckRights();
@@ -88,6 +92,16 @@ function publicOffers(watch, said, {leaving, again}) {
     },
   });
   return free.element;
+}
+
+/** The courier may be on the way, so a card must not just vanish. */
+function tellOfLoss(said, before, now) {
+  const ids = new Set(now.map(order => order.id));
+  const lost = before.filter(order => !ids.has(order.id) && pressed(order.id).length === 0);
+  if (lost.length > 0) {
+    fill(said, notice('warn', lost.map(order =>
+      h('p', {}, `${order.number} from ${typed(order.restaurantName)} is no longer yours: it was taken back, cancelled or finished.`))));
+  }
 }
 
 function tell(said, answer) {

@@ -60,7 +60,7 @@ async function startView({again}) {
   }
   await askRights();
   const all = (await Promise.all(kitchens().map(known))).filter(Boolean);
-  return [h('h1', {}, 'Kitchen'), whoIsIn(again), all.length > 0 ? restaurants(all) : none(me, again), me.role === 'OPERATOR' && byId()];
+  return [h('h1', {}, 'Kitchen'), whoIsIn(again), all.length > 0 ? restaurants(all) : none(me, again), me.role === 'OPERATOR' && [h('h2', {}, 'As an operator'), byId()]];
 }
 
 const mayOpen = () => account()?.role === 'RESTAURANT';
@@ -102,7 +102,8 @@ function byId() {
   return h('form', {class: 'panel login', onsubmit: event => {
     event.preventDefault();
     go(address('inbox', id.input.value.trim()));
-  }}, id, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Open')));
+  }}, id, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Open'),
+    h('a', {href: '/office'}, 'To the office')));
 }
 
 /** Shows the tabs of the current restaurant, and follows its orders. */

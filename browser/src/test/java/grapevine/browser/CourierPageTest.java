@@ -189,6 +189,20 @@ class CourierPageTest {
 
   /** Only the event streams send requests here, so they must notice it. */
   @Test
+  void an_open_page_shows_the_login_when_its_session_ends() {
+    Workers.account(home, "Wim", "COURIER");
+    try (Browser browser = Browser.open(Browser.DESK)) {
+      Workers.logIn(browser, home + "/courier", "Wim");
+      browser.awaitText("#live", "Live");
+      Object session =
+          browser.run("return JSON.parse(localStorage.getItem('grapevine.session')).session");
+      Customer.send("DELETE", home + "/v1/sessions", "", "Authorization", "Bearer " + session);
+      browser.find("form.login");
+      browser.awaitText("#banner", "Your session has ended");
+    }
+  }
+
+  @Test
   void the_login_is_shown_when_the_session_has_ended() {
     Workers.account(home, "Vera", "COURIER");
     try (Browser browser = Browser.open(Browser.DESK)) {

@@ -6,7 +6,7 @@ import {kitchens, recheckRights} from '../shared/rights.js';
 import {address, go} from '../shared/router.js';
 import {loginForm, whoIsIn} from './login.js';
 
-const WORK = {RESTAURANT: ['/kitchen', 'To your kitchen'], COURIER: ['/courier', 'To your deliveries'], OPERATOR: ['/cluster', 'To the cluster']};
+const WORK = {RESTAURANT: ['/kitchen', 'To your kitchen'], COURIER: ['/courier', 'To your deliveries'], OPERATOR: ['/office', 'To the office']};
 
 export async function accountView({again, leaving}) {
   const me = account();

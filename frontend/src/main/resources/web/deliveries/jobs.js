@@ -176,8 +176,10 @@ function ownCard(first) {
   const wrong = h('div', {'aria-live': 'assertive'});
   const way = deliverTo(first).filter(Boolean);
   const from = pickUpFrom(first);
+  const summary = h('summary');
+  const lines = h('div');
   const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, actions,
-    h('div', {class: 'row'}, h('details', {}, h('summary', {}, dishes(first)), linesOf(first)),
+    h('div', {class: 'row'}, h('details', {}, summary, lines),
       h('a', {href: address('order', first.id)}, 'Messages', h('span', {class: 'unseen'}, ` about the order ${first.number}`))));
   const doing = (command, body) => press(first.id, command, body);
   let now = first;
@@ -187,6 +189,9 @@ function ownCard(first) {
     const waits = pressed(first.id);
     const status = waits.length ? LATER[lastOf(waits)] : now.status;
     fill(state, statusText(now.status), readyAt(now));
+    // The money may be taken at the door, and the kitchen can take dishes off.
+    fill(summary, `${dishes(now)}, total ${money(now.totalPence)}`);
+    fill(lines, linesOf(now));
     fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be, as soon as there is a connection.`);
     if (shown !== status) {
       shown = status;

@@ -31,12 +31,21 @@ class ForcedCutTest {
 
         group.commit(present.get(0), name + i + PADDING);
         TestGroup.awaitCommand(present, name + i + PADDING);
-        present.forEach(TestMember::reportApplied);
+        allowCut(present);
       }
     }
     group.commit(present.get(0), name + " end");
     TestGroup.awaitCommand(present, name + " end");
-    present.forEach(TestMember::reportApplied);
+    allowCut(present);
+  }
+
+  /**
+   * Only as far as all have come. Repeated proposals can put the leader far ahead, and a member
+   * that falls behind the cut would wait for a snapshot.
+   */
+  private static void allowCut(List<TestMember> present) {
+    long common = present.stream().mapToLong(TestMember::lastIndex).min().orElseThrow();
+    present.forEach(member -> member.log().applied(common));
   }
 
   private static long firstSegment(TestMember member) {

@@ -115,10 +115,6 @@ final class TestMember implements ForcedLog.Listener {
     commands.removeAll(List.copyOf(commands).subList(count, commands.size()));
   }
 
-  void reportApplied() {
-    log.applied(lastIndex());
-  }
-
   synchronized long lastIndex() {
     return indexes.isEmpty() ? -1 : indexes.get(indexes.size() - 1);
   }

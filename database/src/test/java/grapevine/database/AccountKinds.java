@@ -75,7 +75,7 @@ final class AccountKinds {
         some.pick(HASHES),
         some.chance(0.5) ? Samples.CUSTOMER : null,
         some.millis(),
-        role == Role.COURIER && some.chance(0.3) ? true : null);
+        (role == Role.COURIER && some.chance(0.3)) ? true : null);
   }
 
   private static Link link(Universe some) {

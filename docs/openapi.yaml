@@ -3408,7 +3408,7 @@ components:
         summary: Take dishes off an accepted order because they have run out (restaurant)
         x-roles: [its-owner, its-manager, its-cook]
         description: >-
-          Discount and fees stay as agreed. The customer can cancel the order until it is READY. If two people take dishes off at the same time,
+          Fees and tip stay as agreed. The discount is at most the price of the dishes that are left. The customer can cancel the order until it is READY. If two people take dishes off at the same time,
           the smallest quantity of each line counts.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:

@@ -29,7 +29,7 @@ class MetricsTest {
   private static final String COLLECTIONS = "jvm_gc_";
 
   private static final Pattern DOCUMENTED =
-      Pattern.compile("\\| `(\\w+)` \\| (\\w+) \\| ([\\w, ]*)\\|.*");
+      Pattern.compile("\\| `([\\w`, ]+)` \\| (\\w+) \\| ([\\w, ]*)\\|.*");
   private static final Pattern TYPE = Pattern.compile("# TYPE (\\w+) (\\w+)");
 
   @TempDir static Path folder;
@@ -191,7 +191,9 @@ class MetricsTest {
       if (isMeant && row.matches() && !row.group(1).startsWith(COLLECTIONS)) {
         String[] labels = row.group(3).isBlank() ? new String[0] : row.group(3).trim().split(", ");
         Arrays.sort(labels);
-        types.put(row.group(1), row.group(2) + " " + Arrays.toString(labels));
+        for (String name : row.group(1).split("`, `", -1)) {
+          types.put(name, row.group(2) + " " + Arrays.toString(labels));
+        }
       }
     }
     assertThat(types).isNotEmpty();

@@ -19,12 +19,15 @@ class ProblemCodesTest {
 
   @Test
   void the_table_has_every_code_with_its_status() throws IOException {
-    Pattern row = Pattern.compile("\\| `([A-Z_]+)` \\| ([0-9]{3}) \\| \\S.*");
+    Pattern row = Pattern.compile("\\| ([0-9]{3}) \\| `(.*)` \\|");
     List<String> rows =
         Files.readAllLines(TABLE).stream()
             .map(row::matcher)
             .filter(Matcher::matches)
-            .map(found -> found.group(1) + " " + found.group(2))
+            .flatMap(
+                found ->
+                    Stream.of(found.group(2).split("`, `"))
+                        .map(code -> code + " " + found.group(1)))
             .toList();
     assertThat(rows)
         .containsExactlyInAnyOrderElementsOf(

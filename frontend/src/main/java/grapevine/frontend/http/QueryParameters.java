@@ -44,6 +44,15 @@ public final class QueryParameters {
     return sent(name).filter(value -> !value.isBlank());
   }
 
+  /** The same, but refuses a value with more characters, as people count them. */
+  public Optional<String> text(String name, int charsMax) {
+    Optional<String> text = text(name);
+    if (text.filter(sent -> TypedText.length(sent) > charsMax).isPresent()) {
+      throw refusal(name + " has at most " + charsMax + " characters.");
+    }
+    return text;
+  }
+
   /** The value as it was sent, but without control characters. It may be blank. */
   public Optional<String> sent(String name) {
     List<String> all = values.getOrDefault(name, List.of());

@@ -16,6 +16,11 @@ public final class AccountFacts {
 
   private AccountFacts() {}
 
+  /** Reads facts: in a decision, or for a query. */
+  interface Source<E extends Exception> {
+    <T> Optional<T> find(String key, Class<T> type) throws E;
+  }
+
   /** The owner of a name. */
   public record NameFact(String name, String owner) {}
 
@@ -138,7 +143,10 @@ public final class AccountFacts {
   }
 
   /** Empty also if the account was deleted. */
-  static Optional<AccountFact> living(ForcedState state, String accountId) {
-    return account(state, accountId).filter(account -> !account.deleted());
+  static <E extends Exception> Optional<AccountFact> living(Source<E> facts, String accountId)
+      throws E {
+    return facts
+        .find(accountKey(accountId), AccountFact.class)
+        .filter(account -> !account.deleted());
   }
 }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reads accounts, their sessions and their restaurants from one committed state. */
 public record AccountReader(CommittedState committed, FactReader facts) {
@@ -118,26 +119,39 @@ public record AccountReader(CommittedState committed, FactReader facts) {
   }
 
   private Answer list(AccountQuery.ListAccounts list) throws CommittedState.Outdated {
-    ListCursor after = ListCursor.decodeOrStart(list.cursor());
     String all = list.pattern() == null || list.pattern().isBlank() ? "*" : list.pattern();
     NamePattern pattern = new NamePattern(all);
-    List<OperationRow> rows =
-        committed.newest(
-            RowIndex.SUBJECT, IndexEntry.ACCOUNTS, OperationKind.FACT, after, ROWS_MAX + 1);
+    Predicate<Account> matches = account -> pattern.matches(account.name());
+    return new AccountQuery.FoundAccounts(
+        search(matches, list.cursor(), list.limit(), ROWS_MAX).page());
+  }
+
+  /** A page of accounts, and how many were looked at for it. */
+  public record Searched(AccountPage page, int looked) {}
+
+  /** The newest accounts that are wanted, without the hashes of their passwords. */
+  public Searched search(Predicate<Account> isWanted, String cursor, int limit, int looksMax)
+      throws CommittedState.Outdated {
+    ListCursor after = ListCursor.decodeOrStart(cursor);
     List<Account> found = new ArrayList<>();
     int looked = 0;
-    while (looked < Math.min(rows.size(), ROWS_MAX) && found.size() < list.limit()) {
-      Account account = accountIn(rows.get(looked));
+    for (OperationRow row :
+        committed.newest(
+            RowIndex.SUBJECT, IndexEntry.ACCOUNTS, OperationKind.FACT, after, looksMax + 1)) {
+      if (looked == looksMax || found.size() == limit) {
+        return new Searched(new AccountPage(found, after.encode()), looked);
+      }
       looked++;
-      if (pattern.matches(account.name())) {
+      after = ListCursor.at(row);
+      Account account = accountIn(row);
+      if (isWanted.test(account)) {
         found.add(account.withoutHash());
       }
     }
-    String next = looked < rows.size() ? ListCursor.at(rows.get(looked - 1)).encode() : null;
-    return new AccountQuery.FoundAccounts(new AccountPage(found, next));
+    return new Searched(new AccountPage(found, null), looked);
   }
 
-  public static Account accountIn(OperationRow row) {
+  private static Account accountIn(OperationRow row) {
     Fact fact = Json.readOwn(row.body().bytes(), Fact.class);
     String id = AccountFacts.accountOf(fact.key()).orElseThrow();
     byte[] value = Json.bytes(fact.value());

@@ -23,7 +23,7 @@ public record ApproveCourier(String accountId, boolean approved) implements Forc
   @Override
   public ForcedResult decide(ForcedState state) {
     Optional<AccountFacts.AccountFact> account =
-        AccountFacts.living(state, accountId).filter(found -> found.role() == Role.COURIER);
+        AccountFacts.living(state::find, accountId).filter(found -> found.role() == Role.COURIER);
     if (account.isEmpty()) {
       return new ForcedResult.AccountGone();
     }

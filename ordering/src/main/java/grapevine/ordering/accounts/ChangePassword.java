@@ -31,7 +31,7 @@ public record ChangePassword(
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    Optional<AccountFacts.AccountFact> account = AccountFacts.living(state, accountId);
+    Optional<AccountFacts.AccountFact> account = AccountFacts.living(state::find, accountId);
     if (account.isEmpty()) {
       return new ForcedResult.AccountGone();
     }

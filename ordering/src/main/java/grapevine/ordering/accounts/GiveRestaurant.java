@@ -25,7 +25,7 @@ public record GiveRestaurant(String restaurantId, String accountId) implements F
   @Override
   public ForcedResult decide(ForcedState state) {
     String to = accountId;
-    if (to != null && AccountFacts.living(state, to).isEmpty()) {
+    if (to != null && AccountFacts.living(state::find, to).isEmpty()) {
       return new ForcedResult.AccountGone();
     }
     String key = AccountFacts.ownerKey(restaurantId);

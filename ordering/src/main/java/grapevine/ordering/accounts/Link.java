@@ -68,14 +68,9 @@ public record Link(
     };
   }
 
-  /** Reads facts: in a decision, or for a query. */
-  interface Facts<E extends Exception> {
-    <T> Optional<T> find(String key, Class<T> type) throws E;
-  }
-
   /** The link, unless it is unknown, used or expired, or its reason has gone. */
-  static <E extends Exception> Optional<Link> usable(String id, long atMillis, Facts<E> facts)
-      throws E {
+  static <E extends Exception> Optional<Link> usable(
+      String id, long atMillis, AccountFacts.Source<E> facts) throws E {
     Optional<Link> link =
         facts
             .find(AccountFacts.linkKey(id), AccountFacts.LinkFact.class)
@@ -88,18 +83,18 @@ public record Link(
   }
 
   /** Whether its issuer could still make it. */
-  private <E extends Exception> boolean isBacked(Facts<E> facts) throws E {
+  private <E extends Exception> boolean isBacked(AccountFacts.Source<E> facts) throws E {
     if (issuer == null) {
       return true;
     }
-    Optional<AccountFacts.AccountFact> account = living(issuer, facts);
+    Optional<AccountFacts.AccountFact> account = AccountFacts.living(facts, issuer);
     if (account.isEmpty() || account.get().role() == Role.OPERATOR) {
       return account.isPresent();
     }
     return purpose == Purpose.STAFF && owner(facts).filter(issuer::equals).isPresent();
   }
 
-  private <E extends Exception> boolean isNeeded(Facts<E> facts) throws E {
+  private <E extends Exception> boolean isNeeded(AccountFacts.Source<E> facts) throws E {
     return switch (purpose) {
       case SET_UP ->
           facts
@@ -107,7 +102,7 @@ public record Link(
               .filter(SettingsFact::hasOperator)
               .isEmpty();
       case RESET ->
-          living(accountId, facts)
+          AccountFacts.living(facts, accountId)
               .filter(account -> account.standingOrFirst().passwordTurn() == passwordTurn)
               .isPresent();
       // A forgotten invitation must not take a restaurant from its owner.
@@ -116,16 +111,9 @@ public record Link(
     };
   }
 
-  private <E extends Exception> Optional<String> owner(Facts<E> facts) throws E {
+  private <E extends Exception> Optional<String> owner(AccountFacts.Source<E> facts) throws E {
     return facts
         .find(AccountFacts.ownerKey(restaurantId), AccountFacts.OwnerFact.class)
         .map(AccountFacts.OwnerFact::accountId);
-  }
-
-  private static <E extends Exception> Optional<AccountFacts.AccountFact> living(
-      String id, Facts<E> facts) throws E {
-    return facts
-        .find(AccountFacts.accountKey(id), AccountFacts.AccountFact.class)
-        .filter(account -> !account.deleted());
   }
 }

@@ -29,7 +29,7 @@ public record SetJob(String restaurantId, String accountId, Job job) implements 
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    Optional<AccountFacts.AccountFact> account = AccountFacts.living(state, accountId);
+    Optional<AccountFacts.AccountFact> account = AccountFacts.living(state::find, accountId);
     if (account.isEmpty()) {
       return new ForcedResult.AccountGone();
     }

@@ -62,7 +62,9 @@ public record UseLink(
     }
     return newAccount != null
         ? newAccount.role() == link.role()
-        : AccountFacts.living(state, accountId).filter(it -> link.suits(it.role())).isPresent();
+        : AccountFacts.living(state::find, accountId)
+            .filter(it -> link.suits(it.role()))
+            .isPresent();
   }
 
   private ForcedResult use(Link link, ForcedState state) {

@@ -111,8 +111,7 @@ public sealed interface DeliveryQuery<A extends Answer> extends Query<A> {
       implements DeliveryQuery<OrderQuery.FoundOrders> {
     public ListDelivered {
       Bounds.required("courier", courier, Bounds.ID_CHARS);
-      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
-      Bounds.limit(limit);
+      Bounds.page(limit, cursor);
     }
   }
 }

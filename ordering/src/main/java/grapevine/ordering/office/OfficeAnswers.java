@@ -3,7 +3,6 @@ package grapevine.ordering.office;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Account;
-import grapevine.ordering.accounts.AccountPage;
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.Approval;
 import grapevine.ordering.accounts.Role;
@@ -19,11 +18,6 @@ import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.restaurants.RestaurantCard;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.OperationKind;
-import grapevine.ordering.state.OperationRow;
-import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.text.SoughtText;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +25,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Answers the operators' queries from one committed state. */
 public record OfficeAnswers(
@@ -103,25 +98,15 @@ public record OfficeAnswers(
 
   private Answer accounts(OfficeQuery.SeekAccounts seek) throws CommittedState.Outdated {
     SoughtText text = new SoughtText(seek.text());
-    ListCursor after = ListCursor.decodeOrStart(seek.cursor());
-    List<Account> found = new ArrayList<>();
-    int looked = 0;
-    for (OperationRow row :
-        committed.newest(
-            RowIndex.SUBJECT, IndexEntry.ACCOUNTS, OperationKind.FACT, after, LOOKS_MAX + 1)) {
-      if (looked == LOOKS_MAX || found.size() == Query.DEFAULT_LIMIT) {
-        return new OfficeQuery.SoughtAccounts(new AccountPage(found, after.encode()), looked);
-      }
-      looked++;
-      after = ListCursor.at(row);
-      Account account = AccountReader.accountIn(row);
-      if (!account.deleted()
-          && has(account, seek.approval())
-          && text.matches(account.name(), null, null)) {
-        found.add(account.withoutHash());
-      }
-    }
-    return new OfficeQuery.SoughtAccounts(new AccountPage(found, null), looked);
+    Predicate<Account> isWanted =
+        account ->
+            !account.deleted()
+                && has(account, seek.approval())
+                && text.matches(account.name(), null, null);
+    AccountReader.Searched found =
+        new AccountReader(committed, facts)
+            .search(isWanted, seek.cursor(), Query.DEFAULT_LIMIT, LOOKS_MAX);
+    return new OfficeQuery.SoughtAccounts(found.page(), found.looked());
   }
 
   private static boolean has(Account account, Approval approval) {

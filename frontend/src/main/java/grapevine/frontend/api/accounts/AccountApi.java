@@ -29,7 +29,6 @@ import grapevine.ordering.accounts.PasswordHash;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.accounts.UniqueName;
-import grapevine.ordering.text.TypedText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,13 +127,9 @@ public record AccountApi(CallHandler calls, OperatorRights operators, Passwords 
 
   private CompletableFuture<Reply> list(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    Optional<String> pattern = parameters.text("name");
-    if (pattern.filter(text -> TypedText.length(text) > Bounds.NAME_CHARS).isPresent()) {
-      throw QueryParameters.refusal("name has at most " + Bounds.NAME_CHARS + " characters.");
-    }
+    String pattern = parameters.text("name", Bounds.NAME_CHARS).orElse(null);
     AccountQuery.ListAccounts query =
-        new AccountQuery.ListAccounts(
-            pattern.orElse(null), Paging.limit(parameters), Paging.cursor(parameters));
+        new AccountQuery.ListAccounts(pattern, Paging.limit(parameters), Paging.cursor(parameters));
     return calls.answer(
         request,
         call -> {

@@ -17,7 +17,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Approval;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.Stuck;
-import grapevine.ordering.text.TypedText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +63,7 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
 
   private CompletableFuture<Reply> orders(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    String restaurantId = bounded(parameters, "restaurantId", Bounds.ID_CHARS).orElse(null);
+    String restaurantId = parameters.text("restaurantId", Bounds.ID_CHARS).orElse(null);
     long since =
         calls.nowMillis() - TimeUnit.DAYS.toMillis(parameters.number("days", 1, 1, DAYS_MAX));
     return answer(
@@ -104,15 +103,7 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
   }
 
   private static String text(QueryParameters parameters) {
-    return bounded(parameters, "q", Bounds.NAME_CHARS).orElse("").strip();
-  }
-
-  private static Optional<String> bounded(QueryParameters parameters, String name, int charsMax) {
-    Optional<String> text = parameters.text(name);
-    if (text.filter(sent -> TypedText.length(sent) > charsMax).isPresent()) {
-      throw QueryParameters.refusal(name + " has at most " + charsMax + " characters.");
-    }
-    return text;
+    return parameters.text("q", Bounds.NAME_CHARS).orElse("").strip();
   }
 
   private static <E extends Enum<E>> Optional<E> choice(

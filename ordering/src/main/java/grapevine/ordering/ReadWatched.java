@@ -8,8 +8,6 @@ import java.util.List;
  */
 public record ReadWatched(List<Asked> asked, long atMillis)
     implements Query<ReadWatched.FoundWatched> {
-  /** The feature level from which on replica managers answer this. */
-  public static final int LEVEL = 6;
 
   public ReadWatched {
     asked = List.copyOf(asked);

@@ -7,6 +7,7 @@ import grapevine.benchmark.evening.Country.Restaurant;
 import grapevine.benchmark.report.Figures;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.OpeningHours;
@@ -17,14 +18,12 @@ import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.GiveRestaurant;
 import grapevine.ordering.accounts.PasswordHash;
-import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.DeliveryTerms;
@@ -81,7 +80,7 @@ final class Past {
     for (Courier courier : country.couriers) {
       signUp(courier.account(), firstMillis);
       // Before this level every courier may work.
-      if (level >= Standing.LEVEL) {
+      if (level >= FeatureLevel.SIXTH) {
         String id = courier.account().id();
         write(Country.hash(id + "approval"), new ApproveCourier(id, true));
       }
@@ -173,7 +172,7 @@ final class Past {
         null,
         null,
         new Timing(profile.preparationMinutes(), TRAVEL_MINUTES, null),
-        level < OfferCell.LEVEL ? null : new Position(profile.latitude(), profile.longitude()));
+        level < FeatureLevel.SIXTH ? null : new Position(profile.latitude(), profile.longitude()));
   }
 
   private void write(Hash128 callId, Operation operation) throws IOException {

@@ -3,9 +3,9 @@ package grapevine.benchmark.evening;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.ApproveCourier;
-import grapevine.ordering.accounts.Standing;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -19,7 +19,7 @@ class PastTest {
 
   @Test
   void all_couriers_are_approved_because_the_cluster_has_no_demo() throws IOException {
-    assertThat(written(Standing.LEVEL))
+    assertThat(written(FeatureLevel.SIXTH))
         .filteredOn(ApproveCourier.class::isInstance)
         .hasSize(3)
         .containsExactlyElementsOf(

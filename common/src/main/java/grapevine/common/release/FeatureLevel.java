@@ -14,7 +14,9 @@ package grapevine.common.release;
  *       measured in characters as people count them.
  *   <li>6: deliveries say where they are picked up; front ends read all that is watched in batches;
  *       lines of orders have headings; orders give back what they took; vouchers are found wherever
- *       their dashes are; restaurants need no position.
+ *       their dashes are; restaurants need no position. Accounts have approvals, jobs and one-time
+ *       links. There are settings, the office, own drivers, notes for the door, telephone orders
+ *       and answers to reviews.
  * </ul>
  */
 public final class FeatureLevel {
@@ -30,8 +32,11 @@ public final class FeatureLevel {
   /** The level of the second release. */
   public static final int FIFTH = 5;
 
+  /** What the additions of the third release need. */
+  public static final int SIXTH = 6;
+
   /** The highest that this release knows. */
-  public static final int KNOWN = 6;
+  public static final int KNOWN = SIXTH;
 
   /** Sent by both ends of a link before it opens; a process of the first release sends none. */
   public static final String HEADER = "Grapevine-Level";

@@ -16,7 +16,6 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
@@ -133,7 +132,7 @@ public final class ClusterCall {
 
   /** True for an account, and else null: queries say this only from feature level 6 on. */
   public Boolean loggedIn() {
-    return (viewer.accountId() != null && level() >= Standing.LEVEL) ? true : null;
+    return (viewer.accountId() != null && level() >= FeatureLevel.SIXTH) ? true : null;
   }
 
   public <T> T body(Class<T> type) {

@@ -79,7 +79,7 @@ final class Reads {
 
   /** R26: replica managers of earlier releases neither read batches nor announce lists. */
   boolean isBatched() {
-    return level.getAsInt() >= ReadWatched.LEVEL;
+    return level.getAsInt() >= FeatureLevel.SIXTH;
   }
 
   int thingsMax() {

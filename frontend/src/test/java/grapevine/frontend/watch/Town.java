@@ -3,11 +3,11 @@ package grapevine.frontend.watch;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.link.LinkMessage;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
-import grapevine.ordering.ReadWatched;
 import grapevine.ordering.Service;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
@@ -67,7 +67,7 @@ final class Town implements LiveStream.Host {
   private int rendered;
 
   Town() {
-    Reads reads = new Reads(this::query, () -> ReadWatched.LEVEL, () -> NOW + made);
+    Reads reads = new Reads(this::query, () -> FeatureLevel.SIXTH, () -> NOW + made);
     rounds = new Rounds(subscriptions, reads, this::render, nanos);
   }
 

@@ -95,7 +95,7 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** The managers, cooks and drivers of a restaurant. Needs {@link Standing#LEVEL}. */
+  /** The managers, cooks and drivers of a restaurant. Needs feature level 6. */
   record ListStaff(String restaurantId) implements AccountQuery<FoundStaff> {
     public ListStaff {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
@@ -111,7 +111,7 @@ public sealed interface AccountQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** What a link allows. Needs {@link Standing#LEVEL}. */
+  /** What a link allows. Needs feature level 6. */
   record GetLink(String linkId, long atMillis) implements AccountQuery<FoundLink> {
     public GetLink {
       Bounds.required("linkId", linkId, Bounds.ID_CHARS);

@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -26,7 +27,7 @@ public record ChangePassword(
 
   @Override
   public int level() {
-    return Standing.LEVEL;
+    return FeatureLevel.SIXTH;
   }
 
   @Override

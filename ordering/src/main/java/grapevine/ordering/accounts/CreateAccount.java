@@ -10,7 +10,6 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts.AccountFact;
 import grapevine.ordering.accounts.AccountFacts.GuestFact;
 import grapevine.ordering.accounts.AccountFacts.NameFact;
-import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.cluster.SettingsFact;
 import java.util.Optional;
 
@@ -60,7 +59,7 @@ public record CreateAccount(
   @Override
   public int level() {
     if (approved != null) {
-      return Standing.LEVEL;
+      return FeatureLevel.SIXTH;
     }
     return UniqueName.isKnownAtFirst(name, key) ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
   }
@@ -78,13 +77,13 @@ public record CreateAccount(
       return new ForcedResult.NotUnderstood();
     }
     state.keep(nameKey, new NameFact(name, accountId));
-    boolean waits = role == Role.COURIER && approved == null && state.level() >= Standing.LEVEL;
+    boolean waits = role == Role.COURIER && approved == null && state.level() >= FeatureLevel.SIXTH;
     Standing standing = waits ? Standing.FIRST.with(Approval.WAITING) : null;
     state.keep(
         AccountFacts.accountKey(accountId),
         new AccountFact(
             name, role, passwordHash, customerOf(state), createdAtMillis, false, standing));
-    if (role == Role.OPERATOR && state.level() >= Settings.LEVEL) {
+    if (role == Role.OPERATOR && state.level() >= FeatureLevel.SIXTH) {
       state.keep(SettingsFact.KEY, SettingsFact.in(state).withOperator());
     }
     return ForcedResult.DONE;

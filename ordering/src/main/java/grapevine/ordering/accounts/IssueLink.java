@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -17,7 +18,7 @@ public record IssueLink(String linkId, Link link) implements ForcedOperation {
 
   @Override
   public int level() {
-    return Standing.LEVEL;
+    return FeatureLevel.SIXTH;
   }
 
   @Override

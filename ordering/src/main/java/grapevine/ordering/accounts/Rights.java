@@ -16,7 +16,7 @@ public record Rights(SortedMap<String, Job> jobs, boolean barred) {
     jobs = Collections.unmodifiableSortedMap(new TreeMap<>(jobs));
   }
 
-  /** Null if the role says everything, which it always does below {@link Standing#LEVEL}. */
+  /** Null if the role says everything, which it always does below feature level 6. */
   static Rights of(Standing standing, boolean isOpenToCouriers) {
     boolean isBarred =
         standing.approval() == Approval.WITHDRAWN

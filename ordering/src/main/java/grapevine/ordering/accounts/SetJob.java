@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -24,7 +25,7 @@ public record SetJob(String restaurantId, String accountId, Job job) implements 
 
   @Override
   public int level() {
-    return Standing.LEVEL;
+    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -13,8 +13,6 @@ import java.util.TreeMap;
  */
 public record Standing(
     int passwordTurn, String keptSession, Approval approval, SortedMap<String, Job> jobs) {
-  /** The feature level from which on accounts have a standing. */
-  public static final int LEVEL = 6;
 
   static final Standing FIRST = new Standing(0, null, Approval.APPROVED, new TreeMap<>());
 

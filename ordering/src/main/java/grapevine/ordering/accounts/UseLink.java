@@ -1,6 +1,7 @@
 package grapevine.ordering.accounts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -38,7 +39,7 @@ public record UseLink(
 
   @Override
   public int level() {
-    return Standing.LEVEL;
+    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package grapevine.ordering.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -18,7 +19,7 @@ public record ChangeSettings(
 
   @Override
   public int level() {
-    return Settings.LEVEL;
+    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -29,7 +29,7 @@ public record RaiseLevel(int to, @JsonInclude(JsonInclude.Include.NON_NULL) Bool
 
   /** For a cluster without data. Its settings have other defaults than those of an upgraded one. */
   public static RaiseLevel ofNewCluster(int to) {
-    return new RaiseLevel(to, to >= Settings.LEVEL ? true : null);
+    return new RaiseLevel(to, to >= FeatureLevel.SIXTH ? true : null);
   }
 
   public Update toUpdate() {

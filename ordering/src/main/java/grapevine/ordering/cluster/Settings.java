@@ -18,14 +18,13 @@ public record Settings(
     boolean postcodeLookups,
     boolean demo,
     boolean needsSetUp) {
-  public static final int LEVEL = 6;
 
   public enum Business {
     ONE_RESTAURANT,
     MARKETPLACE
   }
 
-  /** Needs {@link #LEVEL}. */
+  /** Needs feature level 6. */
   public record GetSettings() implements Query<FoundSettings> {}
 
   public record FoundSettings(Settings settings) implements Answer {}

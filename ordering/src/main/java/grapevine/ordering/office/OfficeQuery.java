@@ -15,7 +15,6 @@ import java.util.List;
  * nextCursor} is null on the last page.
  */
 public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
-  int LEVEL = 6;
 
   /**
    * @param text empty for all

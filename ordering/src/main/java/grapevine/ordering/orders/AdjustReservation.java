@@ -2,6 +2,7 @@ package grapevine.ordering.orders;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -51,7 +52,7 @@ public record AdjustReservation(
 
   @Override
   public int level() {
-    return Reservation.LEVEL;
+    return FeatureLevel.SIXTH;
   }
 
   /** Its call id, and the hash of its request. */

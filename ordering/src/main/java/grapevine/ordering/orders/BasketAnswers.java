@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Service;
@@ -7,7 +8,6 @@ import grapevine.ordering.Timing;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.orders.OrderReader.Found;
-import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.PlaceReader;
 import grapevine.ordering.places.Position;
@@ -112,7 +112,7 @@ public record BasketAnswers(
   }
 
   private Drivers drivers(QuoteRequest request) throws CommittedState.Outdated {
-    if (committed.level() < Drivers.LEVEL) {
+    if (committed.level() < FeatureLevel.SIXTH) {
       return null;
     }
     return request.service() == Service.DELIVERY
@@ -127,7 +127,7 @@ public record BasketAnswers(
 
   /** False if no courier picks the basket up, or orders cannot say yet where (R26). */
   private boolean isLocated(QuoteRequest request) {
-    return request.service() == Service.DELIVERY && committed.level() >= OfferCell.LEVEL;
+    return request.service() == Service.DELIVERY && committed.level() >= FeatureLevel.SIXTH;
   }
 
   /** Null if it is not known. The postcode may have been looked up since the profile was saved. */

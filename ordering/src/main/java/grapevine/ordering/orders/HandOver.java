@@ -1,10 +1,10 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ public record HandOver(String orderId, String driver, Actor by, long atMillis)
 
   @Override
   public int level() {
-    return Drivers.LEVEL;
+    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -5,7 +5,6 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.state.OperationKind;
 import java.util.Locale;
 
@@ -19,7 +18,7 @@ import java.util.Locale;
  * @param dueAtMillis when couriers have to see an order for later that was accepted early; null,
  *     and then not written, for all others
  * @param deliveredBy the courier, if the command ends a delivery; null, and then not written, for
- *     all others and below {@link Drivers#LEVEL}
+ *     all others and below feature level 6
  */
 public record OrderCommand(
     String orderId,
@@ -73,7 +72,7 @@ public record OrderCommand(
   @Override
   public int level() {
     if (deliveredBy != null) {
-      return Drivers.LEVEL;
+      return FeatureLevel.SIXTH;
     }
     boolean isNew = dueAtMillis != null || kind == OrderCommandKind.DECLINE || by == Actor.OPERATOR;
     return isNew ? FeatureLevel.ABOVE_FIRST : Bounds.levelOf(Bounds.NOTE_CHARS, reason);

@@ -18,7 +18,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
   /**
    * @param customerId whose uses of the voucher count; null, and then not written, without a
-   *     voucher and below {@link #CUSTOMER_LEVEL}
+   *     voucher and below feature level 6
    * @param byTelephone as in {@link PlaceOrder}
    */
   record GetQuote(
@@ -27,7 +27,6 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       @JsonInclude(JsonInclude.Include.NON_NULL) String customerId,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone)
       implements OrderQuery<Quoted> {
-    public static final int CUSTOMER_LEVEL = 6;
 
     public GetQuote(QuoteRequest request, long atMillis) {
       this(request, atMillis, null, null);
@@ -169,7 +168,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
   record FoundOrders(OrderPage page) implements Answer {}
 
-  /** What has to happen to an order's reservation. Needs {@link Reservation#LEVEL}. */
+  /** What has to happen to an order's reservation. Needs feature level 6. */
   record GetAdjustment(String orderId) implements OrderQuery<FoundAdjustment> {
     public GetAdjustment {
       Bounds.required("orderId", orderId, Bounds.ID_CHARS);

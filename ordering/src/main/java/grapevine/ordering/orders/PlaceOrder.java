@@ -13,7 +13,6 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Timing;
-import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.state.IndexEntry;
@@ -65,8 +64,6 @@ public record PlaceOrder(
     implements ForcedOperation {
   static final OperationType TYPE =
       new OperationType("place-order", PlaceOrder.class, OperationKind.ORDER, PlaceOrder::index);
-
-  public static final int TELEPHONE_LEVEL = 6;
 
   public PlaceOrder {
     lines = List.copyOf(lines);
@@ -147,11 +144,11 @@ public record PlaceOrder(
   @Override
   public int level() {
     if (byTelephone != null) {
-      return TELEPHONE_LEVEL;
+      return FeatureLevel.SIXTH;
     }
     boolean isByDistrict = district != null || (timing != null && timing.travelUnknown() != null);
     if (pickUp != null || privacy != null || isByDistrict) {
-      return OfferCell.LEVEL;
+      return FeatureLevel.SIXTH;
     }
     int ofLines = lines.stream().mapToInt(QuotedLine::level).max().orElse(FeatureLevel.FIRST);
     if (timing != null || voucherUse != null) {

@@ -5,7 +5,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.restaurants.Drivers;
 
 /**
- * What keeps parts of an order from people who do not need them. Needs {@link Drivers#LEVEL}.
+ * What keeps parts of an order from people who do not need them. Needs feature level 6.
  *
  * @param byAccount whether the customer was logged in. Then the guest id from which the account was
  *     made does not open the order

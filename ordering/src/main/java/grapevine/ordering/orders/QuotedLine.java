@@ -34,8 +34,6 @@ public record QuotedLine(
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String note,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Integer ordered,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String heading) {
-  /** The feature level from which on lines have headings. */
-  public static final int HEADING_LEVEL = 6;
 
   public QuotedLine {
     choices = Bounds.list("choices", choices, Bounds.CHOICES);
@@ -91,7 +89,7 @@ public record QuotedLine(
 
   int level() {
     if (heading != null) {
-      return HEADING_LEVEL;
+      return FeatureLevel.SIXTH;
     }
     boolean isFirst = note == null && diet == null && allergens == null;
     return isFirst ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;

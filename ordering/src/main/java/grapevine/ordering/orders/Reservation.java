@@ -19,8 +19,6 @@ public record Reservation(
     List<Portions> portions,
     ReservedVoucher voucher,
     Long quarter) {
-  /** The feature level from which on orders have reservations. */
-  public static final int LEVEL = 6;
 
   public Reservation {
     portions = List.copyOf(portions);

@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedResult;
@@ -9,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes the limited things that an order needs, and gives them back (invariant 31). Below {@link
- * Reservation#LEVEL} it writes only the facts that earlier releases write.
+ * Takes the limited things that an order needs, and gives them back (invariant 31). Below feature
+ * level 6 it writes only the facts that earlier releases write.
  */
 final class ReservationRules {
 
@@ -115,7 +116,7 @@ final class ReservationRules {
   }
 
   private void keep(String orderId, Reservation reservation) {
-    if (state.level() >= Reservation.LEVEL) {
+    if (state.level() >= FeatureLevel.SIXTH) {
       state.keep(OrderFacts.reservationKey(orderId), reservation);
     }
   }

@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -28,7 +29,7 @@ public record ReservePlaces(String restaurantId, List<Place> places) implements 
 
   @Override
   public int level() {
-    return Reservation.LEVEL;
+    return FeatureLevel.SIXTH;
   }
 
   @Override

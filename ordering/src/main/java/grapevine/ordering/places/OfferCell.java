@@ -7,8 +7,6 @@ import grapevine.ordering.Subjects;
  * picked up. The keys are on disks, so the cells must never change.
  */
 public record OfferCell(int north, int east) {
-  /** The feature level from which on orders say where they are picked up. */
-  public static final int LEVEL = 6;
 
   /** For orders that do not say where they are picked up. Every area has to look at them. */
   public static final OfferCell UNKNOWN = new OfferCell(Integer.MIN_VALUE, 0);

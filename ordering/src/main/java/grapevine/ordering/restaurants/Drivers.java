@@ -16,7 +16,6 @@ public enum Drivers {
   /** All approved couriers, if nobody has the delivery after a quarter of an hour. */
   OWN_FIRST;
 
-  public static final int LEVEL = 6;
   private static final long HEAD_START_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
   /**

@@ -267,7 +267,7 @@ public sealed interface KitchenEdit extends Operation {
 
     @Override
     public int level() {
-      return Drivers.LEVEL;
+      return FeatureLevel.SIXTH;
     }
   }
 

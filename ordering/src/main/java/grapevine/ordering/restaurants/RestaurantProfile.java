@@ -36,8 +36,6 @@ public record RestaurantProfile(
     List<String> outcodes,
     int preparationMinutes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fallbackOutcodes) {
-  /** The feature level of profiles without a position, and of {@link #fallbackOutcodes}. */
-  public static final int DISTRICTS_LEVEL = 6;
 
   private static final double POLE = 90;
   private static final double DATE_LINE = 180;
@@ -108,7 +106,7 @@ public record RestaurantProfile(
 
   int level() {
     return latitude == null || !fallbackOutcodes.isEmpty()
-        ? DISTRICTS_LEVEL
+        ? FeatureLevel.SIXTH
         : FeatureLevel.ABOVE_FIRST;
   }
 

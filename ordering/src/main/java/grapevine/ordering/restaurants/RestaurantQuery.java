@@ -100,7 +100,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
   /** {@code portions} is null if the dish is not limited. */
   record StockLevel(String itemId, Integer portions) {}
 
-  /** Needs {@link Drivers#LEVEL}. */
+  /** Needs feature level 6. */
   record GetDrivers(String restaurantId) implements RestaurantQuery<FoundDrivers> {
     public GetDrivers {
       Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);

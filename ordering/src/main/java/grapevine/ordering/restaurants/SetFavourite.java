@@ -5,7 +5,6 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
@@ -41,7 +40,7 @@ public record SetFavourite(
 
   @Override
   public int level() {
-    return byAccount == null ? FeatureLevel.FIRST : Standing.LEVEL;
+    return byAccount == null ? FeatureLevel.FIRST : FeatureLevel.SIXTH;
   }
 
   private static Optional<IndexEntry> index(IndexedFields fields) {

@@ -1,5 +1,6 @@
 package grapevine.ordering.restaurants;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -33,7 +34,7 @@ public record SetStock(String restaurantId, String itemId, Integer portions)
       return new ForcedResult.NotUnderstood();
     }
     StockFacts.keepIfChanged(state, restaurantId, before, after);
-    if (state.level() >= StockFacts.STOCKTAKE_LEVEL) {
+    if (state.level() >= FeatureLevel.SIXTH) {
       state.keep(
           StockFacts.stocktakeKey(restaurantId, itemId),
           new StocktakeFact(StockFacts.stocktake(state, restaurantId, itemId) + 1));

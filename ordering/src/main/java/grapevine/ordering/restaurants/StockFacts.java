@@ -14,9 +14,6 @@ import java.util.TreeMap;
  */
 public final class StockFacts {
 
-  /** The feature level from which on stocktakes are counted. */
-  static final int STOCKTAKE_LEVEL = 6;
-
   private StockFacts() {}
 
   /**

@@ -1,5 +1,6 @@
 package grapevine.ordering.reviews;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
@@ -18,7 +19,6 @@ import java.util.Optional;
  */
 public record AnswerReview(String orderId, String reviewId, String text, long atMillis)
     implements Operation {
-  public static final int LEVEL = 6;
   static final OperationKind KIND = new OperationKind(45, "review_answer");
   public static final OperationType TYPE =
       new OperationType("answer-review", AnswerReview.class, KIND, AnswerReview::index);
@@ -31,7 +31,7 @@ public record AnswerReview(String orderId, String reviewId, String text, long at
 
   @Override
   public int level() {
-    return LEVEL;
+    return FeatureLevel.SIXTH;
   }
 
   private static Optional<IndexEntry> index(IndexedFields fields) {

@@ -1,5 +1,6 @@
 package grapevine.ordering.vouchers;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -18,7 +19,7 @@ public record EndVoucher(String code) implements ForcedOperation {
 
   @Override
   public int level() {
-    return ListVouchers.LEVEL;
+    return FeatureLevel.SIXTH;
   }
 
   @Override

@@ -29,8 +29,6 @@ public record IssueVoucher(
     implements ForcedOperation {
   public static final OperationType TYPE = new OperationType("issue-voucher", IssueVoucher.class);
 
-  public static final int SPELLED_LEVEL = 6;
-
   public IssueVoucher {
     code = VoucherCode.require(code);
     Bounds.number("discountPence", discountPence, 1, Bounds.PENCE);
@@ -50,7 +48,7 @@ public record IssueVoucher(
   @Override
   public int level() {
     if (spelled != null || restaurantId != null) {
-      return SPELLED_LEVEL;
+      return FeatureLevel.SIXTH;
     }
     return each == null ? FeatureLevel.FIRST : FeatureLevel.ABOVE_FIRST;
   }

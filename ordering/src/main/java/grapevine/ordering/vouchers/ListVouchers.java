@@ -6,7 +6,7 @@ import grapevine.ordering.Query;
 import java.util.List;
 
 /**
- * Issued vouchers, the newest first. Those from below {@link #LEVEL} are found only by their code.
+ * Issued vouchers, the newest first. Those from below feature level 6 are found only by their code.
  * The front end checks who may ask.
  *
  * @param restaurantId null for all
@@ -14,7 +14,6 @@ import java.util.List;
  */
 public record ListVouchers(String restaurantId, String code, int limit, String cursor)
     implements Query<ListVouchers.FoundVouchers> {
-  public static final int LEVEL = 6;
 
   public ListVouchers {
     Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);

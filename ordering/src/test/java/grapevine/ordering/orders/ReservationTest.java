@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
@@ -170,7 +171,7 @@ class ReservationTest {
 
   @Test
   void an_order_from_before_the_limit_is_counted_once_and_gives_its_place_back() throws Exception {
-    force(new RaiseLevel(Reservation.LEVEL));
+    force(new RaiseLevel(FeatureLevel.SIXTH));
     PlaceOrder order = order("causal");
     make(CanonicalHash.callIdOf(order.orderId()).orElseThrow(), order);
     reservePlace(order.orderId());
@@ -191,7 +192,7 @@ class ReservationTest {
             committed().fact(StockFacts.stocktakeKey("r", "pie"), StockFacts.StocktakeFact.class))
         .isEmpty();
 
-    force(new RaiseLevel(Reservation.LEVEL));
+    force(new RaiseLevel(FeatureLevel.SIXTH));
     reservePlace(order);
     move(order, CUSTOMER_CANCELS);
     adjustAll();
@@ -224,7 +225,7 @@ class ReservationTest {
   }
 
   private String first() {
-    force(new RaiseLevel(Reservation.LEVEL));
+    force(new RaiseLevel(FeatureLevel.SIXTH));
     return place("first");
   }
 

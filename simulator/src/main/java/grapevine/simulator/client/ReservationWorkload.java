@@ -1,6 +1,7 @@
 package grapevine.simulator.client;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
@@ -18,7 +19,6 @@ import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quarter;
 import grapevine.ordering.orders.QuotedLine;
-import grapevine.ordering.orders.Reservation;
 import grapevine.ordering.orders.Reserved;
 import grapevine.ordering.orders.SetQuarterLimit;
 import grapevine.ordering.restaurants.SetStock;
@@ -129,7 +129,7 @@ public final class ReservationWorkload extends Workload {
   private boolean isLevelAgreed() {
     return world.replicaNames().stream()
         .flatMap(replica -> world.replica(replica).read(CommittedState::level).stream())
-        .anyMatch(level -> level >= Reservation.LEVEL);
+        .anyMatch(level -> level >= FeatureLevel.SIXTH);
   }
 
   /** Does what a thread of the real process does. It goes on to the end: commands can be late. */

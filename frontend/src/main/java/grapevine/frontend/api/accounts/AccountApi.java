@@ -3,6 +3,7 @@ package grapevine.frontend.api.accounts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
@@ -98,7 +99,7 @@ public record AccountApi(CallHandler calls, OperatorRights operators, Passwords 
       ClusterCall call, UniqueName name, Role role, PasswordHash hash) {
     String id = CanonicalHash.accountId(call.callId());
     boolean isApproved =
-        role == Role.COURIER && operators.isOperator(call) && call.level() >= Standing.LEVEL;
+        role == Role.COURIER && operators.isOperator(call) && call.level() >= FeatureLevel.SIXTH;
     return NewName.key(call, NameKind.ACCOUNT, name, id)
         .thenApply(
             key ->

@@ -1,6 +1,7 @@
 package grapevine.frontend.api.accounts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
@@ -16,7 +17,6 @@ import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.Link;
 import grapevine.ordering.accounts.NameKind;
-import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.UseLink;
 import grapevine.ordering.restaurants.RestaurantQuery;
@@ -165,7 +165,7 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
   }
 
   private static CompletableFuture<AccountQuery.FoundLink> find(ClusterCall call, String id) {
-    return call.whenOn(Standing.LEVEL)
+    return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(
             ready ->
                 ReadRetry.ask(

@@ -1,6 +1,7 @@
 package grapevine.frontend.api.accounts;
 
 import grapevine.common.FieldRefused;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
@@ -16,7 +17,6 @@ import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.Link;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.SessionSigner;
-import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +66,7 @@ record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer
     String secret = signer.linkSecret(call.callId());
     String id = Link.idOf(secret);
     return allowed(call, body)
-        .thenCompose(allowed -> call.whenOn(Standing.LEVEL))
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(ready -> requireRestaurant(call, body))
         .thenCompose(known -> link(call, body))
         .thenCompose(link -> ForcedCall.decide(call, body, new IssueLink(id, link)))

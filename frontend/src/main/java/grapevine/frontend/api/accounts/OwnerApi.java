@@ -14,7 +14,6 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.GiveRestaurant;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +64,7 @@ record OwnerApi(CallHandler calls, OperatorRights operators) {
     String accountId = account.map(Account::id).orElse(null);
     // Earlier releases would not let an operator work in the kitchen.
     boolean isOperator = account.filter(found -> found.role() == Role.OPERATOR).isPresent();
-    return call.whenOn(isOperator ? Standing.LEVEL : FeatureLevel.FIRST)
+    return call.whenOn(isOperator ? FeatureLevel.SIXTH : FeatureLevel.FIRST)
         .thenCompose(
             ready -> ForcedCall.decide(call, body, new GiveRestaurant(restaurantId, accountId)))
         .thenApply(

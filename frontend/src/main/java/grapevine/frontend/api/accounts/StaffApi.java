@@ -1,5 +1,6 @@
 package grapevine.frontend.api.accounts;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
@@ -16,7 +17,6 @@ import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SetJob;
-import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +47,7 @@ record StaffApi(CallHandler calls) {
   private static CompletableFuture<Reply> list(ClusterCall call) {
     String id = PathIds.restaurant(call.request());
     return CallerRights.require(call, Permission.COOK, id)
-        .thenCompose(allowed -> call.whenOn(Standing.LEVEL))
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(
             ready ->
                 call.show(new AccountQuery.ListStaff(id), found -> new Staff(id, found.staff())));

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.cluster;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
@@ -29,7 +30,7 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
       Boolean postcodeLookups) {}
 
   private static CompletableFuture<Reply> show(ClusterCall call) {
-    return call.whenOn(Settings.LEVEL)
+    return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(
             ready -> call.show(new Settings.GetSettings(), Settings.FoundSettings::settings));
   }

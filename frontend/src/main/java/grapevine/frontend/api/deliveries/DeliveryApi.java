@@ -1,5 +1,6 @@
 package grapevine.frontend.api.deliveries;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
@@ -15,10 +16,8 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.OfferArea;
-import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.PostcodePlace;
-import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.text.TypedDistricts;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +47,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
   public CompletableFuture<OfferArea> area(ClusterCall call, String typed, int metres) {
     Postcode postcode = PostcodeField.require(typed);
     List<String> own = List.of(postcode.outcode());
-    return call.whenOn(OfferCell.LEVEL)
+    return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(ready -> openData.place(call, postcode))
         .thenApply(
             place ->
@@ -68,7 +67,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
       throw QueryParameters.refusal(
           "Give 1 to " + OfferArea.DISTRICTS_MAX + " districts, like LS6, LS7.");
     }
-    return call.whenOn(OfferCell.LEVEL).thenApply(ready -> OfferArea.of(read.districts()));
+    return call.whenOn(FeatureLevel.SIXTH).thenApply(ready -> OfferArea.of(read.districts()));
   }
 
   private CompletableFuture<Reply> deliveries(ApiRequest request) {
@@ -148,7 +147,7 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
         request,
         call -> {
           String courier = CallerRights.requireCourier(call);
-          return call.whenOn(Drivers.LEVEL)
+          return call.whenOn(FeatureLevel.SIXTH)
               .thenCompose(
                   ready ->
                       OrderApi.list(call, new DeliveryQuery.ListDelivered(courier, limit, cursor)));

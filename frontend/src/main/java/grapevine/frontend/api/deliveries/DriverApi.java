@@ -1,5 +1,6 @@
 package grapevine.frontend.api.deliveries;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
@@ -64,7 +65,7 @@ record DriverApi(CallHandler calls) {
   private static CompletableFuture<Reply> show(ClusterCall call) {
     String id = PathIds.restaurant(call.request());
     return CallerRights.require(call, Permission.COOK, id)
-        .thenCompose(allowed -> call.whenOn(Drivers.LEVEL))
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(
             ready ->
                 call.show(

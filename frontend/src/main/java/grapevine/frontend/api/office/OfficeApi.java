@@ -1,6 +1,7 @@
 package grapevine.frontend.api.office;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.OperatorRights;
@@ -90,7 +91,7 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
         request,
         call -> {
           operators.require(call);
-          return call.whenOn(OfficeQuery.LEVEL)
+          return call.whenOn(FeatureLevel.SIXTH)
               .thenCompose(ready -> call.ask(query))
               .thenApply(seen -> Reply.json(200, body.apply(seen)));
         });

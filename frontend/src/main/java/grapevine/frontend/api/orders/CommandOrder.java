@@ -1,6 +1,7 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
@@ -24,7 +25,6 @@ import grapevine.ordering.orders.OrderMove.Verdict;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderView;
-import grapevine.ordering.restaurants.Drivers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -124,7 +124,7 @@ record CommandOrder(CallHandler calls) {
     }
     boolean endsDelivery =
         (command.kind == OrderCommandKind.DELIVER || command.kind == OrderCommandKind.FAIL)
-            && call.level() >= Drivers.LEVEL;
+            && call.level() >= FeatureLevel.SIXTH;
     OrderCommand facts =
         new OrderCommand(
             command.orderId,

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
@@ -18,7 +19,6 @@ import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue.Code;
-import grapevine.ordering.restaurants.Drivers;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class PlaceOrderApi {
   CompletableFuture<Reply> answer(ClusterCall call) {
     OrderRequest request = call.body(OrderRequest.class);
     OrderRules.require(request);
-    int level = request.doorNote() == null ? request.toQuoteRequest().level() : Drivers.LEVEL;
+    int level = request.doorNote() == null ? request.toQuoteRequest().level() : FeatureLevel.SIXTH;
     return level <= call.level()
         ? place(call, request)
         : call.whenOn(level).thenCompose(ready -> place(call, request));

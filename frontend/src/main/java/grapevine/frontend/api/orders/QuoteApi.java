@@ -1,5 +1,6 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.places.OpenDataQueries;
@@ -24,8 +25,7 @@ record QuoteApi(CallHandler calls, OpenDataQueries openData) {
   }
 
   private OrderQuery.GetQuote query(ClusterCall call, QuoteRequest basket) {
-    boolean isPersonal =
-        basket.voucher() != null && call.level() >= OrderQuery.GetQuote.CUSTOMER_LEVEL;
+    boolean isPersonal = basket.voucher() != null && call.level() >= FeatureLevel.SIXTH;
     return new OrderQuery.GetQuote(
         basket, calls.nowMillis(), isPersonal ? call.customer().id() : null, null);
   }

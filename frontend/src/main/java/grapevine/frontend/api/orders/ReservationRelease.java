@@ -1,10 +1,10 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.ordering.Answer;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.orders.Reservation;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -19,7 +19,7 @@ final class ReservationRelease {
 
   /** Never fails, because the order has ended either way. */
   static CompletableFuture<Void> of(ClusterCall call, String orderId) {
-    if (call.level() < Reservation.LEVEL) {
+    if (call.level() < FeatureLevel.SIXTH) {
       return CompletableFuture.completedFuture(null);
     }
     OrderQuery.GetAdjustment query = new OrderQuery.GetAdjustment(orderId);

@@ -29,7 +29,6 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quarter;
-import grapevine.ordering.orders.Reservation;
 import grapevine.ordering.orders.ReservePlaces;
 import grapevine.ordering.orders.SetQuarterLimit;
 import grapevine.ordering.orders.Slot;
@@ -124,7 +123,7 @@ record SlotApi(CallHandler calls, OperatorRights operators) {
             allowed -> call.ask(new RestaurantQuery.GetRestaurant(restaurantId, calls.nowMillis())))
         .thenCompose(
             found ->
-                body.perQuarter() == null || call.level() < Reservation.LEVEL
+                body.perQuarter() == null || call.level() < FeatureLevel.SIXTH
                     ? CompletableFuture.completedFuture(null)
                     : countOpenOrders(call, restaurantId))
         .thenCompose(

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
@@ -10,7 +11,6 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
-import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue;
 import grapevine.ordering.orders.QuoteRequest;
@@ -66,6 +66,6 @@ record TelephoneOrderApi(CallHandler calls, PlaceOrderApi placing, OpenDataQueri
 
   private static CompletableFuture<Void> allowed(ClusterCall call, String restaurantId) {
     return CallerRights.require(call, Permission.COOK, restaurantId)
-        .thenCompose(allowed -> call.whenOn(PlaceOrder.TELEPHONE_LEVEL));
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH));
   }
 }

@@ -2,6 +2,7 @@ package grapevine.frontend.api.restaurants;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
@@ -122,8 +123,7 @@ record ProfileApi(CallHandler calls, OperatorRights operators, OpenDataQueries o
             .map(postcode -> openData.place(call, postcode))
             .orElse(CompletableFuture.completedFuture(Optional.empty()));
     // The middle of a district is not where the restaurant is. It only serves to measure a radius.
-    boolean needsPosition =
-        body.wantsRadius(now) || call.level() < RestaurantProfile.DISTRICTS_LEVEL;
+    boolean needsPosition = body.wantsRadius(now) || call.level() < FeatureLevel.SIXTH;
     return place
         .thenApply(found -> found.filter(at -> at.hasOwnPosition() || needsPosition))
         .thenApply(found -> body.onto(now, found.map(PostcodePlace::position)));

@@ -1,6 +1,7 @@
 package grapevine.frontend.api.reviews;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
@@ -60,7 +61,7 @@ public record ReviewApi(CallHandler calls) {
     AnswerRequest body = call.body(AnswerRequest.class);
     GetReview review = new GetReview(PathIds.restaurant(call.request()), call.request().capture(1));
     return CallerRights.require(call, Permission.MANAGE, review.restaurantId())
-        .thenCompose(allowed -> call.whenOn(AnswerReview.LEVEL))
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(ready -> call.ask(review))
         .thenCompose(
             seen ->

@@ -2,6 +2,7 @@ package grapevine.frontend.api.vouchers;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.FieldRefused;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
@@ -56,7 +57,7 @@ public record VoucherApi(CallHandler calls, OperatorRights operators) {
     }
 
     Operation toOperation(int level, String restaurantId) {
-      Boolean spelled = level >= IssueVoucher.SPELLED_LEVEL ? true : null;
+      Boolean spelled = level >= FeatureLevel.SIXTH ? true : null;
       return new IssueVoucher(code, discountPence, limit, limitPerCustomer, spelled, restaurantId);
     }
   }
@@ -162,7 +163,7 @@ public record VoucherApi(CallHandler calls, OperatorRights operators) {
 
   private static CompletableFuture<ListVouchers.FoundVouchers> ask(
       ClusterCall call, ListVouchers query) {
-    return call.whenOn(ListVouchers.LEVEL)
+    return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(ready -> call.ask(query))
         .thenApply(Seen::answer);
   }

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.ReadWatched;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.SessionSigner;
@@ -54,7 +54,7 @@ class InboxEventsTest {
 
   @BeforeEach
   void give() {
-    frontEnd.cluster().hasLevel(ReadWatched.LEVEL - 1);
+    frontEnd.cluster().hasLevel(FeatureLevel.FIFTH);
     owner = session("owner", Role.RESTAURANT);
     frontEnd.cluster().give(FakeCluster.RESTAURANT, "owner");
     courier = session("courier", Role.COURIER);

@@ -5,16 +5,15 @@ import static grapevine.frontend.fake.StreamedEvent.requireEnd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.StreamedEvent;
-import grapevine.ordering.ReadWatched;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Session;
 import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.places.OfferCell;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +53,7 @@ class WatchApiTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {ReadWatched.LEVEL - 1, ReadWatched.LEVEL})
+  @ValueSource(ints = {FeatureLevel.FIFTH, FeatureLevel.SIXTH})
   void a_kitchen_gets_its_list_once_and_then_single_orders(int level) throws IOException {
     frontEnd.cluster().hasLevel(level);
     String first = place();
@@ -171,13 +170,13 @@ class WatchApiTest {
   @Test
   void an_area_needs_a_postcode_and_level_6() {
     assertThat(frontEnd.get("/v1/deliveries?withinMetres=500", courier).status()).isEqualTo(400);
-    frontEnd.cluster().hasLevel(OfferCell.LEVEL - 1);
+    frontEnd.cluster().hasLevel(FeatureLevel.FIFTH);
     assertThat(frontEnd.get(path("offers:DH1 3LE:500"), courier).refusal())
         .isEqualTo("503 UPGRADE_UNDER_WAY");
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {ReadWatched.LEVEL - 1, ReadWatched.LEVEL})
+  @ValueSource(ints = {FeatureLevel.FIFTH, FeatureLevel.SIXTH})
   void a_former_owner_gets_nothing_more(int level) throws IOException {
     frontEnd.cluster().hasLevel(level);
     Response ofBoard = watch(owner, BOARD);

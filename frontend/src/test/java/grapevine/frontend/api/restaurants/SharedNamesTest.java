@@ -3,10 +3,10 @@ package grapevine.frontend.api.restaurants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.orders.QuotedLine;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,9 +50,9 @@ class SharedNamesTest {
   /** R26: members of the last release would refuse the field. */
   @Test
   void below_level_6_an_order_is_placed_at_once_without_headings() {
-    frontEnd.cluster().hasLevel(QuotedLine.HEADING_LEVEL - 1);
+    frontEnd.cluster().hasLevel(FeatureLevel.FIFTH);
     assertThat(headings(Shop.done(shop.order("ann", shop.basket(main))))).containsExactly("");
-    frontEnd.cluster().hasLevel(QuotedLine.HEADING_LEVEL);
+    frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
     assertThat(headings(shop.get("/orders").at("/items/0"))).as("as stored").containsExactly("");
   }
 
@@ -81,7 +81,7 @@ class SharedNamesTest {
   /** R26: front ends of the last release would refuse the ids. */
   @Test
   void below_level_6_takings_have_only_names() {
-    frontEnd.cluster().hasLevel(QuotedLine.HEADING_LEVEL - 1);
+    frontEnd.cluster().hasLevel(FeatureLevel.FIFTH);
     sell(starter, main);
     assertThat(shop.get("/takings").path("dishes").toString())
         .isEqualTo("[{\"name\":\"Lamb tikka\",\"quantity\":2,\"totalPence\":1400}]");

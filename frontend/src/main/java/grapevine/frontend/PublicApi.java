@@ -61,7 +61,8 @@ final class PublicApi {
     LongSupplier nowMillis = loop.clock()::millis;
     SessionSigner signer = new SessionSigner(key);
     CausalTokens tokens = new CausalTokens(new TokenSigner(key), nowMillis);
-    Authenticator authenticator = new Authenticator(new GuestSigner(key), signer, nowMillis);
+    GuestSigner guests = new GuestSigner(key);
+    Authenticator authenticator = new Authenticator(guests, signer, nowMillis);
     CallHandler calls =
         new CallHandler(loop, authenticator, new SessionChecks(nowMillis), tokens, admission);
     OperatorRights operators = new OperatorRights(key);
@@ -70,7 +71,7 @@ final class PublicApi {
     DeliveryApi deliveries = new DeliveryApi(calls, openData);
     new WatchApi(calls, streams, deliveries).addTo(router);
     RestaurantRoutes.addTo(router, calls, operators, openData);
-    OrderRoutes.addTo(router, calls, operators, openData);
+    OrderRoutes.addTo(router, calls, operators, openData, guests);
     deliveries.addTo(router);
     MessageRoutes.addTo(router, calls);
     AccountRoutes.addTo(router, calls, operators, signer);

@@ -43,6 +43,16 @@ public final class GuestSigner {
     return guestId(derivingKey.mac(idempotencyKey));
   }
 
+  /**
+   * The customer who rings from this number. Without the cluster's key, nobody can test a guess of
+   * the number against the id. It is never signed, so nobody can act as this customer.
+   */
+  public String callerOf(String number) {
+    // Front ends that were invited earlier have no key for a new purpose. No idempotency key has a
+    // space, so a client cannot get this MAC from guestOf.
+    return "t-" + HexFormat.of().formatHex(derivingKey.mac("caller " + number), 0, ID_BYTES);
+  }
+
   public String sign(String guestId) {
     return guestId + "." + signatureOf(guestId);
   }

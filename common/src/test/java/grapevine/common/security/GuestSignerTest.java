@@ -37,4 +37,15 @@ class GuestSignerTest {
       assertThat(signer.verify(signed.substring(0, at))).isEmpty();
     }
   }
+
+  @Test
+  void the_id_of_a_caller_cannot_be_made_without_the_key() {
+    String caller = signer.callerOf("7700900123");
+    assertThat(new GuestSigner(ClusterKey.of("the key of this cluster")).callerOf("7700900123"))
+        .isEqualTo(caller);
+    assertThat(new GuestSigner(ClusterKey.of("the key of another cluster")).callerOf("7700900123"))
+        .isNotEqualTo(caller);
+    assertThat(signer.callerOf("7700900456")).isNotEqualTo(caller);
+    assertThat(signer.guestOf("7700900123")).doesNotContain(caller.substring(2));
+  }
 }

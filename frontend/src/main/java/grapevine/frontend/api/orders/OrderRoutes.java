@@ -1,5 +1,6 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.common.security.GuestSigner;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.places.OpenDataQueries;
@@ -10,12 +11,16 @@ public final class OrderRoutes {
   private OrderRoutes() {}
 
   public static void addTo(
-      Router router, CallHandler calls, OperatorRights operators, OpenDataQueries openData) {
+      Router router,
+      CallHandler calls,
+      OperatorRights operators,
+      OpenDataQueries openData,
+      GuestSigner guests) {
     new QuoteApi(calls, openData).addTo(router);
     PlaceOrderApi placing = new PlaceOrderApi(calls, openData);
     router.post("/v1/orders", calls.firstWrite(placing::answer));
     new OrderApi(calls).addTo(router);
-    new TelephoneOrderApi(calls, placing, openData).addTo(router);
+    new TelephoneOrderApi(calls, placing, openData, guests).addTo(router);
     new SlotApi(calls, operators).addTo(router);
   }
 }

@@ -54,8 +54,9 @@ public final class PlaceOrderApi {
   }
 
   /** Leaves out the cache, which holds what customers may order. */
-  CompletableFuture<Reply> placeByTelephone(ClusterCall call, OrderRequest request) {
-    Placement placement = Placement.ofTelephone(call, request, calls.nowMillis());
+  CompletableFuture<Reply> placeByTelephone(
+      ClusterCall call, String callerId, OrderRequest request) {
+    Placement placement = Placement.ofTelephone(call, callerId, request, calls.nowMillis());
     return openData
         .ask(call, placement.toQuery(true))
         .thenCompose(seen -> carryOut(call, placement, seen));

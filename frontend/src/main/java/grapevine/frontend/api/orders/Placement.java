@@ -16,7 +16,6 @@ import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Drivers;
-import java.nio.charset.StandardCharsets;
 
 /**
  * An order that is about to be placed. Its id is derived from the customer and the idempotency key,
@@ -32,8 +31,6 @@ record Placement(
     long atMillis,
     Boolean byTelephone) {
 
-  private static final int NATIONAL_DIGITS = 10;
-
   static Placement of(ClusterCall call, OrderRequest request, long atMillis) {
     return new Placement(
         call.customer().id(),
@@ -47,9 +44,10 @@ record Placement(
   }
 
   /** An order that the restaurant enters. It belongs to the caller, whom nobody can log in as. */
-  static Placement ofTelephone(ClusterCall call, OrderRequest request, long atMillis) {
+  static Placement ofTelephone(
+      ClusterCall call, String callerId, OrderRequest request, long atMillis) {
     return new Placement(
-        caller(request.deliverTo().phone(), call.callId()),
+        callerId,
         false,
         request,
         request.toQuoteRequest(),
@@ -57,19 +55,6 @@ record Placement(
         call.requestHash(request),
         atMillis,
         true);
-  }
-
-  /**
-   * One id for each number, with or without +44, so that a voucher's limit for each customer holds.
-   */
-  private static String caller(String phone, Hash128 callId) {
-    String digits = phone == null ? "" : phone.replaceAll("[^0-9]", "");
-    String national = digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS));
-    Hash128 id =
-        national.isEmpty()
-            ? callId
-            : Hash128.of("grapevine/caller/1", national.getBytes(StandardCharsets.UTF_8));
-    return "t-" + id.base32();
   }
 
   String orderId() {

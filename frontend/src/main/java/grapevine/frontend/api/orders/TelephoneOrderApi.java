@@ -1,6 +1,7 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.common.release.FeatureLevel;
+import grapevine.common.security.GuestSigner;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
@@ -15,13 +16,17 @@ import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue;
 import grapevine.ordering.orders.QuoteRequest;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * {@code /v1/telephone-orders}: the kitchen enters what a caller wants. Such an order is priced and
  * placed like any other, but is accepted at once.
  */
-record TelephoneOrderApi(CallHandler calls, PlaceOrderApi placing, OpenDataQueries openData) {
+record TelephoneOrderApi(
+    CallHandler calls, PlaceOrderApi placing, OpenDataQueries openData, GuestSigner guests) {
+  private static final int NATIONAL_DIGITS = 10;
+
   void addTo(Router router) {
     router
         .post("/v1/telephone-orders", calls.write(this::place))
@@ -46,7 +51,16 @@ record TelephoneOrderApi(CallHandler calls, PlaceOrderApi placing, OpenDataQueri
           "/deliverTo", "deliverTo is required: the caller's name.");
     }
     return allowed(call, request.restaurantId())
-        .thenCompose(ready -> placing.placeByTelephone(call, request));
+        .thenCompose(ready -> placing.placeByTelephone(call, callerId(call, request), request));
+  }
+
+  /**
+   * One id for each number, with or without +44, so that a voucher's limit for each customer holds.
+   */
+  private String callerId(ClusterCall call, OrderRequest request) {
+    String digits = Objects.toString(request.deliverTo().phone(), "").replaceAll("[^0-9]", "");
+    String national = digits.substring(Math.max(0, digits.length() - NATIONAL_DIGITS));
+    return guests.callerOf(national.isEmpty() ? call.callId().hex() : national);
   }
 
   private CompletableFuture<Reply> quote(ClusterCall call) {

@@ -1,5 +1,6 @@
 package grapevine.ordering.restaurants;
 
+import grapevine.ordering.text.FoldedText;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -27,6 +28,14 @@ public final class Slug {
       isBetween = !isKept;
     }
     return slug.toString();
+  }
+
+  /**
+   * The nearest letters from a to z, so that the slug of "Gołąbki" is golabki. Only for ids that
+   * are made once: those of the catalogue and of options are made again, and must stay the same.
+   */
+  public static String plainLetters(String name) {
+    return FoldedText.of(name).replace("þ", "th").replace('ħ', 'h');
   }
 
   /** The slug of a name, with a number behind it if the slug is taken. */

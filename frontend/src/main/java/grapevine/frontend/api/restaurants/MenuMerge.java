@@ -127,7 +127,9 @@ final class MenuMerge {
               : before.map(KitchenDish::category).orElse(NO_HEADING);
       named.add(
           new MenuDish(
-              before.map(KitchenDish::id).orElseGet(() -> ids.unique(dish.name())),
+              before
+                  .map(KitchenDish::id)
+                  .orElseGet(() -> ids.unique(Slug.plainLetters(dish.name()))),
               details(dish, spelled(heading), before, OptionMerge.of(dish, before, hasSizes))));
     }
     return named;

@@ -59,6 +59,24 @@ class MenuFileApiTest {
   }
 
   @Test
+  void a_new_dish_has_the_nearest_plain_letters_in_its_id() {
+    importing(
+        "", "Dish,Price\nGołąbki,7.00\nSmørrebrød,6.00\nWeißwurst,5.00\nĐậu phụ,4.00\nĦobż,3.00\n");
+    assertThat(frontEnd.get(menu).json().at("/categories/0/items").findValuesAsText("id"))
+        .containsExactly("golabki", "smorrebrod", "weisswurst", "dau-phu", "hobz");
+  }
+
+  @Test
+  void a_dish_keeps_an_id_that_its_name_would_not_give() {
+    importing("", "Dish,Price\nGo bki,7.00\n");
+    assertThat(frontEnd.put(menu + "/items/go-bki", "{\"name\":\"Gołąbki\"}", owner).status())
+        .isEqualTo(200);
+    assertThat(counts(importing("", "Dish,Price\nGołąbki,7.50\n"))).isEqualTo("0 1 0 0");
+    assertThat(frontEnd.get(menu).json().at("/categories/0/items").findValuesAsText("id"))
+        .containsExactly("go-bki");
+  }
+
+  @Test
   void dishes_that_are_not_in_the_file_stay_unless_it_replaces_the_menu() {
     importing("", FILE);
     String onlyTea = "Section,Dish,Price\nDrinks,Tea,1.60\n";

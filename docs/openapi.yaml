@@ -4357,6 +4357,8 @@ components:
       properties:
         items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Order'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
+        districts: {type: array, maxItems: 20, items: {type: string},
+          description: 'Only for the offers of an area that goes by districts, and not by distance'}
     ListEvent:
       description: The whole list. It replaces what you had.
       type: object

@@ -85,6 +85,15 @@ class AreaCommandsTest {
   }
 
   @Test
+  void a_postcode_without_a_position_gets_no_distance() {
+    client.first.enqueue(json(200, "{\"items\":[],\"districts\":[\"LS6\"]}").build());
+    assertThat(deliveries("--postcode|ls6 2ue")).isZero();
+    assertThat(client.out)
+        .isEqualToIgnoringWhitespace(
+            "No deliveries wait for a courier in LS6 (the position of LS6 2UE is not known).");
+  }
+
+  @Test
   void only_the_list_of_an_area_has_distances() {
     String near = ApiBodies.ORDERS.replace("\"settled\"", "\"distanceMetres\":1240,\"settled\"");
     client.first.enqueue(json(200, near).build());

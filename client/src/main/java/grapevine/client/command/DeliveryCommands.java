@@ -64,15 +64,17 @@ final class DeliveryCommands {
     }
     Request everywhere =
         Requests.deliveries(mine).withOptionalParameter("restaurantId", restaurant);
-    String where = area.map(chosen -> " " + AreaText.of(chosen)).orElse("");
-    String ifEmpty =
-        mine ? "You have no deliveries." : "No deliveries wait for a courier" + where + ".";
     call.run(
         api ->
             area.isEmpty()
                 ? api.send(page.of(everywhere))
                 : area.get().offers(api, page.limit(), page.cursor()),
-        (screen, answer) -> OrderText.page(screen, answer, ifEmpty));
+        (screen, answer) -> {
+          String where = area.map(chosen -> " " + AreaText.of(chosen, answer)).orElse("");
+          String ifEmpty =
+              mine ? "You have no deliveries." : "No deliveries wait for a courier" + where + ".";
+          return OrderText.page(screen, answer, ifEmpty);
+        });
   }
 
   @Command(

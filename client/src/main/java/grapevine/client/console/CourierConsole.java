@@ -18,6 +18,9 @@ public final class CourierConsole extends OrderConsole {
 
   private final Optional<Area> area;
 
+  /** The area as the front end has taken it; empty for all places. */
+  private String where = "";
+
   /**
    * @param area empty for the offers of all places
    */
@@ -33,8 +36,7 @@ public final class CourierConsole extends OrderConsole {
 
   @Override
   String title() {
-    return area.map(near -> "Deliveries: available ones " + AreaText.of(near) + ", and yours")
-        .orElse("Deliveries: available ones and yours");
+    return "Deliveries: available ones" + where + " and yours";
   }
 
   @Override
@@ -42,6 +44,7 @@ public final class CourierConsole extends OrderConsole {
     Answer offers =
         area.map(near -> near.offers(api, OFFERS_MAX, null))
             .orElseGet(() -> api.send(Requests.page(Requests.deliveries(false), OFFERS_MAX, null)));
+    where = area.map(near -> " " + AreaText.of(near, offers) + ",").orElse("");
     into("offered").accept(offers.asPageOf(Order.class));
     into(Board.YOURS).accept(whole(Requests.deliveries(true)));
   }

@@ -1,24 +1,30 @@
 package grapevine.client.text;
 
+import grapevine.client.json.Answer;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import grapevine.client.json.Printable;
 import grapevine.client.request.Area;
+import java.util.List;
 import java.util.Locale;
 
 /** Formats a courier's area, and how far away its offers are. */
 public final class AreaText {
   private AreaText() {}
 
-  /** As in "within 3.0 km of DH1 3LE", or "in LS6". */
-  public static String of(Area area) {
+  /** The area for which these offers were found, as in "within 3.0 km of DH1 3LE", or "in LS6". */
+  public static String of(Area area, Answer offers) {
     if (area.districts() != null) {
       return "in " + Printable.clean(area.districts()).toUpperCase(Locale.ROOT);
     }
-    return "within %s of %s"
-        .formatted(
-            RestaurantsText.distance((long) area.withinMetres()),
-            Printable.clean(area.postcode()).toUpperCase(Locale.ROOT));
+    record Taken(List<String> districts) {}
+    List<String> districts = offers.as(Taken.class).districts();
+    String postcode = Printable.clean(area.postcode()).toUpperCase(Locale.ROOT);
+    return districts.isEmpty()
+        ? "within %s of %s"
+            .formatted(RestaurantsText.distance((long) area.withinMetres()), postcode)
+        : "in %s (the position of %s is not known)"
+            .formatted(String.join(" ", districts), postcode);
   }
 
   /** Whether this is a page of an area's offers. Only those have distances. */

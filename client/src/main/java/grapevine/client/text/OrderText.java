@@ -212,7 +212,8 @@ public final class OrderText {
   public static List<String> page(Screen screen, Answer answer, String ifEmpty) {
     Page<Order> orders = answer.asPageOf(Order.class);
     return PageText.withCursor(
-        orders.items().isEmpty() ? List.of(ifEmpty) : list(screen, orders), orders.nextCursor());
+        orders.items().isEmpty() ? screen.wrap(ifEmpty) : list(screen, orders),
+        orders.nextCursor());
   }
 
   public static List<String> list(Screen screen, Page<Order> orders) {

@@ -1,5 +1,7 @@
 package grapevine.frontend.api.deliveries;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.CallerRights;
@@ -130,14 +132,23 @@ public record DeliveryApi(CallHandler calls, OpenDataQueries openData) {
         request,
         call -> {
           CallerRights.requireApprovedCourier(call);
-          return chosen
-              .apply(call)
-              .thenCompose(
-                  area ->
-                      call.ask(
-                          new DeliveryQuery.ListOffersNear(area, limit, cursor, calls.nowMillis())))
-              .thenApply(seen -> Reply.json(200, ShownOrder.of(seen.answer(), seen.durability())));
+          return chosen.apply(call).thenCompose(area -> offers(call, area, limit, cursor));
         });
+  }
+
+  /**
+   * @param districts null if the area has a centre
+   */
+  private record Offers(
+      @JsonUnwrapped ShownOrder.Page page,
+      @JsonInclude(JsonInclude.Include.NON_NULL) List<String> districts) {}
+
+  private CompletableFuture<Reply> offers(
+      ClusterCall call, OfferArea area, int limit, String cursor) {
+    List<String> districts = area.centre() == null ? area.districts() : null;
+    return call.ask(new DeliveryQuery.ListOffersNear(area, limit, cursor, calls.nowMillis()))
+        .thenApply(seen -> ShownOrder.of(seen.answer(), seen.durability()))
+        .thenApply(page -> Reply.json(200, new Offers(page, districts)));
   }
 
   private CompletableFuture<Reply> history(ApiRequest request) {

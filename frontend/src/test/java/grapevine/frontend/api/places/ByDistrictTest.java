@@ -167,6 +167,14 @@ class ByDistrictTest {
     assertThat(frontEnd.get("/v1/events?watch=districts:LS6", customer).status()).isEqualTo(403);
   }
 
+  @Test
+  void offers_say_when_a_postcode_was_taken_by_its_district() {
+    assertThat(done(frontEnd.get("/v1/deliveries?postcode=ls62ue", courier())).path("districts"))
+        .hasToString("[\"LS6\"]");
+    assertThat(done(frontEnd.get("/v1/deliveries?postcode=DH13LE", courier())).has("districts"))
+        .isFalse();
+  }
+
   /** Released programs read latitude and longitude of this answer as numbers. */
   @Test
   void a_postcode_is_never_shown_without_its_position() {

@@ -72,6 +72,27 @@ class MenuFileCommandsTest {
     assertThat(client.out.lines()).allMatch(line -> line.length() <= 40, client.out);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {40, 80})
+  void a_dry_run_shows_every_allergen_at_any_width(int width) {
+    String stated =
+        UNDERSTOOD
+            .replace(
+                "\"allergens\":null",
+                "\"allergens\":[\"celery\",\"eggs\",\"gluten\",\"milk\",\"sulphites\"]")
+            .replace("\"pricePence\":50", "\"pricePence\":50,\"allergens\":[\"nuts\"]");
+    client.width = width;
+    client.first.enqueue(json(200, stated).build());
+    assertThat(client.runFirst("dish", "import", "r-1", menu.toString(), "--dry-run")).isZero();
+    assertThat(client.out.replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "£4.20",
+            "contains celery, eggs, gluten, milk, sulphites",
+            "Large: contains nuts",
+            "Tea");
+    assertThat(client.out.lines()).allMatch(line -> line.length() <= width);
+  }
+
   @Test
   void people_see_the_guesses_and_what_was_not_used_and_can_correct_them() throws Exception {
     String answer =

@@ -50,6 +50,21 @@ class MessageCommandsTest {
   }
 
   @Test
+  void reviews_have_the_answers_of_the_restaurant() {
+    String page =
+        """
+        {"items":[{"stars":2,"text":"Cold","answer":{"text":"Sorry","reviewChanged":false}},
+         {"stars":5,"text":"Hot now","answer":{"text":"New bags","reviewChanged":true}},
+         {"stars":4,"text":"Fine"}]}""";
+    client.first.enqueue(json(200, page).build());
+    assertThat(client.runFirst("reviews", "r-1")).isZero();
+    assertThat(client.out.lines())
+        .containsSequence("  Cold", "The restaurant answered:", "  Sorry")
+        .containsSequence("  Hot now", "The restaurant answered an earlier version:", "  New bags")
+        .endsWith("  Fine");
+  }
+
+  @Test
   void a_review_is_put_with_or_without_words() throws Exception {
     client.becomeGuest();
     String review =

@@ -250,6 +250,23 @@ class RunKitchenCommandsTest {
         .contains("Note: Nut allergy", "At the door: Gate 4711", "HANDED_OVER by restaurant");
   }
 
+  @Test
+  void a_courier_reads_the_note_for_the_door_once() {
+    ObjectNode order = Json.read(withDoorNote("Gate 4711"), ObjectNode.class);
+    client.first.enqueue(json(200, order.put("note", "Gate 4711").toString()).build());
+    assertThat(client.runFirst("show", "o-77")).isZero();
+    assertThat(client.out).contains("At the door: Gate 4711").containsOnlyOnce("Gate 4711");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void an_order_says_if_it_came_by_telephone(boolean byTelephone) {
+    ObjectNode order = Json.read(EARLIER, ObjectNode.class).put("byTelephone", byTelephone);
+    client.first.enqueue(json(200, order.toString()).build());
+    assertThat(client.runFirst("show", "o-77")).isZero();
+    assertThat(client.out.contains("Ordered by telephone")).isEqualTo(byTelephone);
+  }
+
   private static String withDoorNote(String note) {
     return Json.read(EARLIER, ObjectNode.class).put("doorNote", note).toString();
   }

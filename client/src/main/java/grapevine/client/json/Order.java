@@ -29,6 +29,7 @@ public record Order(
     FreeText note,
     FreeText doorNote,
     boolean mentionsAllergy,
+    boolean byTelephone,
     String placedAt,
     String readyAt,
     String wantedAt,

@@ -6,6 +6,7 @@ import grapevine.client.json.Dish;
 import grapevine.client.json.FileDish;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,17 +114,18 @@ public final class MenuFileText {
             Column.flexible("Heading").optional(),
             Column.flexible("Dish"),
             Column.right("Price"),
-            Column.flexible("Sizes and options").optional(),
-            Column.flexible("Diets and allergens").optional());
+            Column.flexible("Sizes and options").optional());
     for (FileDish dish : file.dishes()) {
       table.row(
-          dish.section(),
-          dish.name(),
-          screen.money(dish.pricePence()),
-          choices(screen, dish),
-          claims(dish));
+          dish.section(), dish.name(), screen.money(dish.pricePence()), choices(screen, dish));
     }
-    List<String> lines = table.lines(screen);
+    Iterator<String> rows = table.lines(screen).iterator();
+    List<String> lines = new ArrayList<>(List.of(rows.next()));
+    for (FileDish dish : file.dishes()) {
+      lines.add(rows.next());
+      // Not a column: a table cuts what does not fit, and the owner must check every allergen.
+      claims(dish).forEach(claim -> lines.addAll(screen.indented(3, claim)));
+    }
     addLeft(lines, screen, file);
     lines.addAll(reading(screen, file.reading()));
     lines.add("");
@@ -144,9 +146,22 @@ public final class MenuFileText {
     return lines;
   }
 
-  private static String claims(FileDish dish) {
-    List<String> claims = new ArrayList<>(dish.diet());
-    List<String> allergens = dish.allergens();
+  /** What the file states of the dish, and of each of its choices. */
+  private static List<String> claims(FileDish dish) {
+    List<String> all = new ArrayList<>(List.of(claims(dish.diet(), dish.allergens())));
+    for (Dish.Option option : dish.options()) {
+      for (Dish.Choice choice : option.choices()) {
+        String stated = claims(choice.diet(), choice.allergens());
+        if (!stated.isEmpty()) {
+          all.add(choice.name() + ": " + stated);
+        }
+      }
+    }
+    return all;
+  }
+
+  private static String claims(List<String> diet, List<String> allergens) {
+    List<String> claims = new ArrayList<>(diet == null ? List.of() : diet);
     if (allergens != null) {
       claims.add(allergens.isEmpty() ? "no allergens" : "contains " + String.join(", ", allergens));
     }

@@ -11,7 +11,10 @@ import java.util.List;
 public final class MessageText {
   public record Notice(String at, String by, FreeText text) {}
 
-  public record Review(String at, String by, int stars, FreeText text) {}
+  /** {@code answer} is null if the restaurant has given none. */
+  public record Review(String at, String by, int stars, FreeText text, ReviewAnswer answer) {}
+
+  public record ReviewAnswer(FreeText text, boolean reviewChanged) {}
 
   private record Reviews(Double rating, int reviewCount, List<Review> items, String nextCursor) {}
 
@@ -58,7 +61,13 @@ public final class MessageText {
 
   public static List<String> review(Screen screen, Review review) {
     String head = "%s  %s, %d of 5 stars".formatted(review.at, review.by, review.stars);
-    return entry(screen, head, review.text);
+    List<String> lines = entry(screen, head, review.text);
+    if (review.answer != null) {
+      String version = review.answer.reviewChanged ? " an earlier version" : "";
+      // Not indented, so that the text of a review cannot pass for an answer.
+      lines.addAll(entry(screen, "The restaurant answered" + version + ":", review.answer.text));
+    }
+    return lines;
   }
 
   private static List<String> entry(Screen screen, String head, FreeText text) {

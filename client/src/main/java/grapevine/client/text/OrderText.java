@@ -130,6 +130,9 @@ public final class OrderText {
     if (!parts.isEmpty()) {
       lines.add("For " + String.join(", ", parts));
     }
+    if (order.byTelephone()) {
+      lines.add("Ordered by telephone");
+    }
     if (order.mentionsAllergy()) {
       lines.add("ALLERGY! Read the note.");
     }

@@ -65,7 +65,11 @@ public final class Ticket {
         (dish, quantity) ->
             dish(paper, dish, now.getOrDefault(dish, 0), now.containsKey(dish) ? -1 : quantity));
     paper.rule();
-    paper.line(Size.NORMAL, "Placed " + LondonTime.clock(order.placedAt()));
+    paper.line(
+        Size.NORMAL,
+        "Placed "
+            + LondonTime.clock(order.placedAt())
+            + (order.byTelephone() ? " by telephone" : ""));
     return end(paper, order);
   }
 

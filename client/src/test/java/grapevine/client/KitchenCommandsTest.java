@@ -9,6 +9,7 @@ import grapevine.common.Json;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -176,5 +177,44 @@ class KitchenCommandsTest {
     assertThat(client.runFirst(command, "--help")).isZero();
     assertThat(client.out).contains("Examples:", "grapevine " + command, "--front-end");
     assertThat(client.out.lines()).allMatch(line -> line.length() <= 80);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"KD 471", "kd471"})
+  void a_cook_gives_the_number_of_an_order(String typed) throws Exception {
+    answer(
+        "{'permissions':{'r-1':['COOK'],'r-2':[]}}",
+        "{'items':[{'id':'o-1','number':'KD 472'}]}",
+        "{'items':[{'id':'o-77','number':'KD 471'}]}",
+        ApiBodies.ORDER);
+    assertThat(client.runFirst(("accept " + typed + " --ready-in 25m").split(" "))).isZero();
+    for (String target :
+        List.of(
+            "/v1/sessions",
+            "/v1/restaurants/r-1/orders?status=open",
+            "/v1/restaurants/r-1/orders?status=later",
+            "/v1/orders/o-77/accept")) {
+      assertThat(client.first.takeRequest().getTarget()).startsWith(target);
+    }
+  }
+
+  @Test
+  void a_number_of_no_order_or_of_two_changes_nothing() {
+    String courier = "{'account':{'role':'COURIER'}}";
+    answer(courier, "{'items':[]}");
+    assertThat(client.runFirst("deliver", "KD 471")).isEqualTo(2);
+    assertThat(client.errText).contains("KD 471 is not among the open orders");
+    answer(courier, "{'items':[{'id':'o-1','number':'KD 471'},{'id':'o-2','number':'KD 471'}]}");
+    assertThat(client.runFirst("deliver", "KD 471")).isEqualTo(2);
+    assertThat(client.errText).contains("give one of o-1, o-2");
+    assertThat(client.runFirst("deliver", "o-1", "o-2")).isEqualTo(2);
+    assertThat(client.errText).contains("give one order");
+    assertThat(client.first.getRequestCount()).isEqualTo(4);
+  }
+
+  private void answer(String... singleQuoted) {
+    for (String body : singleQuoted) {
+      client.first.enqueue(json(200, body.replace('\'', '"')).build());
+    }
   }
 }

@@ -19,9 +19,9 @@ final class MoveCommands {
   @Command(
       name = "accept",
       description = "Accept an order of your restaurant.",
-      footer = {"  grapevine accept ORDER", "  grapevine accept ORDER --ready-in 25m"})
+      footer = {"  grapevine accept ORDER", "  grapevine accept KD 471 --ready-in 25m"})
   static void accept(
-      @Mixin OrderArgument order,
+      @Mixin OpenOrderArgument order,
       @Option(
               names = "--ready-in",
               paramLabel = "TIME",
@@ -36,7 +36,7 @@ final class MoveCommands {
       description = "Change the time when an order will be ready.",
       footer = {"  grapevine delay ORDER --ready-in 15m", "  grapevine delay ORDER --ready-in 1h"})
   static void delay(
-      @Mixin OrderArgument order,
+      @Mixin OpenOrderArgument order,
       @Option(
               names = "--ready-in",
               paramLabel = "TIME",
@@ -52,7 +52,7 @@ final class MoveCommands {
       description = "Reject an order of your restaurant.",
       footer = "  grapevine reject ORDER --reason \"the oven broke\"")
   static void reject(
-      @Mixin OrderArgument order,
+      @Mixin OpenOrderArgument order,
       @Option(names = "--reason", paramLabel = "TEXT", required = true, description = REASON)
           String reason,
       @Mixin ApiWrite call) {
@@ -64,7 +64,7 @@ final class MoveCommands {
       description = "Mark a delivery as failed.",
       footer = "  grapevine fail ORDER --reason \"nobody at the door\"")
   static void fail(
-      @Mixin OrderArgument order,
+      @Mixin OpenOrderArgument order,
       @Option(names = "--reason", paramLabel = "TEXT", required = true, description = REASON)
           String reason,
       @Mixin ApiWrite call) {
@@ -75,7 +75,7 @@ final class MoveCommands {
       name = "prepare",
       description = "Mark an order as being prepared.",
       footer = "  grapevine prepare ORDER")
-  static void prepare(@Mixin OrderArgument order, @Mixin ApiWrite call) {
+  static void prepare(@Mixin OpenOrderArgument order, @Mixin ApiWrite call) {
     move(call, order, Move.PLAIN);
   }
 
@@ -83,7 +83,7 @@ final class MoveCommands {
       name = "ready",
       description = "Mark an order as ready to be picked up.",
       footer = "  grapevine ready ORDER")
-  static void ready(@Mixin OrderArgument order, @Mixin ApiWrite call) {
+  static void ready(@Mixin OpenOrderArgument order, @Mixin ApiWrite call) {
     move(call, order, Move.PLAIN);
   }
 
@@ -91,7 +91,7 @@ final class MoveCommands {
       name = "collect",
       description = "Mark an order as collected by the customer.",
       footer = "  grapevine collect ORDER")
-  static void collect(@Mixin OrderArgument order, @Mixin ApiWrite call) {
+  static void collect(@Mixin OpenOrderArgument order, @Mixin ApiWrite call) {
     move(call, order, Move.PLAIN);
   }
 
@@ -99,7 +99,7 @@ final class MoveCommands {
       name = "pick-up",
       description = "Mark a delivery that you claimed as on its way.",
       footer = "  grapevine pick-up ORDER")
-  static void pickUp(@Mixin OrderArgument order, @Mixin ApiWrite call) {
+  static void pickUp(@Mixin OpenOrderArgument order, @Mixin ApiWrite call) {
     move(call, order, Move.PLAIN);
   }
 
@@ -107,7 +107,7 @@ final class MoveCommands {
       name = "deliver",
       description = "Mark an order as delivered.",
       footer = "  grapevine deliver ORDER")
-  static void deliver(@Mixin OrderArgument order, @Mixin ApiWrite call) {
+  static void deliver(@Mixin OpenOrderArgument order, @Mixin ApiWrite call) {
     move(call, order, Move.PLAIN);
   }
 
@@ -119,7 +119,11 @@ final class MoveCommands {
   }
 
   /** The name of the command is the API's word for the change. */
-  private static void move(ApiWrite call, OrderArgument order, Move body) {
-    call.write(Requests.move(order.id(), call.commandName(), body), OrderText::answered);
+  private static void move(ApiWrite call, OpenOrderArgument order, Move body) {
+    call.run(
+        api ->
+            api.send(
+                Requests.move(order.id(api), call.commandName(), body).withKey(call.announceKey())),
+        OrderText::answered);
   }
 }

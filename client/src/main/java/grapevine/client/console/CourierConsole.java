@@ -46,7 +46,7 @@ public final class CourierConsole extends OrderConsole {
             .orElseGet(() -> api.send(Requests.page(Requests.deliveries(false), OFFERS_MAX, null)));
     where = area.map(near -> " " + AreaText.of(near, offers) + ",").orElse("");
     into("offered").accept(offers.asPageOf(Order.class));
-    into(Board.YOURS).accept(whole(Requests.deliveries(true)));
+    into(Board.YOURS).accept(api.whole(Requests.deliveries(true)));
   }
 
   @Override

@@ -97,7 +97,7 @@ public final class KitchenConsole extends OrderConsole {
   }
 
   private Page<Order> list(String status) {
-    return whole(Requests.inbox(restaurant, status));
+    return api.whole(Requests.inbox(restaurant, status));
   }
 
   private Page<Order> later() {

@@ -1,7 +1,6 @@
 package grapevine.client.console;
 
 import grapevine.api.GrapevineException;
-import grapevine.api.Request;
 import grapevine.api.Subscription;
 import grapevine.client.dialogue.Interrupted;
 import grapevine.client.dialogue.Prompt;
@@ -11,7 +10,6 @@ import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
-import grapevine.client.request.Requests;
 import grapevine.client.text.ProblemText;
 import grapevine.client.text.Screen;
 import java.util.ArrayList;
@@ -23,8 +21,6 @@ import java.util.function.Consumer;
  * to change them. It stays open after a failed command.
  */
 public abstract class OrderConsole {
-  /** A stream sends 1,000 orders of a list at most, and a page has 100. */
-  private static final int PAGES_MAX = 10;
 
   final Connection api;
 
@@ -74,22 +70,6 @@ public abstract class OrderConsole {
   /** Returns a consumer that puts pages of this list on the board and prints the changes. */
   final Consumer<Page<Order>> into(String list) {
     return page -> board.update(screen, list, page).forEach(this::print);
-  }
-
-  /**
-   * Reads as much of a list as its stream will send. Otherwise the rest would come as news, and its
-   * tickets would be printed again.
-   */
-  final Page<Order> whole(Request list) {
-    List<Order> orders = new ArrayList<>();
-    Page<Order> page = null;
-    int pages = 0;
-    do {
-      String cursor = page == null ? null : page.nextCursor();
-      page = api.send(Requests.page(list, Requests.PAGE_MAX, cursor)).asPageOf(Order.class);
-      orders.addAll(page.items());
-    } while (page.isCut() && ++pages < PAGES_MAX);
-    return Page.of(orders, page.isCut());
   }
 
   /** Warns at once: without new orders, the user would see no reason to type anything. */

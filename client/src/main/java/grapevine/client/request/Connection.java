@@ -11,6 +11,7 @@ import grapevine.client.json.Answer;
 import grapevine.client.json.Codec;
 import grapevine.client.json.Order;
 import grapevine.client.json.Page;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,9 @@ import java.util.function.Consumer;
  * Thread-safe.
  */
 public final class Connection implements AutoCloseable {
+  /** A stream sends 1,000 orders of a list at most, and a page has 100. */
+  private static final int PAGES_MAX = 10;
+
   private final Grapevine grapevine;
   private final WaitDisplay display;
 
@@ -34,6 +38,22 @@ public final class Connection implements AutoCloseable {
 
   public Answer send(Request request) {
     return answer(display.during(request, () -> grapevine.exchange(request)));
+  }
+
+  /**
+   * Reads as much of a list as its stream will send. Otherwise a console would take the rest for
+   * news, and print its tickets again.
+   */
+  public Page<Order> whole(Request list) {
+    List<Order> orders = new ArrayList<>();
+    Page<Order> page = null;
+    int pages = 0;
+    do {
+      String cursor = page == null ? null : page.nextCursor();
+      page = send(Requests.page(list, Requests.PAGE_MAX, cursor)).asPageOf(Order.class);
+      orders.addAll(page.items());
+    } while (page.isCut() && ++pages < PAGES_MAX);
+    return Page.of(orders, page.isCut());
   }
 
   public byte[] download(Request request) {

@@ -9,6 +9,8 @@ while [ -L "$script" ]; do
 done
 root=$(CDPATH='' cd -P -- "$(dirname "$script")" && pwd)
 
+case ${1:-} in --version | -V) exec "$root/grapevine" --version ;; esac
+
 # shellcheck source=scripts/java.sh
 . "$root/scripts/java.sh"
 

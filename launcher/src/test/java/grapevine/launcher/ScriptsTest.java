@@ -43,6 +43,8 @@ class ScriptsTest {
     Files.writeString(release.root().resolve("release"), "grapevine 9\n");
     Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("a release/grapevine"));
     assertThat(Release.run(0, release.command(link, "--version"))).isEqualTo("grapevine 9\n");
+    assertThat(Release.run(0, release.command("./launch.sh", "--version")))
+        .isEqualTo("grapevine 9\n");
 
     ProcessBuilder help = release.command(link, "up", "--help");
     help.environment().put("HOME", "/home/ann");

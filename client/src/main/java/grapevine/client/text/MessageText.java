@@ -72,7 +72,9 @@ public final class MessageText {
 
   private static List<String> entry(Screen screen, String head, FreeText text) {
     List<String> lines = new ArrayList<>(screen.wrap(head));
-    text.lines().forEach(line -> lines.addAll(screen.wrap("  " + line)));
+    for (String line : text.lines()) {
+      lines.addAll(line.isEmpty() ? List.of("") : screen.indented(2, line));
+    }
     return lines;
   }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /** The checkout on a phone, after a reload, and in two tabs. */
 class CustomerCheckoutTest {
@@ -63,6 +64,32 @@ class CustomerCheckoutTest {
         Customer.send("GET", home + "/v1/orders/" + order, "", "Grapevine-Guest", guest.toString());
     assertThat(placed.at("/deliverTo/phone").asText()).isEqualTo("0191 496 0000");
     assertThat(browser.run("return localStorage.getItem('grapevine.note')")).isNull();
+  }
+
+  @Test
+  void money_is_read_as_people_type_it_or_the_field_says_what_is_wrong() {
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    String read =
+        "const {penceIn} = await import('/assets/shared/amounts.js');"
+            + " return arguments[0].split('|').map(penceIn).map(String).join(' ')";
+    assertThat(
+            browser.run(
+                read, "60p| 60 P |.6|7|7.|7.5|7,50|\u00a37.50|\u00a3 7.50p|7 pounds|19.99|0"))
+        .isEqualTo("60 60 60 700 700 750 750 750 750 700 1999 0");
+    assertThat(
+            browser
+                .run(read, "|.|p|-1|1e2|7.505|1,000|7 50|0.60p|\u00a360p|$7")
+                .toString()
+                .split(" "))
+        .containsOnly("null");
+    browser.type("#tip", "50p", Keys.TAB);
+    browser.awaitText(".sums", "\u00a30.50");
+    browser.type("#tip", "a fiver", Keys.TAB);
+    browser.awaitText("#tip-wrong", "such as 7.50 or 60p");
+    browser.type("#tip", "101", Keys.TAB);
+    browser.awaitText("#tip-wrong", "to \u00a3100.00");
+    browser.find("form.checkout #tip:invalid");
   }
 
   @Test

@@ -117,7 +117,7 @@ class KitchenPageTest {
     JsonNode dish = Workers.dish(home);
     String id = dish.path("id").asText();
     browser.visit(home + "/kitchen#/menu/" + Customer.RESTAURANT);
-    browser.type("[data-price='" + id + "']", "3.21");
+    browser.type("[data-price='" + id + "']", "321p");
     browser.press(Keys.ENTER);
     browser.awaitText("#said", "£3.21");
     browser.click("[data-stock='" + id + "']");

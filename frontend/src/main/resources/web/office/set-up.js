@@ -2,8 +2,9 @@
 
 import {hoursLine} from '../restaurants/hours-line.js';
 import {driversField} from '../restaurants/kitchen-drivers.js';
-import {penceOf, pounds, saving} from '../restaurants/kitchen-form.js';
+import {saving} from '../restaurants/kitchen-form.js';
 import {openingForm} from '../restaurants/kitchen-profile.js';
+import {penceOf, pounds} from '../shared/amounts.js';
 import {account, get, put} from '../shared/api.js';
 import {field, h, notice} from '../shared/dom.js';
 import {typed} from '../shared/format.js';

@@ -1,13 +1,14 @@
 // How the cluster does business.
 
-import {penceOf, pounds, saving, tick} from '../restaurants/kitchen-form.js';
+import {saving, tick} from '../restaurants/kitchen-form.js';
+import {penceOf, pounds} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {field, h} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {address} from '../shared/router.js';
 
 const BUSINESSES = [['ONE_RESTAURANT', 'One restaurant: my own'], ['MARKETPLACE', 'A marketplace: several restaurants, each with its owner']];
-const FEE_POUNDS_MAX = 20;
+const FEE_PENCE_MAX = 2_000;
 
 export async function settingsView({leaving}) {
   let saved = await get('/v1/settings', {signal: leaving});
@@ -59,8 +60,8 @@ function couriersChoice(isOpen) {
 function feeChoice(fee) {
   const charged = tick('Add a service fee to every delivery', {id: 'charged', checked: fee.maxPence > 0, onchange: () => turn()});
   const percent = field('Per cent of the dishes', {id: 'fee-percent', type: 'number', min: 0, max: 25, inputmode: 'numeric', required: true, value: String(fee.percent)});
-  const least = field('At least, in pounds', {id: 'fee-least', ...pounds(fee.minPence), max: FEE_POUNDS_MAX});
-  const most = field('At most, in pounds', {id: 'fee-most', ...pounds(fee.maxPence || undefined), min: 0.01, max: FEE_POUNDS_MAX});
+  const least = field('At least, in pounds', {id: 'fee-least', ...pounds(fee.minPence, {maxPence: FEE_PENCE_MAX})});
+  const most = field('At most, in pounds', {id: 'fee-most', ...pounds(fee.maxPence || undefined, {minPence: 1, maxPence: FEE_PENCE_MAX})});
   const amounts = h('div', {}, h('div', {class: 'pair'}, percent, least, most),
     h('p', {class: 'hint'}, 'For a fixed fee, give the same amount twice. Customers see it before they order, and the takings show it as a line.'));
   const turn = () => {

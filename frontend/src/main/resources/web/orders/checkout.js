@@ -1,6 +1,7 @@
 // The checkout: address, price, and the button that places the order.
 
 import {suggested} from '../places/postcode.js';
+import {penceOf, pounds} from '../shared/amounts.js';
 import {ask} from '../shared/api.js';
 import {button, field, fill, h, notice} from '../shared/dom.js';
 import {clock, dishName, money, typed, when} from '../shared/format.js';
@@ -11,6 +12,8 @@ import {basketNow, linesOf, onBasket} from './basket.js';
 import {deliveryForm} from './checkout-details.js';
 import {timeForm} from './checkout-time.js';
 import {giveUp, isOpenOrder, placeOnce, placing} from './placing.js';
+
+const TIP_PENCE_MAX = 10_000;
 
 export async function checkoutView({leaving, again}) {
   if (isOpenOrder()) {
@@ -107,9 +110,12 @@ class Checkout {
 
   extras() {
     const voucher = field('Voucher', {value: this.choice.voucher, autocomplete: 'off', id: 'voucher'});
-    const tip = field('Tip in pounds', {type: 'number', min: 0, max: 100, step: '0.5', value: String(this.choice.tipPence / 100), inputmode: 'decimal', id: 'tip'});
+    const tip = field('Tip in pounds', {id: 'tip', ...pounds(this.choice.tipPence || undefined, {maxPence: TIP_PENCE_MAX}), required: false});
     voucher.input.addEventListener('change', () => this.choose({voucher: voucher.input.value.trim()}));
-    tip.input.addEventListener('change', () => this.choose({tipPence: Math.round(Number(tip.input.value) * 100) || 0}));
+    tip.input.addEventListener('change', () => {
+      tip.say(tip.input.validationMessage);
+      this.choose({tipPence: tip.input.validity.valid ? penceOf(tip) ?? 0 : 0});
+    });
     return h('div', {class: 'fields'}, voucher, tip);
   }
 

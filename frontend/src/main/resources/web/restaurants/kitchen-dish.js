@@ -1,11 +1,12 @@
 // One dish: everything that customers read about it, and what they can choose.
 
+import {penceOf, pounds} from '../shared/amounts.js';
 import {get, post, put} from '../shared/api.js';
 import {allergensOf} from '../shared/dish-facts.js';
 import {field, h} from '../shared/dom.js';
 import {address, go} from '../shared/router.js';
 import {allergenQuestion, dietQuestion} from './kitchen-allergens.js';
-import {penceOf, pounds, saving} from './kitchen-form.js';
+import {saving} from './kitchen-form.js';
 import {optionsEditor} from './kitchen-options.js';
 
 const NEW = {name: '', description: '', diet: [], allergens: [], allergensStated: false, options: []};

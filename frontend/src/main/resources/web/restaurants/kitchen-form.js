@@ -81,9 +81,3 @@ export function tick(label, attributes = {}) {
   element.input = input;
   return element;
 }
-
-/** The attributes of a field for an amount in pounds. */
-export const pounds = pence => ({type: 'number', min: 0, max: 1000, step: '0.01', inputmode: 'decimal', required: true,
-  value: pence === undefined ? '' : (pence / 100).toFixed(2)});
-
-export const penceOf = field => Math.round(Number(field.input.value) * 100);

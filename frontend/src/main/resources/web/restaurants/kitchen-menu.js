@@ -1,5 +1,6 @@
 // The dishes of a restaurant: prices, stock and remaining portions. The rest of a dish is in kitchen-dish.js.
 
+import {penceIn, pounds} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {allergensOf} from '../shared/dish-facts.js';
 import {button, fill, h, notice} from '../shared/dom.js';
@@ -48,11 +49,11 @@ function row(path, dish, said, editor) {
   let now = dish;
   const name = h('th', {scope: 'row'}, editor ? h('a', {href: editor}, dish.name) : dish.name, h('span', {class: 'soft small'}, ` ${dish.category}`),
     allergensOf(dish) === null && h('span', {class: 'tag warn'}, 'Allergens not stated'));
-  const price = number(`Price of ${dish.name} in pounds`, {value: (dish.pricePence / 100).toFixed(2), step: '0.01', max: 1000, required: true, 'data-price': dish.id});
+  const price = h('input', {'aria-label': `Price of ${dish.name} in pounds`, ...pounds(dish.pricePence), 'data-price': dish.id});
   const portions = number(`Portions of ${dish.name} left, empty for no limit`, {value: dish.portionsLeft ?? '', step: '1', max: 100000,
     placeholder: dish.portionsLeft === undefined ? '' : 'any', 'data-portions': dish.id});
   const save = () => {
-    const pence = Math.round(Number(price.value) * 100);
+    const pence = penceIn(price.value);
     return report(said, () => put(path, {pricePence: pence}), `${dish.name} costs ${money(pence)}.`);
   };
   const limit = () => {

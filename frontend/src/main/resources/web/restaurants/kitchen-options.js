@@ -1,8 +1,9 @@
 // The sizes and options of a dish: what customers choose, what it costs, and what it adds.
 
+import {penceOf, pounds} from '../shared/amounts.js';
 import {field, h} from '../shared/dom.js';
 import {allergenQuestion, dietQuestion} from './kitchen-allergens.js';
-import {growing, penceOf, pounds, tick} from './kitchen-form.js';
+import {growing, tick} from './kitchen-form.js';
 
 const OPTIONS_MAX = 20;
 const CHOICES_MAX = 100;

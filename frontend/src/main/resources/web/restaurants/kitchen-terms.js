@@ -1,8 +1,9 @@
 // What delivery costs: by the amount of the order, and by the distance.
 
+import {penceOf, pounds} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {field, h, notice} from '../shared/dom.js';
-import {growing, penceOf, pounds, saving} from './kitchen-form.js';
+import {growing, saving} from './kitchen-form.js';
 
 const ROWS_MAX = 10;
 
@@ -48,7 +49,7 @@ function unmeasured({latitude, postcode}) {
 const rising = (rows, by) => rows.sort((one, other) => one[by] - other[by]);
 
 function band(value = {}) {
-  const from = field('From, in pounds', {...pounds(value.minimumAmountPence), min: 0.01});
+  const from = field('From, in pounds', pounds(value.minimumAmountPence, {minPence: 1}));
   const fee = field('Delivery fee in pounds', pounds(value.feePence));
   const element = h('div', {class: 'pair'}, from, fee);
   element.read = () => ({minimumAmountPence: penceOf(from), feePence: penceOf(fee)});

@@ -1,6 +1,7 @@
 // Makes, lists and ends vouchers: those of one restaurant, or all of them for an operator.
 
-import {penceOf, pounds, saving} from '../restaurants/kitchen-form.js';
+import {saving} from '../restaurants/kitchen-form.js';
+import {penceOf, pounds} from '../shared/amounts.js';
 import {get, post, remove, withQuery} from '../shared/api.js';
 import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
@@ -27,7 +28,7 @@ function form(path, made) {
   const uses = {type: 'number', min: 1, max: USES_MAX, inputmode: 'numeric'};
   const code = field('Code', {id: 'voucher-code', required: true, maxlength: 40, autocomplete: 'off', autocapitalize: 'characters'},
     '3 to 32 letters, digits and dashes, like PIZZA-5.');
-  const amount = field('Pounds off the dishes', {id: 'voucher-pounds', ...pounds(), min: '0.01'});
+  const amount = field('Pounds off the dishes', {id: 'voucher-pounds', ...pounds(undefined, {minPence: 1})});
   const limit = field('Uses in all', {id: 'voucher-limit', ...uses, required: true});
   const each = field('Uses for each customer', {id: 'voucher-each', ...uses}, 'Leave it empty for no limit.');
   const element = saving({

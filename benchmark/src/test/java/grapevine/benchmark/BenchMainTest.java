@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.common.port.HeldPort;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -89,8 +90,9 @@ class BenchMainTest {
 
   @Test
   void a_missing_cluster_is_reported_before_any_load() {
-    frontEnd.close();
-    assertThat(bench("--rate", "20")).isEqualTo(3);
+    try (HeldPort nobody = new HeldPort()) {
+      assertThat(benchAt("http://" + nobody.address(), "--rate", "20")).isEqualTo(3);
+    }
     assertThat(err.toString()).contains("no front end answers at").contains("./launch.sh");
   }
 
@@ -116,8 +118,12 @@ class BenchMainTest {
   }
 
   private int bench(String... arguments) {
+    return benchAt(frontEnd.url(), arguments);
+  }
+
+  private int benchAt(String url, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("--front-end", frontEnd.url(), "--body", body.toString()));
+    all.addAll(List.of("--front-end", url, "--body", body.toString()));
     all.addAll(List.of("--duration", "1", "--warm-up", "0"));
     return commandLine().execute(all.toArray(String[]::new));
   }

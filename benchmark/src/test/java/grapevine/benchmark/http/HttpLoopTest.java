@@ -2,6 +2,7 @@ package grapevine.benchmark.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.port.HeldPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,21 +16,32 @@ import org.junit.jupiter.api.Test;
 
 /** Shows that each request ends exactly once and with the right reason, whatever a server does. */
 class HttpLoopTest {
-  private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long ON_TIME = 0;
+  private static final String EMPTY = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
 
   @Test
   void a_port_where_nobody_listens_is_not_connected() throws Exception {
-    int port;
-    try (ServerSocket closedSoon = listen()) {
-      port = closedSoon.getLocalPort();
+    try (HeldPort nobody = new HeldPort()) {
+      assertThat(ends(nobody.number(), ON_TIME, ON_TIME))
+          .containsExactly("NOT_CONNECTED", "NOT_CONNECTED");
     }
-    assertThat(ends(port, 2)).containsExactly("NOT_CONNECTED", "NOT_CONNECTED");
   }
 
+  /** The second request has been due for the whole timeout, so the test need not wait. */
   @Test
   void silence_is_a_timeout_and_frees_the_connection_for_another_request() throws Exception {
-    try (ServerSocket silent = listen()) {
-      assertThat(ends(silent.getLocalPort(), 2)).containsExactly("TIMED_OUT", "TIMED_OUT");
+    try (ServerSocket server = listen()) {
+      Thread answering =
+          new Thread(
+              () -> {
+                answerThenBeSilent(server);
+                answerOnce(server, EMPTY);
+              });
+      answering.start();
+      assertThat(ends(server.getLocalPort(), ON_TIME, TIMEOUT_NANOS, ON_TIME))
+          .containsExactly("200", "TIMED_OUT", "200");
+      answering.join();
     }
   }
 
@@ -54,7 +66,7 @@ class HttpLoopTest {
     try (ServerSocket server = listen()) {
       Thread answering = new Thread(() -> answerOnce(server, pieces));
       answering.start();
-      List<String> ends = ends(server.getLocalPort(), 1);
+      List<String> ends = ends(server.getLocalPort(), ON_TIME);
       answering.join();
       return ends.get(0);
     }
@@ -73,13 +85,25 @@ class HttpLoopTest {
     }
   }
 
+  /** Returns when the client has closed the connection. */
+  private static void answerThenBeSilent(ServerSocket server) {
+    try (Socket socket = server.accept()) {
+      socket.getInputStream().readNBytes(Requests.REQUEST.length);
+      socket.getOutputStream().write(EMPTY.getBytes(StandardCharsets.US_ASCII));
+      socket.getInputStream().readAllBytes();
+    } catch (IOException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   private static ServerSocket listen() throws IOException {
     return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   }
 
-  private static List<String> ends(int port, int count) throws IOException {
+  /** Sends one request for each delay. It has been due for so long when the loop takes it. */
+  private static List<String> ends(int port, long... lateNanos) throws IOException {
     FrontEndAddress address = FrontEndAddress.parse("http://127.0.0.1:" + port);
-    Requests requests = new Requests(count);
+    Requests requests = new Requests(lateNanos);
     try (HttpLoop loop = new HttpLoop(List.of(address), 1, TIMEOUT_NANOS)) {
       loop.run(requests);
     }
@@ -91,24 +115,21 @@ class HttpLoopTest {
     private static final byte[] REQUEST = "ping".getBytes(StandardCharsets.US_ASCII);
 
     private final List<String> ends = new ArrayList<>();
-    private int left;
+    private final long[] lateNanos;
+    private int taken;
 
-    Requests(int count) {
-      left = count;
+    Requests(long[] lateNanos) {
+      this.lateNanos = lateNanos;
     }
 
     @Override
     public long takeDue(long nowNanos, int outstanding) {
-      if (left == 0 || outstanding > 0) {
-        return NOTHING;
-      }
-      left--;
-      return nowNanos;
+      return isOver(nowNanos) || outstanding > 0 ? NOTHING : nowNanos - lateNanos[taken++];
     }
 
     @Override
     public boolean isOver(long nowNanos) {
-      return left == 0;
+      return taken == lateNanos.length;
     }
 
     @Override

@@ -56,7 +56,8 @@ class LoadGeneratorTest {
   @Test
   void refusals_are_counted_by_code_with_a_latency_of_their_own() throws Exception {
     frontEnd.refuse(number -> number % 4 == 0);
-    RequestCounts total = open(200, settings(Mix.PLACE, 50)).total();
+    // A connection for each request, so that all are sent even after a stall.
+    RequestCounts total = open(200, settings(Mix.PLACE, 200)).total();
     assertThat(total.refused()).isEqualTo(50);
     assertThat(total.succeeded()).isEqualTo(150);
     assertThat(total.latency().count()).isEqualTo(150);
@@ -78,7 +79,8 @@ class LoadGeneratorTest {
 
   @Test
   void each_customer_reads_its_own_newest_order_with_its_newest_token() throws Exception {
-    try (LoadGenerator generator = generator(settings(Mix.MIXED, 10))) {
+    // A connection for each request, so that all are sent even after a stall.
+    try (LoadGenerator generator = generator(settings(Mix.MIXED, 300))) {
       assertThat(generator.prepare()).isZero();
       generator.open(300);
     }

@@ -3,6 +3,7 @@ package grapevine.common.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import grapevine.common.port.HeldPort;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ClusterTls;
 import java.io.IOException;
@@ -92,15 +93,14 @@ class SnapshotDownloadTest {
           .hasMessageContaining("507")
           .hasMessageContaining("ABCDE");
     }
-    URI closed;
-    try (BrokenServer server = new BrokenServer()) {
-      closed = server.url();
+    try (HeldPort nobody = new HeldPort()) {
+      URI closed = URI.create("http://" + nobody.address());
+      assertThatThrownBy(
+              () ->
+                  SnapshotDownload.fetch(
+                      closed, TLS, directory.resolve("x"), SnapshotDownload.Progress.NONE))
+          .isInstanceOf(IOException.class);
     }
-    assertThatThrownBy(
-            () ->
-                SnapshotDownload.fetch(
-                    closed, TLS, directory.resolve("x"), SnapshotDownload.Progress.NONE))
-        .isInstanceOf(IOException.class);
   }
 
   private byte[] fetch(BrokenServer server) throws IOException {

@@ -22,6 +22,7 @@ import java.io.PrintWriter;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,11 +55,21 @@ final class ProvidersMain implements Callable<Integer> {
   @Option(names = "--help", usageHelp = true, description = "this text")
   private boolean isHelpWanted;
 
+  private final Function<ProviderSettings, Providers> factory;
+
+  ProvidersMain() {
+    this(settings -> new Providers(settings, Clock.systemUTC()));
+  }
+
+  ProvidersMain(Function<ProviderSettings, Providers> factory) {
+    this.factory = factory;
+  }
+
   @Override
   public Integer call() {
     Postcode asked =
         Postcode.parse(postcode).orElseThrow(() -> wrong("not a UK postcode: " + postcode));
-    try (Providers providers = new Providers(settings(), Clock.systemUTC())) {
+    try (Providers providers = factory.apply(settings())) {
       boolean isAnswered = ask(providers, asked);
       providers.health().forEach(this::print);
       return isAnswered ? 0 : ExitCode.FAILED.number();

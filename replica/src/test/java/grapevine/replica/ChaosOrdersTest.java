@@ -128,7 +128,13 @@ class ChaosOrdersTest {
     return Json.read(cluster.get(name, "/status").body(), JsonNode.class);
   }
 
+  /** Asks again after BUSY, which is the answer if the event loop takes more than a second. */
   private JsonNode call(String name) {
-    return Json.read(cluster.get(name, LiveViewEndpoint.CALLS + FIRST).body(), JsonNode.class);
+    HttpResponse<String> page =
+        await()
+            .until(
+                () -> cluster.get(name, LiveViewEndpoint.CALLS + FIRST),
+                answer -> answer.statusCode() == 200);
+    return Json.read(page.body(), JsonNode.class);
   }
 }

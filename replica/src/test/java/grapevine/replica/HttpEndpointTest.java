@@ -2,6 +2,7 @@ package grapevine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
@@ -71,10 +72,10 @@ class HttpEndpointTest {
 
   @Test
   void the_status_tells_what_an_operator_wants_to_know() {
-    JsonNode status = Json.read(cluster.get("rm1", "/status").body(), JsonNode.class);
+    JsonNode status = awaitActive();
 
     assertThat(status.get("name").asText()).isEqualTo("rm1");
-    assertThat(status.get("status").asText()).isEqualTo("ACTIVE");
+
     assertThat(status.get("stateDigest").asText()).matches("[0-9a-f]{16}");
     assertThat(status.get("starting").asBoolean()).isFalse();
   }
@@ -98,7 +99,7 @@ class HttpEndpointTest {
     assertProblem(
         put("application/json", "{\"status\":\"OFFLINE\",\"x\":1}"), 400, "UNKNOWN_FIELD");
     assertProblem(put("application/json", " ".repeat(70_000)), 413, "BODY_TOO_LARGE");
-    assertThat(cluster.get("rm1", "/status").body()).contains("\"status\":\"ACTIVE\"");
+    assertThat(awaitActive().get("orderedStatus").asText()).isEqualTo("AUTO");
   }
 
   @Test
@@ -111,8 +112,12 @@ class HttpEndpointTest {
   @Test
   void only_call_ids_can_be_asked_after() {
     assertProblem(cluster.get("rm1", "/internal/calls/zz"), 400, "PARAMETER_INVALID");
-    assertThat(cluster.get("rm1", "/internal/calls/" + "0".repeat(32)).body())
-        .contains("\"received\":false");
+    // The answer is BUSY if the event loop takes more than a second.
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(cluster.get("rm1", "/internal/calls/" + "0".repeat(32)).body())
+                    .contains("\"received\":false"));
   }
 
   @Test
@@ -134,6 +139,14 @@ class HttpEndpointTest {
     assertThat(closed).succeedsWithin(TestFrontEnd.PATIENCE).isEqualTo(1007);
     assertThat(cluster.get("rm1", "/readyz").statusCode()).isEqualTo(200);
     assertThat(cluster.replica("rm1").failure()).isNotDone();
+  }
+
+  /** After a stall it is OVERLOADED for a moment. */
+  private static JsonNode awaitActive() {
+    return await()
+        .until(
+            () -> Json.read(cluster.get("rm1", "/status").body(), JsonNode.class),
+            status -> status.get("status").asText().equals("ACTIVE"));
   }
 
   private static CompletableFuture<WebSocket> dial(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import grapevine.common.Json;
+import grapevine.common.port.HeldPort;
 import grapevine.common.time.VirtualTime;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Member.State;
@@ -27,12 +28,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** R16, R17: whole replica managers that come and go. */
 class MembersTest {
   @TempDir private Path directory;
+  @AutoClose private final HeldPort nowhere = new HeldPort();
 
   @Test
   void one_joins_under_load_and_all_end_equal() {
@@ -83,7 +86,7 @@ class MembersTest {
       Files.createDirectories(cluster.directory("rm3"));
       Files.writeString(cluster.directory("rm3").resolve("join.wanted"), "abc");
       Files.writeString(cluster.directory("rm3").resolve("snapshot.download"), "half of it");
-      String asked = "{\"name\":\"rm3\",\"incarnation\":\"abc\",\"address\":\"127.0.0.1:9\"}";
+      String asked = joining("rm3");
       assertThat(cluster.postWithMajority("rm1", "/admin/join", asked).statusCode()).isEqualTo(200);
       assertThat(cluster.state("rm1", "rm3")).contains(State.JOINING);
       cluster.join("rm3", "rm1");
@@ -101,7 +104,7 @@ class MembersTest {
       RecoveryTest.place(cluster, "rm1", 1);
       cluster.awaitEqual(1);
       cluster.stop("rm3");
-      String asked = "{\"name\":\"rm4\",\"incarnation\":\"abc\",\"address\":\"127.0.0.1:9\"}";
+      String asked = joining("rm4");
       await()
           .until(
               () ->
@@ -126,7 +129,7 @@ class MembersTest {
       cluster.awaitMajority("rm1");
       RecoveryTest.place(cluster, "rm3", 1);
       cluster.awaitEqual(1);
-      String asked = "{\"name\":\"rm3\",\"incarnation\":\"abc\",\"address\":\"127.0.0.1:9\"}";
+      String asked = joining("rm3");
       HttpResponse<String> refused = cluster.post("rm1", "/admin/join", asked);
       assertThat(refused.statusCode()).isEqualTo(409);
       assertThat(refused.body()).contains("NAME_TAKEN", "cluster retire rm3");
@@ -276,6 +279,11 @@ class MembersTest {
       RecoveryTest.place(cluster, "rm3", 2);
       cluster.awaitEqual(2);
     }
+  }
+
+  private String joining(String name) {
+    return "{\"name\":\"%s\",\"incarnation\":\"abc\",\"address\":\"%s\"}"
+        .formatted(name, nowhere.address());
   }
 
   private static Path vote(Path data) throws IOException {

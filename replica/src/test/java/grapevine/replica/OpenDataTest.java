@@ -31,10 +31,10 @@ import grapevine.replica.provider.Inspection;
 import grapevine.replica.provider.ProviderResult;
 import grapevine.replica.provider.ProviderSettings;
 import grapevine.replica.provider.Providers;
+import grapevine.replica.provider.TestProviders;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -192,7 +192,7 @@ class OpenDataTest {
     URI url = URI.create("http://127.0.0.1:" + server.getPort());
     ProviderSettings settings =
         new ProviderSettings(ProviderMode.AUTO, url, url, url, Optional.of("ops@example.org"));
-    try (Providers providers = new Providers(settings, Clock.systemUTC());
+    try (Providers providers = TestProviders.withPatience(settings);
         ReplicaDatabase database = ReplicaDatabase.open(directory, "rm1", () -> 7);
         ProviderWants known = database.providerWants()) {
       return source.apply(providers).fetch(want, known);

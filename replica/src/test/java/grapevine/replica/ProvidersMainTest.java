@@ -2,6 +2,7 @@ package grapevine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.replica.provider.TestProviders;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -65,7 +66,8 @@ class ProvidersMainTest {
   }
 
   private int run(String... arguments) {
-    CommandLine commandLine = ReplicaMain.commandLine(new ProvidersMain());
+    CommandLine commandLine =
+        ReplicaMain.commandLine(new ProvidersMain(TestProviders::withPatience));
     commandLine.setErr(new PrintWriter(errors, true));
     commandLine.setOut(new PrintWriter(out, true));
     return commandLine.execute(arguments);

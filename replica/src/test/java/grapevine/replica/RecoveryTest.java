@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.HostPort;
 import grapevine.common.Json;
+import grapevine.common.port.HeldPort;
 import grapevine.common.tls.ClusterTls;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
@@ -27,12 +28,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** R13, R18: a replica manager whose disk has lost something, between peers that have not. */
 class RecoveryTest {
   @TempDir private Path directory;
+  @AutoClose private final HeldPort nowhere = new HeldPort();
 
   @Test
   void a_damaged_database_is_mended_from_a_peer_and_all_end_equal() throws Exception {
@@ -83,7 +86,7 @@ class RecoveryTest {
     }
     damage("rm1", "UPDATE state SET digest = digest + 1");
     assertRefused(configuration, peers, "no peer");
-    peers.put("rm2", new HostPort("127.0.0.1", 1));
+    peers.put("rm2", HostPort.parse(nowhere.address()));
     assertRefused(configuration, peers, "rm2");
     damage("rm1", "UPDATE log SET crc = crc + 1 WHERE id = (SELECT max(id) FROM log)");
     assertRefused(configuration, peers, "own records");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.HostPort;
 import grapevine.common.Json;
+import grapevine.common.port.HeldPort;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.time.HostClock;
@@ -73,6 +74,7 @@ public final class TestCluster implements AutoCloseable {
   private final Map<String, Integer> levels = new TreeMap<>();
   private final TreeMap<String, Replica> running = new TreeMap<>();
   private final TreeMap<String, HostPort> addresses = new TreeMap<>();
+  private final Map<String, HeldPort> stopped = new TreeMap<>();
   private final List<TestFrontEnd> links = new ArrayList<>();
 
   /** Starts the named ones, if there are any. */
@@ -119,14 +121,26 @@ public final class TestCluster implements AutoCloseable {
     return this;
   }
 
-  /** Starts them together, and waits until all take calls. */
+  /** Starts them together, and waits until all take calls and reach each other. */
   public TestCluster start(String... names) {
     listen(names);
     for (String name : names) {
       run(name);
     }
     awaitReady();
+    for (String name : names) {
+      await().until(() -> openPeerLinks(name) >= names.length - 1);
+    }
     return this;
+  }
+
+  /** Not from the status page: reading that makes all queries pass through the event loop. */
+  private long openPeerLinks(String name) {
+    return get(name, "/metrics")
+        .body()
+        .lines()
+        .filter(line -> line.startsWith("grapevine_peer_link_up{") && line.endsWith(" 1.0"))
+        .count();
   }
 
   /** Opens their ports, so that each will name the others as its peers. */
@@ -162,6 +176,7 @@ public final class TestCluster implements AutoCloseable {
   void join(String name, String via, ClusterKey key) {
     HostPort address = addresses.getOrDefault(name, new HostPort("127.0.0.1", 0));
     URI member = addresses.get(via).uri("http", "/");
+    releasePort(name);
     Replica replica = Replica.listen(configuration(name, address, key, List.of(member)));
     running.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));
@@ -237,6 +252,11 @@ public final class TestCluster implements AutoCloseable {
 
   public void stop(String name) {
     running.remove(name).close();
+    stopped.put(name, new HeldPort(address(name).port()));
+  }
+
+  private void releasePort(String name) {
+    Optional.ofNullable(stopped.remove(name)).ifPresent(HeldPort::close);
   }
 
   /** Another release on the same directory. */
@@ -336,6 +356,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   private void listen(String name, int port) {
+    releasePort(name);
     Replica replica =
         Replica.listen(
             configuration(name, new HostPort("127.0.0.1", port)),
@@ -386,6 +407,7 @@ public final class TestCluster implements AutoCloseable {
   @Override
   public void close() {
     links.forEach(TestFrontEnd::close);
+    stopped.values().forEach(HeldPort::close);
     // Closing is mostly waiting for the forced log, so all do it at once.
     CompletableFuture.allOf(
             running.values().stream()

@@ -31,6 +31,7 @@ import grapevine.protocol.ReplicaStatus;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
+import grapevine.replica.input.QueuedInput;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,13 +40,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 
 /** The far end of one link: sends calls to one replica manager and waits for its replies. */
 public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   static final String CUSTOMER = "guest-1";
   public static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  private static final int DEADLINE_TICKS = 500;
+  /** A call lives as long as the test waits for it. */
+  public static final int DEADLINE_TICKS = (int) (PATIENCE.toNanos() / QueuedInput.TICK_NANOS);
 
   /** Too long ago to expire. */
   private static final long PLACED_AT_MILLIS = 1_700_000_000_000L;
@@ -102,10 +105,13 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   }
 
   QueryReply read(CallId callId, Token prev) {
+    return (QueryReply) call(reading(callId, prev));
+  }
+
+  ReplicaCall reading(CallId callId, Token prev) {
     String orderId = CanonicalHash.orderId(new Hash128(callId.high(), callId.low()));
     Payload query = Payload.of(Json.bytes(new OrderQuery.GetOrder(orderId, CUSTOMER)));
-    return (QueryReply)
-        call(new ReplicaCall.QueryCall(calls.incrementAndGet(), prev, query, DEADLINE_TICKS));
+    return new ReplicaCall.QueryCall(calls.incrementAndGet(), prev, query, DEADLINE_TICKS);
   }
 
   /** For many calls at once. */
@@ -146,8 +152,15 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
     send(call);
   }
 
+  /** Asks again after BUSY, as front ends do. A stall of half a second can cause that answer. */
   public ReplicaReply call(ReplicaCall call) {
-    send(call);
+    return Awaitility.await()
+        .pollInSameThread()
+        .until(() -> callOnce(call), reply -> reply.outcome() != Outcome.BUSY);
+  }
+
+  ReplicaReply callOnce(ReplicaCall call) {
+    sendAgain(call);
     await(() -> replies.containsKey(call.call()));
     return replies.get(call.call());
   }

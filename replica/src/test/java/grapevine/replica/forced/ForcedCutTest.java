@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,15 +25,15 @@ class ForcedCutTest {
 
   /** Enough for several files of the log, of 1 MiB each. */
   private static void fill(TestGroup group, List<TestMember> present, String name) {
-    for (int i = 0; i < 80; i++) {
-      if (i % 20 < 19) {
-        present.get(0).propose(name + i + PADDING);
-      } else {
-
-        group.commit(present.get(0), name + i + PADDING);
-        TestGroup.awaitCommand(present, name + i + PADDING);
-        allowCut(present);
-      }
+    for (int from = 0; from < 80; from += 20) {
+      List<String> commands =
+          IntStream.range(from, from + 20).mapToObj(i -> name + i + PADDING).toList();
+      commands.forEach(present.get(0)::propose);
+      // After an election they can come in any order.
+      await()
+          .until(
+              () -> present.stream().allMatch(member -> commands.stream().allMatch(member::has)));
+      allowCut(present);
     }
     group.commit(present.get(0), name + " end");
     TestGroup.awaitCommand(present, name + " end");

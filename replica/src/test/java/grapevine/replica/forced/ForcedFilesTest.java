@@ -18,10 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ForcedFilesTest {
   @TempDir private Path root;
 
-  private TestGroup one() {
-    return new TestGroup(1, TestGroup.quick(10_000, 1000), root);
-  }
-
   private static Path openSegment(TestMember member) throws IOException {
     try (Stream<Path> files = Files.walk(member.directory())) {
       return files
@@ -42,7 +38,7 @@ class ForcedFilesTest {
 
   @Test
   void an_entry_that_was_written_in_part_is_cut_off() throws IOException {
-    try (TestGroup group = one()) {
+    try (TestGroup group = TestGroup.alone(root)) {
       TestMember member = closedWithTen(group);
       try (RandomAccessFile file = new RandomAccessFile(openSegment(member).toFile(), "rw")) {
         file.setLength(file.length() - 3);
@@ -56,7 +52,7 @@ class ForcedFilesTest {
 
   @Test
   void a_flipped_byte_is_noticed_at_the_start() throws IOException {
-    try (TestGroup group = one()) {
+    try (TestGroup group = TestGroup.alone(root)) {
       TestMember member = closedWithTen(group);
       Path segment = openSegment(member);
       byte[] bytes = Files.readAllBytes(segment);
@@ -73,7 +69,7 @@ class ForcedFilesTest {
   /** A restart delivers what is behind the damage, and votes as if nothing were missing. */
   @Test
   void a_damaged_entry_that_the_database_has_is_not_needed() throws IOException {
-    try (TestGroup group = one()) {
+    try (TestGroup group = TestGroup.alone(root)) {
       TestMember member = closedWithTen(group);
       Path segment = openSegment(member);
       byte[] bytes = Files.readAllBytes(segment);
@@ -90,7 +86,7 @@ class ForcedFilesTest {
   /** Behind it come the entry that a leader begins with and the next command. */
   @Test
   void a_torn_last_entry_that_the_database_has_keeps_its_place() throws IOException {
-    try (TestGroup group = one()) {
+    try (TestGroup group = TestGroup.alone(root)) {
       TestMember member = closedWithTen(group);
       long torn = member.lastIndex();
       tear(openSegment(member));
@@ -109,11 +105,18 @@ class ForcedFilesTest {
       group.commit(group.member(1), "before");
       TestGroup.awaitCommand(group.all(), "before");
       group.all().forEach(TestMember::close);
-      group.all().forEach(member -> member.open(group.founders));
-      group.awaitLeader(group.all());
       TestMember torn = group.member(2);
-      await().until(torn::hasMajority);
-      group.all().forEach(TestMember::close);
+      long before = lastEntry(torn).term();
+      // An election that is under way at the end leaves a vote without an entry, which is another
+      // case.
+      await()
+          .pollInSameThread()
+          .until(
+              () -> {
+                electAndClose(group, torn);
+                long term = lastEntry(torn).term();
+                return term > before && hasTerm(torn, term);
+              });
       tear(openSegment(torn));
       torn.open(group.founders);
       group.member(3).open(group.founders);
@@ -122,6 +125,26 @@ class ForcedFilesTest {
       TestGroup.awaitCommand(group.all(), "after");
       TestGroup.assertOneOrder(group.all());
     }
+  }
+
+  private static void electAndClose(TestGroup group, TestMember watched) {
+    group.all().forEach(member -> member.open(group.founders));
+    group.awaitLeader(group.all());
+    await().until(watched::hasMajority);
+    // Otherwise the others would elect a new leader while the old one closes.
+    group.founders.forEach(group.network::cut);
+    group.all().forEach(TestMember::close);
+    group.founders.forEach(group.network::heal);
+  }
+
+  private static SegmentFile.Entry lastEntry(TestMember member) throws IOException {
+    List<SegmentFile.Entry> entries = SegmentFile.read(openSegment(member)).entries();
+    return entries.get(entries.size() - 1);
+  }
+
+  private static boolean hasTerm(TestMember member, long term) throws IOException {
+    return Files.readAllLines(openSegment(member).resolveSibling("raft-meta"))
+        .contains("term=" + term);
   }
 
   /** The last bytes never reached the disk, as of a write that the power cut short. */
@@ -134,7 +157,7 @@ class ForcedFilesTest {
 
   @Test
   void a_directory_belongs_to_one_member_and_a_founder_to_its_directory() {
-    try (TestGroup group = one()) {
+    try (TestGroup group = TestGroup.alone(root)) {
       TestMember member = closedWithTen(group);
       MemberId reborn = new MemberId("rm1", 0xb1);
       TestMember other = group.add(reborn);

@@ -92,6 +92,8 @@ class ForcedVotersTest {
       tellAll(group, rest);
       List<TestMember> others = group.all().stream().filter(m -> m != leader).toList();
       awaitVoters(others.get(0), rest);
+      // A change takes two entries, and the old voters get all entries up to the second.
+      group.commit(others.get(0), "meanwhile");
       // Until it has handed over it may still be told what comes.
       await().until(leader::saysNoMajority);
       group.commit(others.get(0), "after");

@@ -30,7 +30,7 @@ class LogRepairTest {
 
   @BeforeEach
   void write() throws IOException {
-    try (TestGroup group = new TestGroup(1, TestGroup.quick(10_000, 1000), root)) {
+    try (TestGroup group = TestGroup.alone(root)) {
       TestMember member = group.member(1);
       for (int i = 0; i < COMMANDS; i++) {
         group.commit(member, "command " + i);

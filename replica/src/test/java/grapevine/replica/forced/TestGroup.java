@@ -34,6 +34,30 @@ final class TestGroup implements AutoCloseable {
     }
   }
 
+  /**
+   * One member that elects itself at once after each start, and never again. A stall would
+   * otherwise add an election's entries to the log, and repeated proposals.
+   */
+  static TestGroup alone(Path root) {
+    Duration never = Duration.ofMinutes(10);
+    return new TestGroup(
+        1,
+        new ForcedSettings(
+            ForcedSettings.standard("test").group(),
+            never,
+            never.multipliedBy(2),
+            Duration.ofMillis(5),
+            never,
+            never,
+            never,
+            never,
+            1024,
+            10_000,
+            1000,
+            1 << 20),
+        root);
+  }
+
   /** Quick, and with small logs. No proposal is dropped while a test waits for it. */
   static ForcedSettings quick(int markerEvery, int kept) {
     return new ForcedSettings(

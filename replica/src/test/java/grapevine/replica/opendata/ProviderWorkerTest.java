@@ -216,7 +216,9 @@ class ProviderWorkerTest {
     CallId callId = new CallId(fact.callId().high(), fact.callId().low());
     Update update = new Update(callId, Token.EMPTY, 1, callId.low(), Payload.of(Json.bytes(fact)));
     ReplicaReply reply =
-        link.call(new ReplicaCall.UpdateCall(calls.incrementAndGet(), update, 500));
+        link.call(
+            new ReplicaCall.UpdateCall(
+                calls.incrementAndGet(), update, TestFrontEnd.DEADLINE_TICKS));
     assertThat(reply.outcome()).isEqualTo(Outcome.DONE);
   }
 
@@ -238,7 +240,10 @@ class ProviderWorkerTest {
         (ReplicaReply.QueryReply)
             link.call(
                 new ReplicaCall.QueryCall(
-                    calls.incrementAndGet(), Token.EMPTY, Payload.of(Json.bytes(query)), 500));
+                    calls.incrementAndGet(),
+                    Token.EMPTY,
+                    Payload.of(Json.bytes(query)),
+                    TestFrontEnd.DEADLINE_TICKS));
     return Json.read(reply.answer().bytes(), Answer.class);
   }
 

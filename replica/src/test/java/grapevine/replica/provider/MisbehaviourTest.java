@@ -125,7 +125,7 @@ class MisbehaviourTest {
   @Test
   void nobody_listening_is_a_failed_connection() {
     try (TestProviders test = new TestProviders()) {
-      test.server.close();
+      test.stopServer();
       for (ProviderId provider : ProviderId.values()) {
         assertThat(test.ask(provider)).isEqualTo(ProviderResult.failed(FailureReason.CONNECTION));
       }

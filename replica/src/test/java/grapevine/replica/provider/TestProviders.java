@@ -1,5 +1,6 @@
 package grapevine.replica.provider;
 
+import grapevine.common.port.HeldPort;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.ProviderMode;
 import grapevine.ordering.places.Tile;
@@ -18,7 +19,7 @@ import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 
 /** Providers that ask a server of the test, and whose clock moves only when they pause. */
-final class TestProviders implements AutoCloseable {
+public final class TestProviders implements AutoCloseable {
   static final Postcode DURHAM = Postcode.parse("DH1 3LE").orElseThrow();
   static final Tile TILE = Tile.at(54.767, -1.573);
   static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -30,6 +31,7 @@ final class TestProviders implements AutoCloseable {
   final MockWebServer server = new MockWebServer();
   final MovableClock clock = new MovableClock();
   final Providers providers;
+  private HeldPort stopped;
 
   TestProviders() {
     this(TestProviders::patient);
@@ -68,10 +70,21 @@ final class TestProviders implements AutoCloseable {
         limits.stopsWhenRefused());
   }
 
+  /** Providers on the real clock, for tests that have a server of their own. */
+  public static Providers withPatience(ProviderSettings settings) {
+    return new Providers(settings, Clock.systemUTC(), Thread::sleep, TestProviders::patient);
+  }
+
   ProviderSettings settings() {
     URI url = server.url("/").uri();
     return new ProviderSettings(
         ProviderMode.LIVE, url, url.resolve("api/interpreter"), url, Optional.of(CONTACT));
+  }
+
+  void stopServer() {
+    int port = server.getPort();
+    server.close();
+    stopped = new HeldPort(port);
   }
 
   void serve(String example) {
@@ -102,6 +115,9 @@ final class TestProviders implements AutoCloseable {
   public void close() {
     providers.close();
     server.close();
+    if (stopped != null) {
+      stopped.close();
+    }
   }
 
   static final class MovableClock extends Clock {

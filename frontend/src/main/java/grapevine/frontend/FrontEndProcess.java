@@ -57,7 +57,7 @@ public final class FrontEndProcess {
     streams = PublicApi.streams(loop, key, scheduler);
     feed =
         new ClusterFeed(
-            loop, identity.name, cluster::url, cluster.tls(), access.isPlayground(), scheduler);
+            loop, identity.name, cluster::url, cluster.newPort(), access.isPlayground(), scheduler);
   }
 
   /**

@@ -2,6 +2,7 @@ package grapevine.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.port.HeldPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,8 +42,10 @@ class FrontEndMainTest {
 
   @Test
   void a_port_in_use_exits_with_1() throws IOException {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      assertThat(run("127.0.0.1:" + taken.getLocalPort(), "rm1=127.0.0.1:1", key)).isEqualTo(1);
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        HeldPort nobody = new HeldPort()) {
+      assertThat(run("127.0.0.1:" + taken.getLocalPort(), "rm1=" + nobody.address(), key))
+          .isEqualTo(1);
     }
   }
 

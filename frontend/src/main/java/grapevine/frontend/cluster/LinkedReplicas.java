@@ -141,8 +141,8 @@ public final class LinkedReplicas implements ReplicaCluster {
   }
 
   @Override
-  public ClusterTls tls() {
-    return tls;
+  public ReplicaPort newPort() {
+    return new ReplicaPort(tls);
   }
 
   @Override

@@ -4,7 +4,6 @@ import grapevine.common.HostPort;
 import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkMessage;
 import grapevine.common.release.ClusterLevel;
-import grapevine.common.tls.ClusterTls;
 import java.util.List;
 import java.util.Map;
 
@@ -48,8 +47,8 @@ public interface ReplicaCluster extends AutoCloseable {
   /** The feature level that the cluster has agreed on, as far as any link has reported it. */
   ClusterLevel level();
 
-  /** How this front end calls replica managers over HTTP. */
-  ClusterTls tls();
+  /** Makes the client with which this front end calls replica managers over HTTP. */
+  ReplicaPort newPort();
 
   /** The counters of all links together. */
   LinkCounters counters();

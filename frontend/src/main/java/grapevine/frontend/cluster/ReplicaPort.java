@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /**
  * Calls replica managers over HTTP, for data and instructions that the links do not carry. Only
@@ -27,16 +28,25 @@ public final class ReplicaPort {
 
   private final ReplicaConnections connections;
   private final HttpClient http;
+  private final UnaryOperator<Duration> limits;
 
   /** The body is empty if it was longer than allowed. */
   public record Answer(int status, String body) {}
 
   public ReplicaPort(ClusterTls tls) {
+    this(tls, UnaryOperator.identity());
+  }
+
+  /**
+   * @param limits changes each time limit, because these run in real time also in tests
+   */
+  public ReplicaPort(ClusterTls tls, UnaryOperator<Duration> limits) {
+    this.limits = limits;
     connections = new ReplicaConnections(tls);
     http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_MAX)
+            .connectTimeout(limits.apply(CONNECT_MAX))
             .proxy(HttpClient.Builder.NO_PROXY)
             .sslContext(tls.context())
             .build();
@@ -61,13 +71,13 @@ public final class ReplicaPort {
   }
 
   private HttpRequest.Builder request(String url, String path, Duration max) {
-    return connections.requestAtOnce(URI.create(url + path)).timeout(max);
+    return connections.requestAtOnce(URI.create(url + path)).timeout(limits.apply(max));
   }
 
   // The request's own timeout covers only the headers.
   private CompletableFuture<Answer> send(HttpRequest.Builder request, Duration max) {
     return http.sendAsync(request.build(), bounded())
-        .orTimeout(max.plus(BODY_MAX).toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(limits.apply(max.plus(BODY_MAX)).toMillis(), TimeUnit.MILLISECONDS)
         .thenApply(response -> new Answer(response.statusCode(), response.body()));
   }
 

@@ -5,11 +5,13 @@ import grapevine.common.HostPort;
 import grapevine.common.Json;
 import grapevine.common.link.LinkCounters;
 import grapevine.common.link.LinkMessage;
+import grapevine.common.port.HeldPort;
 import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.tls.ClusterTls;
 import grapevine.frontend.cluster.ReplicaCluster;
+import grapevine.frontend.cluster.ReplicaPort;
 import grapevine.frontend.password.Argon2id;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
@@ -43,6 +45,7 @@ import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +63,11 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** Of the accounts that {@link #signUp} creates. */
   public static final String PASSWORD = "correct horse";
+
+  private static final HeldPort UNUSED_PORT = new HeldPort();
+
+  /** The URL of a replica manager that does not answer HTTP. */
+  public static final String NOWHERE = "http://" + UNUSED_PORT.address();
 
   private static final PasswordHash HASH = hashOf(PASSWORD);
 
@@ -102,8 +110,8 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** Tests that need the HTTP port of a replica manager have a plain server in its place. */
   @Override
-  public ClusterTls tls() {
-    return ClusterTls.plain(RunningFrontEnd.KEY);
+  public ReplicaPort newPort() {
+    return new ReplicaPort(ClusterTls.plain(RunningFrontEnd.KEY), limit -> Duration.ofMinutes(1));
   }
 
   @Override
@@ -158,7 +166,7 @@ public final class FakeCluster implements ReplicaCluster {
 
   @Override
   public String url(String name) {
-    return replicas.containsKey(name) ? urls.getOrDefault(name, "http://" + name) : "";
+    return replicas.containsKey(name) ? urls.getOrDefault(name, NOWHERE) : "";
   }
 
   /** Sets the URL at which a replica manager answers HTTP. By default, none does. */

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
 import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
-import grapevine.common.tls.ClusterTls;
 import grapevine.frontend.cluster.ClusterView;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.cluster.ReplicaPort;
@@ -78,7 +77,7 @@ public final class ClusterFeed implements AutoCloseable {
       FrontEndLoop loop,
       String name,
       UnaryOperator<String> urlOf,
-      ClusterTls tls,
+      ReplicaPort port,
       boolean isPlayground,
       Scheduler scheduler) {
     this.loop = loop;
@@ -87,7 +86,7 @@ public final class ClusterFeed implements AutoCloseable {
     this.isPlayground = isPlayground;
     this.clock = scheduler.clock();
     this.pace = scheduler.executor("cluster-feed");
-    this.port = new ReplicaPort(tls);
+    this.port = port;
     this.details = new ReplicaDetails(port, urlOf);
     // Cancelled with the executor only.
     var unused =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.link.LinkMessage;
+import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.protocol.Dot;
@@ -28,7 +29,7 @@ class ClusterApiTest {
 
     assertThat(cluster.path("replicaManagers")).hasSize(3);
     assertThat(first.path("name").asText()).isEqualTo("rm1");
-    assertThat(first.path("url").asText()).isEqualTo("http://rm1");
+    assertThat(first.path("url").asText()).isEqualTo(FakeCluster.NOWHERE);
     assertThat(first.path("status").asText()).isEqualTo("ACTIVE");
     assertThat(first.path("logLength").asInt()).isEqualTo(3);
     assertThat(first.path("heldUpdates").asInt()).isEqualTo(2);

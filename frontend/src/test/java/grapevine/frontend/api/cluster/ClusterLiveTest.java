@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.frontend.fake.Basket;
+import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.RunningFrontEnd;
@@ -141,7 +142,7 @@ class ClusterLiveTest {
     String[] operator = session("op", Role.OPERATOR);
     assertThat(put("rm9/status", "{\"status\":\"AUTO\"}", operator).code())
         .isEqualTo("REPLICA_UNKNOWN");
-    port.close();
+    frontEnd.cluster().serve("rm1", FakeCluster.NOWHERE);
     HttpAnswer gone = put("rm1/status", "{\"status\":\"AUTO\"}", operator);
     assertThat(gone.code()).isEqualTo("NO_REPLICA_AVAILABLE");
     assertThat(gone.text("detail")).contains("rm1", "Nothing was changed");

@@ -13,14 +13,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.WindowType;
@@ -202,6 +205,25 @@ final class Browser implements AutoCloseable {
   /** The first match that is visible. */
   WebElement find(String css) {
     return (WebElement) result(FIRST_SHOWN + "return first;", css, "is visible");
+  }
+
+  /** The text of the first match that is visible. */
+  String text(String css) {
+    return read(css, WebElement::getText);
+  }
+
+  /** A property of the first match that is visible. */
+  String property(String css, String name) {
+    return read(css, element -> element.getDomProperty(name));
+  }
+
+  /** Looks again if the page has replaced the element between the two steps. */
+  private String read(String css, Function<WebElement, String> part) {
+    return waitFor(css + " can be read")
+        .pollInSameThread()
+        .ignoreExceptionsInstanceOf(StaleElementReferenceException.class)
+        .until(() -> Optional.ofNullable(part.apply(find(css))), read -> true)
+        .orElse(null);
   }
 
   /** Waits until the script returns something. It fails while the page is being replaced. */

@@ -3,9 +3,7 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
-import grapevine.common.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -32,8 +30,6 @@ class ClusterPageTest {
   /** How long a button waits for the second click that confirms it. */
   static final int CONFIRM_MILLIS = 4_000;
 
-  private static final String PASSWORD = "correct horse battery";
-
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   @TempDir static Path folder;
@@ -41,13 +37,9 @@ class ClusterPageTest {
   @RegisterExtension
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
 
-  private static int keys;
-
   @BeforeAll
   static void createOperator() {
-    String operator = "{\"name\":\"Olga\",\"password\":\"" + PASSWORD + "\",\"role\":\"OPERATOR\"}";
-    // An account needs a forced update, and a new cluster must first elect a leader for these.
-    await().atMost(SOON).until(() -> post("/v1/accounts", operator).statusCode() == 201);
+    Workers.account(cluster.frontEnd(1), "Olga", "OPERATOR");
   }
 
   @BeforeEach
@@ -65,7 +57,7 @@ class ClusterPageTest {
         browser.awaitText("#card-rm2", "NO ANSWER");
         browser.awaitText("#matrix tr[data-row=rm2]", "no answer");
         browser.awaitText("#feed", "rm2 no longer answers");
-        post("/v1/orders", order());
+        place();
         browser.awaitText("#health", "rm2 silent for");
         browser.picture("cluster-without-one");
       } finally {
@@ -96,7 +88,7 @@ class ClusterPageTest {
     try (Browser browser = open(Browser.DESK, "")) {
       browser.awaitText("#health", ALL_WELL, SOON);
       long before = stamped(browser);
-      post("/v1/orders", order());
+      place();
       await().atMost(SOON).until(() -> stamped(browser) > before);
       await().atMost(SOON).until(() -> browser.count("#matrix tr.replica[data-lag='0']") == 3);
       browser.awaitText("#feed", "stamped 1 record");
@@ -150,12 +142,11 @@ class ClusterPageTest {
   }
 
   @Test
-  void an_order_is_followed_to_all_three_replica_managers() throws IOException {
-    String id = Json.read(post("/v1/orders", order()).body(), JsonNode.class).path("id").asText();
+  void an_order_is_followed_to_all_three_replica_managers() {
+    String id = place();
     try (Browser browser = open(Browser.DESK, "#" + id)) {
       browser.awaitText("#follow-text", "applied at 3; known everywhere", SOON);
-      assertThat(browser.find("#follow-table").getText())
-          .contains("rm1", "rm2", "rm3", "yes +0 ms");
+      assertThat(browser.text("#follow-table")).contains("rm1", "rm2", "rm3", "yes +0 ms");
       // Three steps at three replica managers: received, applied, known by all.
       await().atMost(SOON).until(() -> browser.count("#follow-table td.done") == 9);
       assertThat(browser.complaints()).isEmpty();
@@ -204,7 +195,7 @@ class ClusterPageTest {
       browser.awaitText("#card-rm1", "gossip paused");
       // Each order goes to two of three, so some reach rm1 and one other that still gossips.
       for (int i = 0; i < 6; i++) {
-        post("/v1/orders", order());
+        place();
       }
       await().atMost(SOON).until(() -> browser.count("#matrix tr.replica:not([data-lag='0'])") > 0);
       browser.awaitText("#health", "rm1 has injected faults");
@@ -235,7 +226,7 @@ class ClusterPageTest {
     try (Browser browser = open(Browser.DESK, "")) {
       browser.awaitText("#health", ALL_WELL, SOON);
       long before = stamped(browser);
-      post("/v1/orders", order());
+      place();
       await().atMost(SOON).until(() -> stamped(browser) > before);
       script(
           browser,
@@ -273,7 +264,7 @@ class ClusterPageTest {
 
   private static void logIn(Browser browser) {
     browser.type("#operator-name", "olga");
-    browser.type("#operator-password", PASSWORD);
+    browser.type("#operator-password", Workers.PASSWORD);
     browser.click("#operator-form button");
     browser.awaitText("#operator", "Logged in as");
   }
@@ -299,12 +290,11 @@ class ClusterPageTest {
          "deliverTo":{"name":"Ada","line1":"1 Stockton Road","phone":"0191 334 2000"}}""";
   }
 
-  private static HttpResponse<String> post(String path, String json) {
-    return send(
-        request(path)
-            .header("Idempotency-Key", "cluster-page-" + ++keys)
-            .header("Grapevine-Credential", RunningCluster.KEY.linkCredential())
-            .POST(HttpRequest.BodyPublishers.ofString(json)));
+  /** Returns the id of the new order. */
+  private static String place() {
+    return Customer.post(cluster.frontEnd(1) + "/v1/orders", order(), Workers.OPERATOR)
+        .path("id")
+        .asText();
   }
 
   private static HttpResponse<String> put(String path, String json, String... headers) {

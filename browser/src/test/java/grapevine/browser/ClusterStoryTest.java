@@ -92,7 +92,7 @@ class ClusterStoryTest {
       browser.awaitText("#story", "You need to know nothing about it", SOON);
       browser.click("#story-next");
       act(browser, "the customer heard that it is confirmed");
-      assertThat(browser.find("#story").getText()).containsPattern("order \\d+ to rm. and rm.");
+      assertThat(browser.text("#story")).containsPattern("order \\d+ to rm. and rm.");
       browser.click("#story-next");
       act(browser, "but gossip reached rm");
     }
@@ -117,7 +117,7 @@ class ClusterStoryTest {
         .atMost(SOON)
         .untilAsserted(
             () -> {
-              String story = browser.find("#story").getText();
+              String story = browser.text("#story");
               if (story.contains("try again") && !story.contains(result)) {
                 browser.click("#story-act");
               }
@@ -133,7 +133,7 @@ class ClusterStoryTest {
         .until(
             () -> {
               browser.click("#story-act");
-              return browser.find("#story").getText().contains("neither of them has all records");
+              return browser.text("#story").contains("neither of them has all records");
             });
   }
 

@@ -93,7 +93,7 @@ class CourierAreaTest {
     awaitOffers(sequence.toArray(String[]::new));
     for (JsonNode each : nearest) {
       int metres = each.path("distanceMetres").asInt();
-      assertThat(browser.find(Workers.card(each.path("id").asText()) + " .away").getText())
+      assertThat(browser.text(Workers.card(each.path("id").asText()) + " .away"))
           .matches(
               metres < 100
                   ? "Pick up close by"
@@ -101,7 +101,7 @@ class CourierAreaTest {
                       + (metres < 1_000 ? metres + " m away" : metres / 1_000 + "\\.\\d km away"));
     }
 
-    assertThat(browser.find(Workers.card(second)).getText()).contains("To " + Customer.POSTCODE);
+    assertThat(browser.text(Workers.card(second))).contains("To " + Customer.POSTCODE);
     browser.click(Workers.press(second, "claim"));
     browser.awaitText("#said", "is yours");
     assertThat(

@@ -166,7 +166,7 @@ class CourierPageTest {
       browser.click("#free " + Workers.press(order, "claim"));
       browser.find("#mine " + Workers.card(order) + " .way:nth-of-type(2) a[target]");
       assertThat(browser.count("#mine " + Workers.card(order) + " .way a[target]")).isEqualTo(2);
-      assertThat(browser.find("#mine .way:nth-of-type(3) bdi").getText()).isEqualTo("Ada King");
+      assertThat(browser.text("#mine .way:nth-of-type(3) bdi")).isEqualTo("Ada King");
       assertThat(browser.complaints()).isEmpty();
     }
   }

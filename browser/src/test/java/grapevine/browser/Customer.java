@@ -1,14 +1,17 @@
 package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
@@ -23,6 +26,7 @@ final class Customer {
       "JSON.parse(localStorage.getItem('grapevine.frontEnds'))?.length === 2";
 
   private static final int DISHES_MAX = 20;
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(20);
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private Customer() {}
@@ -58,7 +62,7 @@ final class Customer {
   /** Waits for the page of a new order and returns its id. */
   static String placed(Browser browser) {
     browser.awaitText("#status", "Placed");
-    return browser.find("#order-id").getText();
+    return browser.text("#order-id");
   }
 
   /** Places an order from start to end and returns its id. */
@@ -91,7 +95,7 @@ final class Customer {
     return send("POST", url, json, headers);
   }
 
-  /** Sends a request, which must succeed. */
+  /** Sends a request, which must succeed. Like a page, it repeats it while the cluster is slow. */
   static JsonNode send(String method, String url, String json, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url))
@@ -103,18 +107,21 @@ final class Customer {
     if (headers.length > 0) {
       request.headers(headers);
     }
+    HttpResponse<String> answer =
+        await(method + " " + url)
+            .pollDelay(Duration.ZERO)
+            .pollInSameThread()
+            .atMost(ANSWER_MAX)
+            .until(
+                () -> HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString()),
+                sent -> sent.statusCode() != 503 && sent.statusCode() != 504);
+    if (answer.statusCode() >= 300) {
+      throw new IllegalStateException(method + " " + url + ": " + answer.body());
+    }
     try {
-      HttpResponse<String> answer =
-          HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
-      if (answer.statusCode() >= 300) {
-        throw new IllegalStateException(method + " " + url + ": " + answer.body());
-      }
       return Json.mapper().readTree(answer.body());
     } catch (IOException e) {
-      throw new java.io.UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
+      throw new UncheckedIOException(e);
     }
   }
 }

@@ -51,8 +51,7 @@ class CustomerCheckoutTest {
     browser.click("input[value=COLLECTION]");
     browser.type("#deliver-note", "With \u00e9clairs");
     browser.driver().navigate().refresh();
-    assertThat(browser.find("#deliver-note").getDomProperty("value"))
-        .isEqualTo("With \u00e9clairs");
+    assertThat(browser.property("#deliver-note", "value")).isEqualTo("With \u00e9clairs");
     browser.type("#deliver-name", "Ada King");
     browser.type("#deliver-phone", "0191 496 0000");
     browser.awaitText("#place", "Place order for");
@@ -140,7 +139,7 @@ class CustomerCheckoutTest {
     browser.click("input[value=COLLECTION]");
     browser.click("#line-0-more");
     browser.awaitText("#place", "Place order for");
-    String total = browser.find("#total").getText();
+    String total = browser.text("#total");
     browser.toTab(first);
     browser.awaitGone("#deliver-line1");
     browser.awaitText("#total", total);

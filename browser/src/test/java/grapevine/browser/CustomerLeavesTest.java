@@ -125,7 +125,7 @@ class CustomerLeavesTest {
         "location.hash = '#/orders'; setTimeout(() => (location.hash = '#/account'), 200);"
             + " setTimeout(() => (window.isLater = true), 1500);");
     await("later").until(() -> browser.run("return window.isLater === true").equals(true));
-    assertThat(browser.find("h1").getText()).isEqualTo("Log in or sign up");
+    assertThat(browser.text("h1")).isEqualTo("Log in or sign up");
   }
 
   @Test

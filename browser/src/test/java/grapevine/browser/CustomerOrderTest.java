@@ -72,7 +72,7 @@ class CustomerOrderTest {
     assertThat(Customer.orders(browser, home)).isEqualTo(1);
     browser.click("header a[href='#/orders']");
     browser.awaitText("#orders", "Placed");
-    await("an empty basket").until(() -> browser.find("#basket-link").getText().equals("Basket"));
+    await("an empty basket").until(() -> browser.text("#basket-link").equals("Basket"));
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -168,15 +168,15 @@ class CustomerOrderTest {
     Customer.fillBasket(browser, home);
     browser.driver().navigate().refresh();
     browser.awaitText(".basket", "Checkout");
-    String dish = browser.find(".basket .line").getText();
+    String dish = browser.text(".basket .line");
     browser.visit(home + "/#/menu/dh1-3le-mexican?postcode=DH1+3LE");
     browser.awaitText("h1", "Tin Taco");
     addTheFirst();
     browser.awaitText("dialog", "Your basket has dishes from Stack Yard");
     browser.click("//dialog//button[.='Keep it']");
     browser.awaitGone("dialog");
-    assertThat(browser.find(".basket").getText()).contains("Basket from Stack Yard");
-    assertThat(browser.find(".basket .line").getText()).isEqualTo(dish);
+    assertThat(browser.text(".basket")).contains("Basket from Stack Yard");
+    assertThat(browser.text(".basket .line")).isEqualTo(dish);
   }
 
   private void addTheFirst() {

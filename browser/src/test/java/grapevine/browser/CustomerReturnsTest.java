@@ -129,6 +129,6 @@ class CustomerReturnsTest {
   }
 
   private String value(String css) {
-    return browser.find(css).getDomProperty("value");
+    return browser.property(css, "value");
   }
 }

@@ -47,7 +47,7 @@ class CustomerWordsTest {
     browser.awaitText(".quote .notice.bad", "like DH1 3LE");
     browser.type("#deliver-postcode", Customer.POSTCODE);
     browser.find("#place:enabled");
-    assertThat(browser.find(".quote").getText()).doesNotContain("like DH1 3LE");
+    assertThat(browser.text(".quote")).doesNotContain("like DH1 3LE");
   }
 
   @Test
@@ -57,7 +57,7 @@ class CustomerWordsTest {
     browser.click("#cancel");
     browser.click("dialog .main");
     browser.awaitText("#status", "Cancelled");
-    assertThat(browser.find("main").getText())
+    assertThat(browser.text("main"))
         .doesNotContain("safe", "confirmed", "received")
         .containsOnlyOnce("Cancelled");
     browser.picture("cancelled");
@@ -81,7 +81,7 @@ class CustomerWordsTest {
             + " .small\").textContent)");
     browser.click(Workers.press(order, "claim"));
     browser.awaitText("#mine " + Workers.card(order), "Ready");
-    assertThat(browser.find("#mine").getText()).doesNotContain("ready at");
+    assertThat(browser.text("#mine")).doesNotContain("ready at");
   }
 
   @Test
@@ -105,8 +105,8 @@ class CustomerWordsTest {
       browser.awaitText("#closed", "You can order for later.");
       Customer.toCheckout(browser);
       browser.find("#time:required:invalid");
-      assertThat(browser.find("#time").getText()).doesNotContain("Soonest");
-      assertThat(browser.find(".pay").getText()).doesNotContain("min");
+      assertThat(browser.text("#time")).doesNotContain("Soonest");
+      assertThat(browser.text(".pay")).doesNotContain("min");
       browser.picture("closed-now");
       browser.click("#day option:nth-child(3)");
       browser.find("#place:enabled");
@@ -122,7 +122,7 @@ class CustomerWordsTest {
     put("/slots", "{\"perQuarter\":0}");
     try {
       browser.visit(home + "/#/menu/" + Customer.RESTAURANT);
-      assertThat(browser.find("#closed").getText()).startsWith("Opens").doesNotContain("later");
+      assertThat(browser.text("#closed")).startsWith("Opens").doesNotContain("later");
     } finally {
       put("/slots", "{\"perQuarter\":null}");
       pause("null");

@@ -32,9 +32,7 @@ class DistrictsPageTest {
     look("courier");
     browser.click("#choose-districts");
     browser.awaitText("#area", "Picked up in LS5, 6");
-    assertThat(browser.find(Workers.card(order)).getText())
-        .contains("To LS7 3PD")
-        .doesNotContain("away");
+    assertThat(browser.text(Workers.card(order))).contains("To LS7 3PD").doesNotContain("away");
     // The checkout asks for addresses to suggest, and gets 404 where there are none.
     assertThat(browser.complaints())
         .filteredOn(complaint -> !complaint.contains("/v1/postcodes/LS7"))
@@ -70,7 +68,7 @@ class DistrictsPageTest {
 
     browser.visit(home + "/kitchen#/profile/" + restaurant);
     browser.awaitText("#unplaced", "The position of LS6 2UE is not known");
-    assertThat(browser.find("#districts").getDomProperty("value")).isEqualTo("LS6, LS7");
+    assertThat(browser.property("#districts", "value")).isEqualTo("LS6, LS7");
     look("profile");
     browser.visit(home + "/kitchen#/terms/" + restaurant);
     browser.awaitText("#unmeasured", "Fees by distance have no effect");
@@ -81,7 +79,7 @@ class DistrictsPageTest {
   private String order() {
     browser.visit(home + "/#/restaurants?postcode=LS7+3PD");
     browser.awaitText(".card", "min to prepare");
-    assertThat(browser.find(".card").getText()).doesNotContainPattern("\\d k?m\\b");
+    assertThat(browser.text(".card")).doesNotContainPattern("\\d k?m\\b");
     look("search");
     browser.click(".card h2 a");
     Customer.addDishes(browser);

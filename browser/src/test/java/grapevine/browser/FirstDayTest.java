@@ -46,7 +46,7 @@ class FirstDayTest {
     // The day may have ended since the order was placed.
     owner.run(
         "document.querySelector('#from').value = arguments[0]",
-        LocalDate.parse(owner.find("#from").getDomProperty("value")).minusDays(1).toString());
+        LocalDate.parse(owner.property("#from", "value")).minusDays(1).toString());
     owner.click("//button[.='Show']");
     owner.awaitText("#takings", "Completed orders 1 \u00a310.00");
     assertThat(owner.complaints()).isEmpty();
@@ -92,11 +92,11 @@ class FirstDayTest {
   }
 
   private void hireTheDriver() {
-    owner.visit(owner.find("#to-staff").getDomProperty("href"));
+    owner.visit(owner.property("#to-staff", "href"));
     owner.click("#ring");
     owner.click("input[value=DRIVER]");
     owner.click("#save-invite");
-    join(driver, owner.find(".link-box input").getDomProperty("value"), "Sam");
+    join(driver, owner.property(".link-box input", "value"), "Sam");
     driver.awaitText("#ours-note", "None at the moment");
     assertThat(driver.count("#area")).isZero();
     owner.click("#refresh-people");
@@ -130,7 +130,7 @@ class FirstDayTest {
     owner.awaitText(Workers.card(order), "Extra gravy");
     owner.click(Workers.press(order, "accept"));
     driver.find("#ours " + Workers.card(order));
-    assertThat(driver.find("main").getText()).doesNotContain("Ada King", "1 North Road", "4711");
+    assertThat(driver.text("main")).doesNotContain("Ada King", "1 North Road", "4711");
     owner.click(Workers.press(order, "prepare"));
     owner.click(Workers.press(order, "ready"));
     owner.find(Workers.press(order, "take-out"));
@@ -146,13 +146,13 @@ class FirstDayTest {
     driver.click(Workers.press(order, "pick-up"));
     customer.awaitText("#status", "On its way");
     driver.awaitText("#mine", "On its way");
-    assertThat(driver.find("#mine").getText())
+    assertThat(driver.text("#mine"))
         .contains("1 North Road, LS7 3PD", "At the door: Gate code 4711", "total \u00a310.00")
         .doesNotContain("Extra gravy");
     driver.picture("owners-driver");
     driver.click(Workers.press(order, "deliver"));
     driver.awaitText("#said", "Delivered");
-    assertThat(driver.find("main").getText()).doesNotContain("Ada King", "1 North Road", "4711");
+    assertThat(driver.text("main")).doesNotContain("Ada King", "1 North Road", "4711");
     driver.click("header a[href='#/finished']");
     driver.awaitText(".tips", "1 delivery, \u00a32.00 in tips");
   }

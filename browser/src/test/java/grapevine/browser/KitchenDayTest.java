@@ -96,7 +96,7 @@ class KitchenDayTest {
     look("telephone");
     browser.click("#place");
     browser.awaitText("#placed", "is accepted");
-    assertThat(browser.find("#caller-name").getDomProperty("value")).isEmpty();
+    assertThat(browser.property("#caller-name", "value")).isEmpty();
 
     view("inbox");
     browser.awaitText(".ticket:not(.new)", "By telephone");
@@ -119,7 +119,7 @@ class KitchenDayTest {
     browser.run(
         "const time = document.querySelector('#caller-time'); time.value = '19:30'; time.dispatchEvent(new Event('change'))");
     browser.awaitText("#price", "19:30");
-    assertThat(browser.find("#price").getText()).as("a fee of nothing").doesNotContain("Service");
+    assertThat(browser.text("#price")).as("a fee of nothing").doesNotContain("Service");
     look("telephone-phone");
     browser.run(LOSE_AN_ANSWER);
     browser.click("#place");

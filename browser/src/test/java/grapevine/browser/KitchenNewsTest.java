@@ -80,14 +80,12 @@ class KitchenNewsTest {
     Workers.move(home, order, "claim", courier);
     browser.awaitText(Workers.card(order), "Cora comes for it");
     browser.click(Workers.press(order, "open"));
-    assertThat(browser.find("[data-opened] .stands").getText())
-        .isEqualTo("Ready. Cora comes for it");
-    assertThat(browser.find("[data-opened]").getText())
-        .contains("Back to the list", "Cancel the order");
+    assertThat(browser.text("[data-opened] .stands")).isEqualTo("Ready. Cora comes for it");
+    assertThat(browser.text("[data-opened]")).contains("Back to the list", "Cancel the order");
     browser.picture("kitchen-opened");
     browser.click(Workers.pressOpened(order, "close"));
     Workers.move(home, order, "pick-up", courier);
-    assertThat(browser.find("[data-column='On the way'] .courier").getText())
+    assertThat(browser.text("[data-column='On the way'] .courier"))
         .matches("Left at \\d\\d:\\d\\d with Cora");
     browser.picture("kitchen-left");
     assertThat(browser.complaints()).isEmpty();
@@ -97,10 +95,9 @@ class KitchenNewsTest {
   void dishes_of_one_name_have_their_headings_and_a_bag_adds_up_on_a_narrow_roll() {
     String order = order(tomorrow());
     String[] both = {"1 \u00d7 Lamb tikka (Mains)", "1 \u00d7 Lamb tikka (Starters)"};
-    assertThat(browser.find(Workers.card(order) + " .what").getDomProperty("textContent"))
-        .contains(both);
+    assertThat(browser.property(Workers.card(order) + " .what", "textContent")).contains(both);
     browser.click(Workers.press(order, "open"));
-    assertThat(browser.find("[data-opened]").getText()).contains(both);
+    assertThat(browser.text("[data-opened]")).contains(both);
     for (String button : List.of("print", "print-bag")) {
       browser.run(
           "window.print = () => {}; document.querySelector(arguments[0]).click()",
@@ -119,7 +116,7 @@ class KitchenNewsTest {
                   2,
                   "mobile",
                   false));
-      assertThat(browser.find(".sheet").getText()).contains(both).contains("For ");
+      assertThat(browser.text(".sheet")).contains(both).contains("For ");
       assertThat(browser.isShown("main")).isFalse();
       assertThat((Long) browser.run("return document.documentElement.scrollWidth"))
           .isLessThanOrEqualTo(ROLL.width);
@@ -164,8 +161,7 @@ class KitchenNewsTest {
     owners("PUT", "/menu/items/" + main + "/stock", "{\"portions\":7}");
     view("menu");
     browser.awaitText("#main", "You have 2 dishes.");
-    assertThat(browser.find("[data-portions='" + main + "']").getDomProperty("value"))
-        .isEqualTo("7");
+    assertThat(browser.property("[data-portions='" + main + "']", "value")).isEqualTo("7");
   }
 
   @Test

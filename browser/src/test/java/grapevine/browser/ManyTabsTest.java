@@ -183,7 +183,7 @@ class ManyTabsTest {
     try {
       browser.awaitText(".notice.bad", "", SEEN_MAX);
       assertThat(browser.count("[data-order]")).isZero();
-      assertThat(browser.find("main").getText()).doesNotContain("Live");
+      assertThat(browser.text("main")).doesNotContain("Live");
       Workers.move(home, herOwn, "accept", Workers.session(home, "Nina"));
       browser.toTab(following);
       browser.awaitText("#status", "Accepted");

@@ -118,7 +118,7 @@ class NothingHiddenTest {
       browser.click("#to-checkout");
       browser.type("#voucher", "NOSUCH", Keys.TAB);
       browser.awaitText(".quote", "no such voucher");
-      assertThat(browser.find(".quote").getText().replaceAll("\\p{Cf}", ""))
+      assertThat(browser.text(".quote").replaceAll("\\p{Cf}", ""))
           .contains(name + ": only 1 left", "Voucher NOSUCH: no such voucher");
     } finally {
       Customer.send("PUT", stock, "{\"portions\":null}", owner);

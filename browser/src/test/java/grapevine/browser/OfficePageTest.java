@@ -175,7 +175,7 @@ class OfficePageTest {
   }
 
   private String link() {
-    return browser.find(".link-box input").getDomProperty("value");
+    return browser.property(".link-box input", "value");
   }
 
   private void look(String view) {

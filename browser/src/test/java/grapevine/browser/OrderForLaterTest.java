@@ -42,19 +42,20 @@ class OrderForLaterTest {
   }
 
   @Test
-  void a_customer_orders_for_tomorrow_and_the_kitchen_sees_it_apart() {
+  void a_customer_orders_for_another_day_and_the_kitchen_sees_it_apart() {
     openKitchen();
     Customer.fillBasket(customer, home);
     Customer.toCheckout(customer);
     Customer.sayWhere(customer);
-    customer.click("#day option:nth-child(2)");
+    // Not tomorrow: late in the evening, its first time is so near that the kitchen must begin.
+    customer.click("#day option:nth-child(3)");
     customer.find("#time:required option[value]:checked");
     customer.find("#time:valid");
     // A reload keeps the time: an order for later must not become one for now.
-    Object time = customer.find("#time").getDomProperty("value");
+    Object time = customer.property("#time", "value");
     customer.driver().navigate().refresh();
     customer.find("#time:required:valid");
-    assertThat(customer.find("#time").getDomProperty("value")).isEqualTo(time);
+    assertThat(customer.property("#time", "value")).isEqualTo(time);
     customer.run(
         "const note = document.querySelector('.for-dish'); note.value = 'Extra crispy';"
             + " note.dispatchEvent(new Event('change'))");

@@ -73,7 +73,7 @@ class OwnerPageTest {
     look("choices-of-customers");
     choose("Cheesy");
     browser.awaitText(".basket .line", "Contains milk");
-    assertThat(browser.find(".basket .line").getText()).doesNotContain("Vegan");
+    assertThat(browser.text(".basket .line")).doesNotContain("Vegan");
     browser.click(".dish > button");
     choose("Plain");
     browser.find(".basket .line:nth-child(2) a[href='tel:01913342000']");
@@ -85,7 +85,7 @@ class OwnerPageTest {
   private void collectThePie() {
     browser.click(".to-basket .button");
     browser.awaitText("#place", "Place order for");
-    assertThat(browser.find(".checkout fieldset").getText()).doesNotContain("Deliver it");
+    assertThat(browser.text(".checkout fieldset")).doesNotContain("Deliver it");
     look("checkout-of-customers");
     browser.type("#deliver-name", "Ada King");
     browser.click("#place");

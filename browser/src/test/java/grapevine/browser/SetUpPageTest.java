@@ -97,8 +97,8 @@ class SetUpPageTest {
   }
 
   private void takeTheFirstOrder() {
-    String kitchen = browser.find("#to-inbox").getDomProperty("href");
-    browser.visit(browser.find("#to-order").getDomProperty("href"));
+    String kitchen = browser.property("#to-inbox", "href");
+    browser.visit(browser.property("#to-order", "href"));
     Customer.addDishes(browser);
     Customer.toCheckout(browser);
     Customer.sayWhere(browser);

@@ -83,7 +83,7 @@ class StaffPageTest {
     view("staff");
     browser.click("input[value=MANAGER]");
     browser.click("#save-invite");
-    String link = browser.find(".link-box input").getDomProperty("value");
+    String link = browser.property(".link-box input", "value");
     assertThat(link).startsWith(home + "/join#");
     String look = "{\"secret\":\"" + link.substring(link.indexOf('#') + 1) + "\"}";
     assertThat(Customer.post(home + "/v1/links/look", look).path("job").asText())

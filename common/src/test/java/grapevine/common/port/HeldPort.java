@@ -2,6 +2,7 @@ package grapevine.common.port;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
@@ -22,7 +23,7 @@ public final class HeldPort implements AutoCloseable {
     try {
       // The server's last connections may still have the port.
       socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress("127.0.0.1", port));
+      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     } catch (IOException e) {
       close();
       throw new UncheckedIOException(e);

@@ -3,6 +3,7 @@ package grapevine.client.request;
 import grapevine.api.Request;
 import grapevine.client.json.Codec;
 import java.io.PrintStream;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +24,9 @@ public final class WaitDisplay {
 
   private final PrintStream err;
   private final boolean isTerminal;
-  private final ScheduledThreadPoolExecutor clock;
+  private final ScheduledExecutorService clock;
   private boolean isWaiting;
+  private boolean isInterrupted;
 
   /** The write that waits for its answer, else null. */
   private Request write;
@@ -33,9 +35,17 @@ public final class WaitDisplay {
   private int turn;
 
   public WaitDisplay(PrintStream err, boolean isTerminal) {
+    this(err, isTerminal, daemonClock());
+  }
+
+  WaitDisplay(PrintStream err, boolean isTerminal, ScheduledExecutorService clock) {
     this.err = err;
     this.isTerminal = isTerminal;
-    this.clock =
+    this.clock = clock;
+  }
+
+  private static ScheduledExecutorService daemonClock() {
+    ScheduledThreadPoolExecutor clock =
         new ScheduledThreadPoolExecutor(
             1,
             work -> {
@@ -44,11 +54,12 @@ public final class WaitDisplay {
               return thread;
             });
     clock.setRemoveOnCancelPolicy(true);
+    return clock;
   }
 
   /** On Ctrl-C, reports a write without an answer. The JVM itself sets the exit code 130. */
   public void reportOnInterrupt() {
-    Runtime.getRuntime().addShutdownHook(new Thread(this::reportPending, "interrupted"));
+    Runtime.getRuntime().addShutdownHook(new Thread(this::interrupted, "interrupted"));
   }
 
   /** Waits for a call that changes nothing. */
@@ -105,7 +116,7 @@ public final class WaitDisplay {
   }
 
   private synchronized void show() {
-    if (isWaiting) {
+    if (isWaiting && !isInterrupted) {
       long seconds = (FIRST_MILLIS + turn * TURN_MILLIS) / 1_000;
       err.print(CLEAR + TURNS[turn % TURNS.length] + " waiting for an answer, " + seconds + " s");
       err.flush();
@@ -126,11 +137,14 @@ public final class WaitDisplay {
     return "  grapevine " + move.group(2) + " " + move.group(1) + options;
   }
 
-  private synchronized void reportPending() {
+  /** Other threads run until the JVM has ended, so the line must not be drawn again. */
+  synchronized void interrupted() {
+    isInterrupted = true;
     if (!isWaiting) {
       return;
     }
     outputFollows();
+    turn = 0;
     if (write != null) {
       err.println();
       err.println("Interrupted. We do not know whether this was done. To make sure,");

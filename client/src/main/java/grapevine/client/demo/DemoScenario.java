@@ -168,7 +168,10 @@ public final class DemoScenario {
 
   private void theKitchenAnswers(OrderScreen screen) {
     narrator.act("In the kitchen");
-    List<String> inbox = ids(bella.send(Requests.inbox(restaurant.id(), "open")));
+    Request open = Requests.inbox(restaurant.id(), "open");
+    // Her token does not name the order, so it may still be on its way by gossip.
+    await(() -> !ids(bella.send(open)).isEmpty(), "The order never came");
+    List<String> inbox = ids(bella.send(open));
     DemoFailed.unless(inbox.equals(List.of(orderId)), "The inbox has " + inbox);
     narrator.tells("Bella", "finds the order in her inbox at front end 2.");
     ann.send(Requests.text("No onions, please", "/v1/orders/{id}/messages", orderId));

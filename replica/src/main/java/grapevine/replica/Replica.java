@@ -11,6 +11,7 @@ import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
 import grapevine.replica.forced.ForcedLogFactory;
+import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.AddressBook;
 import grapevine.replica.link.LinkConnector;
 import grapevine.replica.opendata.LiveProviders;
@@ -63,6 +64,7 @@ public final class Replica implements AutoCloseable {
   private final ForcedLogFactory forcedLogs;
   private final LiveProviders providers;
   private final Scheduler scheduler;
+  private final Duration callWaitMax;
   private final long startedNanos;
   private volatile ReplicaDatabase database;
   private volatile ReplicaParts parts;
@@ -71,8 +73,10 @@ public final class Replica implements AutoCloseable {
       ReplicaConfiguration configuration,
       ForcedLogFactory forcedLogs,
       LiveProviders providers,
-      Scheduler scheduler) {
+      Scheduler scheduler,
+      Duration callWaitMax) {
     this.scheduler = scheduler;
+    this.callWaitMax = callWaitMax;
     this.startedNanos = scheduler.clock().nanos();
     this.configuration = configuration;
     this.forcedLogs = forcedLogs;
@@ -129,7 +133,26 @@ public final class Replica implements AutoCloseable {
       ForcedLogFactory forcedLogs,
       LiveProviders providers,
       Scheduler scheduler) {
-    Replica replica = new Replica(configuration, forcedLogs, providers, scheduler);
+    return listen(
+        configuration,
+        forcedLogs,
+        providers,
+        scheduler,
+        Duration.ofNanos(InputQueue.CALL_WAIT_NANOS_MAX));
+  }
+
+  /**
+   * The same with another limit for the queues.
+   *
+   * @param callWaitMax calls are refused while the oldest one has waited longer than this
+   */
+  public static Replica listen(
+      ReplicaConfiguration configuration,
+      ForcedLogFactory forcedLogs,
+      LiveProviders providers,
+      Scheduler scheduler,
+      Duration callWaitMax) {
+    Replica replica = new Replica(configuration, forcedLogs, providers, scheduler, callWaitMax);
     try {
       replica.connector.open();
       return replica;
@@ -172,6 +195,7 @@ public final class Replica implements AutoCloseable {
             forcedLogs,
             providers,
             scheduler,
+            callWaitMax,
             peerTargets,
             recovered,
             this::fail,

@@ -127,6 +127,7 @@ final class ReplicaParts {
       ForcedLogFactory forcedLogs,
       LiveProviders providers,
       Scheduler scheduler,
+      Duration callWaitMax,
       Map<String, HostPort> peerTargets,
       ReplicaDatabase database,
       Consumer<ReplicaFailure> onFailure,
@@ -138,7 +139,7 @@ final class ReplicaParts {
     this.providers = providers;
     this.scheduler = scheduler;
     clock = scheduler.clock();
-    queue = new InputQueue(INPUTS_MAX, INPUT_BYTES_MAX, clock);
+    queue = new InputQueue(INPUTS_MAX, INPUT_BYTES_MAX, callWaitMax.toNanos(), clock);
     metrics = new ReplicaMetrics(process, clock);
     tracer =
         new CallTracer(
@@ -172,7 +173,7 @@ final class ReplicaParts {
     connections = new IncomingLinks(peers.counters());
     database.observe(metrics);
     database.observeChanges(new ChangeFeed(connections, scheduler.executor("changes")));
-    readers = new QueryReaders(name, database::newReader, metrics, clock);
+    readers = new QueryReaders(name, database::newReader, metrics, callWaitMax.toNanos(), clock);
     snapshots =
         new SnapshotStore(
             scheduler.executor("snapshot"),

@@ -1,6 +1,5 @@
 package grapevine.client.endtoend;
 
-import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -39,10 +38,9 @@ class AccountsTest {
 
     Customer phone = new Customer(folder.resolve("phone.json"));
     // The phone has no token, so the replica manager that answers may not have the account yet.
-    await()
-        .pollInterval(Duration.ofSeconds(1))
-        .ignoreException(RequestFailed.class)
-        .until(() -> phone.through(fe2).logIn("ann", PASSWORD) != null);
+    cluster.awaitConvergence();
+    phone.through(fe2).logIn("ann", PASSWORD);
+
     assertThat(phone.statusOf(fe2, orderId)).isEqualTo("PLACED");
     assertThat(phone.through(fe1).orders().json().at("/items/0/id").asText()).isEqualTo(orderId);
   }
@@ -63,15 +61,9 @@ class AccountsTest {
     assertThat(calls.whoAmI().json().path("account").isNull()).isTrue();
     cluster.awaitConvergence();
     cluster.skip(TRUSTED_MAX);
-    // The status of the cluster can be older than the logout. Then fe2 may trust it once more.
-    await()
-        .atMost(TRUSTED_MAX.multipliedBy(3))
-        .until(
-            () -> {
-              RequestFailed failure =
-                  catchThrowableOfType(RequestFailed.class, () -> thief.through(fe2).whoAmI());
-              return failure != null && failure.problem().code().equals("SESSION_INVALID");
-            });
+    RequestFailed failure =
+        catchThrowableOfType(RequestFailed.class, () -> thief.through(fe2).whoAmI());
+    assertThat(failure.problem().code()).isEqualTo("SESSION_INVALID");
   }
 
   @Test

@@ -21,7 +21,10 @@ final class CheckedHttp {
   private static final MediaType JSON = MediaType.get("application/json");
 
   private static final OkHttpClient HTTP =
-      new OkHttpClient.Builder().addInterceptor(new ContractInterceptor(new Coverage())).build();
+      new OkHttpClient.Builder()
+          .readTimeout(Polling.PATIENCE)
+          .addInterceptor(new ContractInterceptor(new Coverage()))
+          .build();
 
   /** An answer with its headers and its parsed body. */
   record Checked(int status, Headers headers, JsonNode json) {}

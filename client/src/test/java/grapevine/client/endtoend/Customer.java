@@ -12,7 +12,6 @@ import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -28,9 +27,6 @@ final class Customer {
 
   /** The only cuisine that is always open, so that the tests also work at night. */
   private static final String OPEN_24_HOURS = "burger";
-
-  private static final Duration CALL_MAX = Duration.ofSeconds(5);
-  private static final Duration CONVERGENCE_MAX = Duration.ofSeconds(15);
 
   private final SessionFile session;
   private final TreeMap<String, Calls> byFrontEnd = new TreeMap<>();
@@ -48,7 +44,7 @@ final class Customer {
                 new FrontEnds(
                     List.of(HttpUrl.get(url)),
                     session,
-                    CALL_MAX,
+                    Polling.PATIENCE,
                     notices::add,
                     FrontEnds.SILENT,
                     pause -> {})));
@@ -127,15 +123,11 @@ final class Customer {
 
   /** Waits until every replica manager has this order. */
   void awaitSettled(String frontEnd, String orderId) {
-    await()
-        .atMost(CONVERGENCE_MAX)
-        .until(() -> through(frontEnd).order(orderId).json().path("settled").asBoolean());
+    await().until(() -> through(frontEnd).order(orderId).json().path("settled").asBoolean());
   }
 
-  /** The front end's view can be a moment old, so it may not show the last write yet. */
+  /** Waits until all replica managers have all that this front end has seen or acknowledged. */
   void awaitConvergence(String frontEnd) {
-    await()
-        .atMost(CONVERGENCE_MAX)
-        .until(() -> RunningCluster.isConverged(through(frontEnd).cluster().json()));
+    await().until(() -> RunningCluster.isConverged(through(frontEnd).cluster().json()));
   }
 }

@@ -6,14 +6,23 @@ import grapevine.common.time.ThreadScheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** A real scheduler whose clock a test can put forward. Its executors keep their real pace. */
 final class FastForward implements Scheduler, HostClock {
   private final Scheduler real;
   private final Supplier<Duration> lead;
+  private final boolean checksStreams;
 
-  FastForward(String process, Supplier<Duration> lead) {
+  /**
+   * @param checksStreams whether streams are checked every ten seconds for changes that nobody
+   *     announced
+   */
+  FastForward(String process, Supplier<Duration> lead, boolean checksStreams) {
+    this.checksStreams = checksStreams;
     this.real = new ThreadScheduler(process);
     this.lead = lead;
   }
@@ -35,11 +44,24 @@ final class FastForward implements Scheduler, HostClock {
 
   @Override
   public ScheduledExecutorService executor(String name) {
-    return real.executor(name);
+    return checksStreams || !name.equals("live-streams") ? real.executor(name) : new NoRepeats();
   }
 
   @Override
   public void close() {
     real.close();
+  }
+
+  /** Never runs repeated work. Whoever asked for this executor shuts it down. */
+  private static final class NoRepeats extends ScheduledThreadPoolExecutor {
+    NoRepeats() {
+      super(1, new DiscardPolicy());
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleWithFixedDelay(
+        Runnable work, long first, long delay, TimeUnit unit) {
+      return schedule(() -> {}, first, unit);
+    }
   }
 }

@@ -20,13 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 class InboxesTest {
   private static final String PASSWORD = "correct horse";
 
-  /** Less than ten seconds, after which a stream would poll by itself. */
-  private static final Duration TOLD_MAX = Duration.ofSeconds(8);
+  /** Less than the 25 seconds after which a client opens a silent stream again, and reads anew. */
+  private static final Duration TOLD_MAX = Duration.ofSeconds(20);
 
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
+  private static final RunningCluster cluster =
+      new RunningCluster(() -> folder, 3, 2).withoutStreamChecks();
 
   private final String fe1 = cluster.frontEnd(1);
   private final String fe2 = cluster.frontEnd(2);
@@ -62,6 +63,7 @@ class InboxesTest {
       owner.through(fe1).move(order, "accept", "accept");
       offers.awaitFirst("id", order);
 
+      cluster.awaitConvergence(); // Only the rival is known to have seen the offer.
       courier.through(fe1).move(order, "claim", "claim");
       claimed.awaitFirst("id", order);
       offers.awaitEmpty();

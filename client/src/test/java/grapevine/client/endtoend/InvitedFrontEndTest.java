@@ -11,14 +11,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands by which a front end works without the cluster key. */
 class InvitedFrontEndTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @TempDir private Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
@@ -49,7 +47,7 @@ class InvitedFrontEndTest {
       assertThatThrownBy(() -> cluster.frontEndWith(key, "fe1"))
           .hasMessageContaining("only the key of front end fe3, and not that of front end fe1");
       String fe3 = cluster.frontEndWith(key, "fe3");
-      await().atMost(PATIENCE).until(() -> readiness(fe3) == 200);
+      await().until(() -> readiness(fe3) == 200);
       assertThat(customer.statusOf(fe3, order)).isEqualTo("PLACED");
       customer.order(fe3, customer.basket(fe3), "two", 2);
 
@@ -64,7 +62,7 @@ class InvitedFrontEndTest {
         whole.toString()
       };
       assertThat(client.runBare(retire)).as(client.err).isZero();
-      await().atMost(PATIENCE).until(() -> readiness(fe3) == 503);
+      await().until(() -> readiness(fe3) == 503);
       assertThat(readiness(fe1)).isEqualTo(200);
     }
   }

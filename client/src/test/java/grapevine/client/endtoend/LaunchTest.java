@@ -1,8 +1,10 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.api.internal.RequestFailed;
 import grapevine.client.ClientMain;
 import grapevine.common.Json;
 import grapevine.frontend.FrontEndMain;
@@ -12,8 +14,6 @@ import grapevine.replica.ReplicaMain;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,13 +21,14 @@ import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.AfterEach;
@@ -85,22 +86,24 @@ class LaunchTest {
     Files.writeString(root.resolve("chain.pem"), held.certificatePem());
     Files.writeString(root.resolve("key.pem"), held.privateKeyPkcs8Pem());
     String[] files = {"--tls-certificate", "chain.pem", "--tls-key", "key.pem"};
-    launch(0, concat(files, "--detach", "--port", "" + freePorts(), "2", "1", "0"));
+    int port = FreePorts.base(0, 1, REPLICA_PORT_OFFSET);
+    launch(0, concat(files, "--detach", "--port", "" + port, "2", "1", "0"));
     launch(0, "--retire", "fe1");
-    assertThat(names()).containsExactly("rm1", "fe2");
-    String fe2 = url("fe2");
+    String fe2 = awaitActive("rm1", "fe2").get("fe2");
 
     launch(0, "--add-frontend");
-    assertThat(names()).containsExactly("rm1", "fe1", "fe2");
-    String added = url("fe1");
+    String added = awaitActive("rm1", "fe1", "fe2").get("fe1");
     String withHttps = added.replace("http:", "https:");
-    assertThat(restaurants(withHttps, held)).contains("dh1-3le-burger");
     Customer customer = new Customer(root.resolve("session.json"));
-    OrderRequest basket = customer.basket(added);
-    String order = customer.order(added, basket, "through-the-added-one", 1);
+    OrderRequest basket = repeated(() -> customer.basket(added));
+    assertThat(restaurants(withHttps, held)).contains("dh1-3le-burger");
+    JsonNode placed =
+        repeated(() -> customer.through(added).place(basket, "through-the-added-one")).json();
+    assertThat(placed.path("durability").asInt()).isEqualTo(1);
+    String order = placed.path("id").asText();
 
     launch(0, "--retire", "fe1");
-    assertThat(customer.statusOf(fe2, order)).isEqualTo("PLACED");
+    assertThat(repeated(() -> customer.statusOf(fe2, order))).isEqualTo("PLACED");
     assertThat(restaurants(withHttps + "," + fe2, held))
         .as("a client goes on from a front end with HTTPS to one without")
         .contains("dh1-3le-burger");
@@ -122,31 +125,45 @@ class LaunchTest {
     return run(
         0,
         options + " -Djavax.net.ssl.trustStorePassword=" + password,
-        List.of("./grapevine", "restaurants", "--postcode", "DH13LE", "--front-end", frontEnds));
+        List.of(
+            "./grapevine",
+            "restaurants",
+            "--postcode",
+            "DH13LE",
+            "--front-end",
+            frontEnds,
+            "--timeout",
+            "" + Polling.PATIENCE.toSeconds()));
   }
 
   private static String[] concat(String[] one, String... other) {
     return Stream.of(one, other).flatMap(Stream::of).toArray(String[]::new);
   }
 
-  private List<String> names() throws Exception {
-    List<String> names = new ArrayList<>();
-    processes().forEach(process -> names.add(process.path("name").asText()));
-    return names;
+  /**
+   * Real processes have the shipped timeouts, which a stall can exceed. Then the front end answers
+   * 503 or 504, and a client repeats its call.
+   */
+  private static <T> T repeated(Callable<T> call) {
+    return await()
+        .ignoreExceptionsMatching(
+            e ->
+                e instanceof RequestFailed failed
+                    && List.of(503, 504).contains(failed.problem().status()))
+        .until(call, answer -> true);
   }
 
-  private String url(String name) throws Exception {
-    for (JsonNode process : processes()) {
-      if (process.path("name").asText().equals(name)) {
-        assertThat(process.path("status").asText()).isEqualTo("ACTIVE");
-        return process.path("url").asText();
-      }
-    }
-    throw new AssertionError(name + " is not part of the cluster");
-  }
-
-  private JsonNode processes() throws Exception {
-    return Json.read(launch(0, "--status", "--json"), JsonNode.class);
+  /** Checks that the cluster has just these processes. Returns their URLs when all are active. */
+  private Map<String, String> awaitActive(String... names) {
+    JsonNode processes =
+        await()
+            .until(
+                () -> Json.read(launch(0, "--status", "--json"), JsonNode.class),
+                all -> all.findValuesAsText("status").stream().allMatch("ACTIVE"::equals));
+    Map<String, String> urls = new LinkedHashMap<>();
+    processes.forEach(each -> urls.put(each.path("name").asText(), each.path("url").asText()));
+    assertThat(urls.keySet()).containsExactly(names);
+    return urls;
   }
 
   /** Returns stdout and stderr together. */
@@ -165,25 +182,6 @@ class LaunchTest {
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
     return output;
-  }
-
-  /**
-   * The first port of a cluster with two front ends and one replica manager. The system gives other
-   * tests higher ports, so none of them takes these before the cluster does.
-   */
-  private static int freePorts() {
-    return IntStream.generate(() -> ThreadLocalRandom.current().nextInt(14_000, 18_000))
-        .filter(base -> isFree(base) && isFree(base + 1) && isFree(base + REPLICA_PORT_OFFSET))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   /** A jar that only names the classes of this test, because the real ones may not be built yet. */

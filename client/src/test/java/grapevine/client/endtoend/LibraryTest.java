@@ -1,5 +1,6 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.PATIENCE;
 import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +8,6 @@ import grapevine.api.Basket;
 import grapevine.api.ConnectionSettings;
 import grapevine.api.Dish;
 import grapevine.api.Grapevine;
-import grapevine.api.GrapevineException;
 import grapevine.api.Kitchen;
 import grapevine.api.Order;
 import grapevine.api.OrderStatus;
@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The client library in programs that use a real cluster. */
 class LibraryTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final Duration STREAM_CHECK = Duration.ofSeconds(10);
   private static final int ORDERS = 12;
 
@@ -52,7 +51,7 @@ class LibraryTest {
       List<Future<Order>> orders = new ArrayList<>();
       for (int i = 0; i < ORDERS; i++) {
         Quote quote = family.quote(basket);
-        orders.add(threads.submit(() -> placePatiently(family, quote)));
+        orders.add(threads.submit(() -> family.place(quote)));
       }
       for (Future<Order> order : orders) {
         placed.add(order.get().id());
@@ -65,27 +64,15 @@ class LibraryTest {
     }
   }
 
-  /** A busy front end refuses some of many calls at a time. Programs may repeat them. */
-  private static Order placePatiently(Grapevine family, Quote quote) {
-    while (true) {
-      try {
-        return family.place(quote);
-      } catch (GrapevineException e) {
-        if (!e.isRetryable()) {
-          throw e;
-        }
-      }
-    }
-  }
-
   @Test
   void a_customer_sees_at_one_front_end_what_the_kitchen_does_at_another() throws Exception {
-    try (Grapevine customer = Grapevine.connect(cluster.frontEnd(1));
-        Grapevine owner = Grapevine.connect(cluster.frontEnd(2))) {
+    try (Grapevine customer = Grapevine.connect(settings(1));
+        Grapevine owner = Grapevine.connect(settings(2))) {
       Restaurant restaurant = openRestaurant(customer);
       giveTo(owner, restaurant.id());
       Order order = customer.place(customer.quote(basket(customer, restaurant)));
 
+      cluster.awaitConvergence(); // The owner's token does not name the order.
       Kitchen kitchen = owner.kitchen(restaurant.id());
       assertThat(owner.waitFor(order.id(), now -> now.status() == OrderStatus.PLACED, PATIENCE))
           .isPresent();
@@ -102,18 +89,18 @@ class LibraryTest {
   /** No change announces it, so the front end finds it at its next check of the stream. */
   @Test
   void a_followed_order_becomes_settled_when_the_last_replica_manager_has_it() throws Exception {
-    try (Grapevine customer = Grapevine.connect(cluster.frontEnd(1))) {
+    try (Grapevine customer = Grapevine.connect(settings(1))) {
       Quote quote = customer.quote(basket(customer, openRestaurant(customer)));
       cluster.close("rm3");
       String id = customer.place(quote).id();
       List<Boolean> settled = new CopyOnWriteArrayList<>();
       try (Subscription followed = customer.follow(id, now -> settled.add(now.isSettled()))) {
-        await().atMost(PATIENCE).until(() -> settled.contains(false));
+        await().until(() -> settled.contains(false));
         cluster.restart("rm3");
         cluster.awaitConvergence();
-        await().atMost(PATIENCE).until(() -> customer.order(id).isSettled());
+        await().until(() -> customer.order(id).isSettled());
         cluster.skip(STREAM_CHECK);
-        await().atMost(PATIENCE).until(() -> settled.contains(true));
+        await().until(() -> settled.contains(true));
         assertThat(followed.isOver()).isFalse();
       }
     }
@@ -135,8 +122,11 @@ class LibraryTest {
   }
 
   private static Grapevine connect(Path session, int frontEnd) {
-    return Grapevine.connect(
-        ConnectionSettings.of(cluster.frontEnd(frontEnd)).withSessionFile(session));
+    return Grapevine.connect(settings(frontEnd).withSessionFile(session));
+  }
+
+  private static ConnectionSettings settings(int frontEnd) {
+    return ConnectionSettings.of(cluster.frontEnd(frontEnd)).withTimeout(PATIENCE);
   }
 
   private static Restaurant openRestaurant(Grapevine grapevine) {

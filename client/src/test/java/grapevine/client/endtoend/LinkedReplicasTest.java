@@ -46,7 +46,7 @@ class LinkedReplicasTest {
     private final BlockingQueue<String> queue = new LinkedBlockingQueue<>();
 
     String next() throws InterruptedException {
-      return queue.poll(20, TimeUnit.SECONDS);
+      return queue.poll(Polling.PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
 
     @Override

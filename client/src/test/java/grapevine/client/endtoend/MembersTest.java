@@ -8,7 +8,6 @@ import grapevine.client.ClientFixture;
 import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** R17: replica managers join and leave while customers order. */
 class MembersTest {
   private static final String KEY = "ffeeddccbbaa99887766554433221100";
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @TempDir private Path folder;
   @RegisterExtension private final ClientFixture client = new ClientFixture(() -> folder);
@@ -47,7 +45,7 @@ class MembersTest {
       customer.awaitConvergence(frontEnd);
       cluster.close("rm1"); // the only one it knew at the start
       String second = customer.order(frontEnd, basket, "two", 2);
-      await().atMost(PATIENCE).until(() -> run(cluster, "rm2", "retire", "rm1") == 0);
+      assertThat(run(cluster, "rm2", "retire", "rm1")).as(client.err).isZero();
       assertThat(client.out).contains("Retired rm1");
       awaitNames(customer, frontEnd, "rm2", "rm3");
       assertThat(customer.statusOf(frontEnd, second)).isEqualTo("PLACED");
@@ -66,14 +64,15 @@ class MembersTest {
       assertThat(client.out).contains("rm1", "rm2", "rm3", "ACTIVE");
 
       assertThat(run(cluster, "rm1", "drain", "rm3")).as(client.err).isZero();
-      await().atMost(PATIENCE).until(() -> status(customer, frontEnd, "rm3").equals("OFFLINE"));
+      await().until(() -> status(customer, frontEnd, "rm3").equals("OFFLINE"));
       customer.order(frontEnd, basket, "while-drained", 2);
       assertThat(run(cluster, "rm1", "resume", "rm3")).isZero();
-      await().atMost(PATIENCE).until(() -> status(customer, frontEnd, "rm3").equals("ACTIVE"));
+      await().until(() -> status(customer, frontEnd, "rm3").equals("ACTIVE"));
 
       assertThat(run(cluster, "rm1", "leave", "rm3")).as(client.err).isZero();
       awaitNames(customer, frontEnd, "rm1", "rm2");
       customer.order(frontEnd, basket, "after-leaving", 2);
+      customer.awaitConvergence(frontEnd);
       assertThat(run(cluster, "rm1", "leave", "rm3")).isEqualTo(3);
       assertThat(client.err).contains("MEMBER_UNKNOWN", "[rm1, rm2]");
       assertThat(run(cluster, "rm1", "retire", "rm1")).isEqualTo(5);
@@ -88,7 +87,6 @@ class MembersTest {
   /** Each replica manager finds the majority by itself, some later than others. */
   private void awaitMajority(RunningCluster cluster, String at) {
     await()
-        .atMost(PATIENCE)
         .until(
             () ->
                 run(cluster, at, "members") == 0
@@ -97,7 +95,6 @@ class MembersTest {
 
   private static void awaitNames(Customer customer, String frontEnd, String... names) {
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () -> {
               List<String> shown = new ArrayList<>();
@@ -110,26 +107,10 @@ class MembersTest {
   }
 
   private static String status(Customer customer, String frontEnd, String name) {
-    for (JsonNode replica : customer.through(frontEnd).cluster().json().path("replicaManagers")) {
-      if (replica.path("name").asText().equals(name)) {
-        return replica.path("status").asText();
-      }
-    }
-    return "";
+    return RunningCluster.status(customer.through(frontEnd).cluster().json(), name);
   }
 
-  /** A stall of this JVM can cause an election at any time. An operator then tries again. */
   private int run(RunningCluster cluster, String at, String... command) {
-    return await()
-        .pollDelay(Duration.ZERO)
-        .pollInSameThread()
-        .atMost(PATIENCE)
-        .until(
-            () -> runOnce(cluster, at, command),
-            code -> !(client.out + client.err).contains("NO_MAJORITY"));
-  }
-
-  private int runOnce(RunningCluster cluster, String at, String... command) {
     List<String> arguments = new ArrayList<>(List.of("cluster"));
     arguments.addAll(Arrays.asList(command));
     arguments.addAll(List.of("--url", cluster.replica(at), "--cluster-key", key.toString()));

@@ -10,7 +10,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares {@code GET /metrics} of real processes with {@code docs/metrics.md}. */
 class MetricsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /** Missing before the first garbage collection, and different for each collector. */
   private static final String COLLECTIONS = "jvm_gc_";
@@ -58,7 +56,6 @@ class MetricsTest {
   @Test
   void an_order_moves_the_counts_of_a_replica_manager() {
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(scrape(cluster.replica("rm1")))
@@ -77,7 +74,6 @@ class MetricsTest {
   @Test
   void an_order_moves_the_counts_of_a_front_end() {
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(scrape(cluster.frontEnd(1)))
@@ -111,7 +107,6 @@ class MetricsTest {
 
     // The answer can arrive before it is counted.
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(scrape(frontEnd))

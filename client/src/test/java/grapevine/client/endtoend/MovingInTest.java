@@ -1,6 +1,5 @@
 package grapevine.client.endtoend;
 
-import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -67,9 +66,10 @@ class MovingInTest {
         "hours");
 
     Customer customer = new Customer(folder.resolve("customer.json"));
-    // Another front end: nobody needs to wait for the owner's changes.
-    await().until(() -> isListed(customer, id));
-    await().until(() -> customer.through(fe2).menu(id).json().toString().contains("Walnuts"));
+    // The customer has no token, so any replica manager may answer.
+    cluster.awaitConvergence();
+    assertThat(isListed(customer, id)).isTrue();
+    assertThat(customer.through(fe2).menu(id).json().toString()).contains("Walnuts");
     OrderRequest basket =
         new OrderRequest(
             id,

@@ -9,7 +9,6 @@ import grapevine.client.endtoend.StubHosts.Mood;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.places.ProviderMode;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -26,8 +25,6 @@ class OpenDataTest {
 
   /** The example's map has five restaurants, but one does not deliver that far. */
   private static final int DELIVERING = 4;
-
-  private static final Duration PATIENCE = Duration.ofSeconds(45);
 
   @TempDir Path folder;
 
@@ -96,7 +93,6 @@ class OpenDataTest {
         RunningCluster cluster = cluster(hosts)) {
       CountDownLatch map = hosts.holdMap();
       await()
-          .atMost(PATIENCE)
           .until(
               () -> {
                 search(cluster.frontEnd(1), POSTCODE);
@@ -146,17 +142,13 @@ class OpenDataTest {
 
   /** Waits until the postcode is known. PlaceApiTest checks how long a search waits for it. */
   private JsonNode awaitPage(String frontEnd) {
-    return await()
-        .atMost(PATIENCE)
-        .until(() -> search(frontEnd, POSTCODE), answer -> answer.status() == 200)
-        .json();
+    return await().until(() -> search(frontEnd, POSTCODE), answer -> answer.status() == 200).json();
   }
 
   /** The restaurants and their hygiene ratings arrive one after the other. */
   private JsonNode awaitReal(String frontEnd) {
     AtomicReference<JsonNode> page = new AtomicReference<>();
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () -> {
               page.set(search(frontEnd, POSTCODE).json());

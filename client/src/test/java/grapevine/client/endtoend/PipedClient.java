@@ -1,5 +1,6 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.PATIENCE;
 import static grapevine.client.endtoend.Polling.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +16,6 @@ import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * however long. Closing it ends its input, and expects the exit code 0.
  */
 final class PipedClient implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
   private final PipedOutputStream keys = new PipedOutputStream();
@@ -43,7 +42,9 @@ final class PipedClient implements AutoCloseable {
             Map.of("GRAPEVINE_FRONT_ENDS", frontEnd),
             new WaitDisplay(out, false));
     String[] words =
-        Stream.concat(Stream.of(command), Stream.of("--session", session.toString()))
+        Stream.concat(
+                Stream.of(command),
+                Stream.of("--session", session.toString(), "--timeout", "" + PATIENCE.toSeconds()))
             .toArray(String[]::new);
     exitCode =
         CompletableFuture.supplyAsync(
@@ -52,7 +53,7 @@ final class PipedClient implements AutoCloseable {
 
   /** Waits for this text, and returns all that was shown. */
   String awaitText(String text) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(shown.toString(UTF_8)).contains(text));
+    await().untilAsserted(() -> assertThat(shown.toString(UTF_8)).contains(text));
     return shown.toString(UTF_8);
   }
 

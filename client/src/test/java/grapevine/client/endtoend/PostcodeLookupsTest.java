@@ -9,7 +9,6 @@ import grapevine.client.endtoend.CheckedHttp.Checked;
 import grapevine.client.endtoend.StubHosts.Mood;
 import grapevine.ordering.places.ProviderMode;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A day in Leeds on a cluster whose settings switch on lookups, and whose provider then fails. */
 class PostcodeLookupsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(45);
   private static final String KITCHEN = "LS6 2UE";
   private static final String TWO_KM_AWAY = "LS4 2AB";
   private static final String TEN_KM_AWAY = "LS4 9ZZ";
@@ -61,7 +59,7 @@ class PostcodeLookupsTest {
 
       hosts.become(Mood.FAILS);
       assertThat(listed("LS4 3AA").path("distanceMetres").isNull()).isTrue();
-      await().atMost(PATIENCE).until(() -> hosts.asked().contains("/postcodes/LS43AA"));
+      await().until(() -> hosts.asked().contains("/postcodes/LS43AA"));
       assertThat(
               deliver("LS4 3AA", 200, "postcode=LS61AD").at("/arrival/travelUnknown").asBoolean())
           .isTrue();
@@ -110,7 +108,6 @@ class PostcodeLookupsTest {
   private void awaitPositions(String... postcodes) {
     for (String postcode : postcodes) {
       await()
-          .atMost(PATIENCE)
           .until(() -> http.get(api + "/postcodes/" + postcode.replace(" ", "")).status() == 200);
     }
   }

@@ -2,16 +2,9 @@ package grapevine.client.endtoend;
 
 import static grapevine.client.endtoend.Polling.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.common.Json;
 import grapevine.frontend.FrontEndMain;
 import grapevine.replica.ReplicaMain;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Three replica managers and a front end, each in a process of its own. */
@@ -40,23 +34,17 @@ public final class ProcessCluster implements AutoCloseable {
     findPorts();
     REPLICAS.forEach(this::startReplica);
     startFrontEnd();
-    await().atMost(READY_MAX).ignoreExceptions().until(this::isReady);
+    await()
+        .atMost(READY_MAX)
+        .ignoreExceptions()
+        .until(() -> RunningCluster.view(frontEnd()), RunningCluster::isReady);
   }
 
   /** Processes must know each other's ports before they start, so nobody can choose its own. */
-  private void findPorts() throws IOException {
-    List<ServerSocket> held = new ArrayList<>();
-    try {
-      for (String name : Stream.concat(REPLICAS.stream(), Stream.of(FRONT_END)).toList()) {
-        ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        held.add(socket);
-        ports.put(name, socket.getLocalPort());
-      }
-    } finally {
-      for (ServerSocket socket : held) {
-        socket.close();
-      }
-    }
+  private void findPorts() {
+    int base = FreePorts.base(IntStream.rangeClosed(0, REPLICAS.size()).toArray());
+    ports.put(FRONT_END, base);
+    REPLICAS.forEach(name -> ports.put(name, base + ports.size()));
   }
 
   private String address(String name) {
@@ -96,13 +84,6 @@ public final class ProcessCluster implements AutoCloseable {
     } catch (IOException e) {
       throw new IllegalStateException(name + " cannot be started", e);
     }
-  }
-
-  private boolean isReady() throws Exception {
-    HttpRequest question = HttpRequest.newBuilder(URI.create(frontEnd() + "/v1/cluster")).build();
-    HttpResponse<String> answer =
-        RunningCluster.HTTP.send(question, HttpResponse.BodyHandlers.ofString());
-    return RunningCluster.isReady(Json.read(answer.body(), JsonNode.class));
   }
 
   /** The base URL of the front end. */

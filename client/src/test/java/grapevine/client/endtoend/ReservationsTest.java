@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,9 +38,7 @@ class ReservationsTest {
         .isEqualTo("SOLD_OUT");
 
     cluster.restart("rm3");
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .until(() -> api.quote(basket.toQuoteRequest()).json().path("orderable").asBoolean());
+    await().until(() -> api.quote(basket.toQuoteRequest()).json().path("orderable").asBoolean());
     assertThat(api.place(basket, "second").status()).isEqualTo(201);
   }
 }

@@ -10,7 +10,6 @@ import grapevine.common.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +22,6 @@ import okhttp3.HttpUrl;
  * because it changes with the client.
  */
 final class Resident {
-  private static final Duration CALL_MAX = Duration.ofSeconds(10);
 
   private final String name;
   private final String password;
@@ -43,7 +41,7 @@ final class Resident {
         new FrontEnds(
             List.of(HttpUrl.get(frontEnd)),
             new SessionFile(sessionFile, notice -> {}),
-            CALL_MAX,
+            Polling.PATIENCE,
             notice -> {},
             FrontEnds.SILENT,
             FrontEnds.Pause.SLEEPING);

@@ -1,10 +1,8 @@
 package grapevine.client.endtoend;
 
-import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.RequestFailed;
 import grapevine.client.admin.BackupFile;
 import grapevine.common.snapshot.SnapshotDownload;
@@ -14,18 +12,13 @@ import grapevine.ordering.orders.OrderRequest;
 import grapevine.protocol.MemberId;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster is restored from a backup that is older than what its clients have seen. */
 class RestoreTest {
   private static final String PASSWORD = "correct horse";
-
-  /** The time within which all replica managers must be active after the start. */
-  private static final Duration ACTIVE_MAX = Duration.ofSeconds(10);
 
   @TempDir Path folder;
 
@@ -44,7 +37,7 @@ class RestoreTest {
       ann.through(fe1).create("Ann", PASSWORD, null, "key-ann", null);
       ann.through(fe1).logIn("Ann", PASSWORD);
       kept = guest.order(fe1, basket, "kept", 2);
-      guest.awaitConvergence(fe1);
+      cluster.awaitConvergence();
       guest.awaitSettled(fe1, kept);
       new BackupFile(backup, false)
           .fetch(
@@ -56,11 +49,9 @@ class RestoreTest {
       assertThat(guest.statusOf(fe1, lost)).isEqualTo("PLACED");
     }
     restore(backup, folder.resolve("new"));
+    // The constructor fails unless all replica managers become active.
     try (RunningCluster cluster = new RunningCluster(folder.resolve("new"), 3, 1)) {
       String fe1 = cluster.frontEnd(1);
-      Customer operator = new Customer(folder.resolve("operator.json"));
-      await().atMost(ACTIVE_MAX).until(() -> activeCount(operator, fe1) == 3);
-
       guest.order(fe1, basket, "next", 2);
       assertThat(guest.notices()).singleElement().asString().contains("restored from a backup");
       assertThat(guest.statusOf(fe1, kept)).isEqualTo("PLACED");
@@ -79,12 +70,5 @@ class RestoreTest {
     for (String name : List.of("rm1", "rm2", "rm3")) {
       cluster.plant(data.resolve(name), new MemberId(name, 77));
     }
-  }
-
-  private static long activeCount(Customer operator, String frontEnd) {
-    JsonNode replicas = operator.through(frontEnd).cluster().json().path("replicaManagers");
-    return StreamSupport.stream(replicas.spliterator(), false)
-        .filter(replica -> replica.path("status").asText().equals("ACTIVE"))
-        .count();
   }
 }

@@ -7,15 +7,23 @@ import grapevine.common.HostPort;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
+import grapevine.common.time.HostClock;
 import grapevine.common.time.ThreadScheduler;
 import grapevine.frontend.FrontEndProcess;
 import grapevine.frontend.cluster.LinkedReplicas;
 import grapevine.frontend.http.Access;
 import grapevine.frontend.http.AddressRange;
 import grapevine.protocol.FrontEndSettings;
+import grapevine.protocol.MemberId;
 import grapevine.replica.Replica;
+import grapevine.replica.forced.ForcedLog;
+import grapevine.replica.forced.ForcedSettings;
+import grapevine.replica.forced.ForcedTransport;
+import grapevine.replica.forced.RatisForcedLog;
+import grapevine.replica.opendata.LiveProviders;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.provider.ProviderSettings;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,6 +43,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -44,7 +53,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Replica managers and front ends in this JVM with real disks, ports and links. A closed replica
  * manager restarts with its old directory and port. A second cluster in the same directory
  * continues with the data of the first. As an extension of JUnit it runs during all tests of a
- * class.
+ * class. Its timeouts are {@link Patient}.
  */
 public final class RunningCluster implements AutoCloseable, BeforeAllCallback, AfterAllCallback {
   public static final ClusterKey KEY = ClusterKey.of("ffeeddccbbaa99887766554433221100");
@@ -53,7 +62,6 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   static final Executor OWN_THREAD = task -> new Thread(task).start();
 
   private static final int FAN_OUT = 2;
-  private static final Duration CONVERGENCE_MAX = Duration.ofSeconds(30);
 
   /** One for all tests, because each client keeps its threads until it is collected. */
   static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -67,9 +75,11 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private final TreeMap<String, HostPort> addresses = new TreeMap<>();
   private final List<FrontEndProcess> frontEnds = new ArrayList<>();
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
+  private final Map<String, RatisForcedLog> forcedLogs = new ConcurrentHashMap<>();
   private volatile Duration frontEndsLead = Duration.ZERO;
   private boolean isPlayground;
   private boolean showsDemo = true;
+  private boolean checksStreams = true;
   private List<AddressRange> proxies = List.of();
 
   /**
@@ -125,7 +135,10 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     this.providers = providers;
   }
 
-  /** Lets everybody inject faults. Call it before the cluster starts. */
+  /**
+   * Lets everybody inject faults. Front ends then have the shipped timeouts, because only those end
+   * a call across a cut. Call it before the cluster starts.
+   */
   public RunningCluster asPlayground() {
     isPlayground = true;
     return this;
@@ -134,6 +147,12 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   /** As {@code launch.sh --no-demo}. Call it before the cluster starts. */
   public RunningCluster withoutDemo() {
     showsDemo = false;
+    return this;
+  }
+
+  /** Streams then show only the changes that are announced. Call it before the cluster starts. */
+  RunningCluster withoutStreamChecks() {
+    checksStreams = false;
     return this;
   }
 
@@ -168,20 +187,33 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   /**
    * Waits until every front end sees that all replica managers are active and equal, and that the
    * members have agreed on the newest feature level. Before that, a new cluster refuses some calls.
+   * Afterwards every user sees all earlier writes, with or without a token.
    */
   public void awaitConvergence() {
+    awaitAtAllFrontEnds(RunningCluster::isReady);
+  }
+
+  private void awaitAtAllFrontEnds(Predicate<JsonNode> holds) {
     for (FrontEndProcess frontEnd : frontEnds.stream().filter(Objects::nonNull).toList()) {
-      HttpRequest question =
-          HttpRequest.newBuilder(URI.create(frontEnd.url() + "/v1/cluster")).build();
-      await()
-          .atMost(CONVERGENCE_MAX)
-          .ignoreExceptions()
-          .until(
-              () -> {
-                String answer = HTTP.send(question, HttpResponse.BodyHandlers.ofString()).body();
-                return isReady(Json.read(answer, JsonNode.class));
-              });
+      await().ignoreExceptions().until(() -> view(frontEnd.url()), holds);
     }
+  }
+
+  /** The cluster as this front end sees it. */
+  static JsonNode view(String frontEnd) throws IOException, InterruptedException {
+    HttpRequest question = HttpRequest.newBuilder(URI.create(frontEnd + "/v1/cluster")).build();
+    return Json.read(
+        HTTP.send(question, HttpResponse.BodyHandlers.ofString()).body(), JsonNode.class);
+  }
+
+  /** The status of a replica manager in a view. Empty if the view lacks it. */
+  static String status(JsonNode cluster, String name) {
+    for (JsonNode replica : cluster.path("replicaManagers")) {
+      if (replica.path("name").asText().equals(name)) {
+        return replica.path("status").asText();
+      }
+    }
+    return "";
   }
 
   static boolean isReady(JsonNode cluster) {
@@ -195,7 +227,15 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     return cluster.path("converged").asBoolean()
         && replicas.stream().allMatch(replica -> replica.path("status").asText().equals("ACTIVE"))
         && replicas.stream().map(replica -> replica.path("valueTimestamp")).distinct().count() == 1
-        && replicas.stream().map(replica -> replica.path("stateDigest")).distinct().count() == 1;
+        && replicas.stream().map(replica -> replica.path("stateDigest")).distinct().count() == 1
+        && coversFrontEnds(replicas.get(0).path("valueTimestamp"), cluster);
+  }
+
+  /** Reports can be equal because all are older than the last write. Its front end knows better. */
+  private static boolean coversFrontEnds(JsonNode valueTimestamp, JsonNode cluster) {
+    return cluster.path("frontEnds").findValues("timestamp").stream()
+        .flatMap(seen -> seen.properties().stream())
+        .allMatch(seen -> valueTimestamp.path(seen.getKey()).asLong() >= seen.getValue().asLong());
   }
 
   /** The base URL of a front end, counted from 1. */
@@ -228,15 +268,22 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     frontEnds.set(number - 1, null);
   }
 
+  /**
+   * First waits until the front ends have noticed the loss, or they could report the old process.
+   */
   public void restart(String replica) {
+    awaitAtAllFrontEnds(view -> status(view, replica).equals("OFFLINE"));
     listen(replica, addresses.get(replica).port());
     start(replica);
   }
 
-  /** Starts a new replica manager, which joins through another. */
+  /**
+   * Starts a new replica manager, which joins through another. Returns when it counts for the
+   * majority.
+   */
   public void join(String name, String via) {
     Replica replica =
-        Replica.listen(
+        listen(
             configuration(
                 name,
                 new HostPort("127.0.0.1", 0),
@@ -245,6 +292,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     replicas.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));
     replica.start(new TreeMap<>());
+    await().until(() -> forcedLogs.containsKey(name) && forcedLogs.get(name).isVoter());
   }
 
   /** Starts a front end that knows one replica manager only, by any name. Returns its base URL. */
@@ -254,7 +302,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
         FrontEndProcess.start(
             new FrontEndProcess.Identity("fe9", new HostPort("127.0.0.1", 0), Optional.empty()),
             Access.PLAIN,
-            FrontEndSettings.standard(List.of(asName), FAN_OUT),
+            Patient.frontEnd(List.of(asName), FAN_OUT),
             new LinkedReplicas("fe9", known, key),
             key,
             new ThreadScheduler("fe9"));
@@ -272,10 +320,34 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private void listen(String name, int port) {
     HostPort address = new HostPort("127.0.0.1", port);
     Replica replica =
-        Replica.listen(
-            configuration(name, address, List.of(), Optional.of(() -> halted.add(name))));
+        listen(configuration(name, address, List.of(), Optional.of(() -> halted.add(name))));
     replicas.put(name, replica);
     addresses.put(name, new HostPort(address.host(), replica.port()));
+  }
+
+  private Replica listen(ReplicaConfiguration configuration) {
+    return Replica.listen(
+        configuration,
+        this::openForcedLog,
+        LiveProviders.of(configuration.providers(), HostClock.SYSTEM),
+        new ThreadScheduler(configuration.name()),
+        Patient.CALL_MAX);
+  }
+
+  private ForcedLog openForcedLog(
+      Path folder,
+      MemberId me,
+      List<MemberId> founders,
+      long appliedIndex,
+      ForcedTransport transport,
+      ForcedLog.Listener listener)
+      throws IOException {
+    ForcedSettings settings = Patient.forcedLog(key, founders.size() == 1);
+    RatisForcedLog log =
+        RatisForcedLog.open(
+            folder, me, founders, !founders.isEmpty(), appliedIndex, transport, listener, settings);
+    forcedLogs.put(me.name(), log);
+    return log;
   }
 
   private ReplicaConfiguration configuration(
@@ -305,13 +377,14 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
 
   private FrontEndProcess startFrontEnd(String name, ClusterKey own) throws Exception {
     List<String> names = List.copyOf(addresses.keySet());
+    int fanOut = Math.min(FAN_OUT, names.size());
     return FrontEndProcess.start(
         new FrontEndProcess.Identity(name, new HostPort("127.0.0.1", 0), Optional.empty()),
         new Access(Optional.empty(), proxies, isPlayground),
-        FrontEndSettings.standard(names, Math.min(FAN_OUT, names.size())),
+        isPlayground ? FrontEndSettings.standard(names, fanOut) : Patient.frontEnd(names, fanOut),
         new LinkedReplicas(name, addresses, own),
         own,
-        new FastForward(name, () -> frontEndsLead));
+        new FastForward(name, () -> frontEndsLead, checksStreams));
   }
 
   @Override

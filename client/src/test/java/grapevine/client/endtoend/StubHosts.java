@@ -1,11 +1,13 @@
 package grapevine.client.endtoend;
 
+import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.ProviderMode;
 import grapevine.replica.provider.Example;
 import grapevine.replica.provider.ProviderSettings;
+import grapevine.replica.provider.Providers;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -52,9 +54,9 @@ final class StubHosts implements AutoCloseable {
           }
         });
     server.start();
-    // The first answer loads many classes. A replica manager would give it only two seconds.
-    try (InputStream first = server.url("/postcodes/DH13LE").url().openStream()) {
-      first.readAllBytes();
+    // The first call loads many classes at both ends. A replica manager gives it only two seconds.
+    try (Providers first = new Providers(settings("rm0", ProviderMode.AUTO), Clock.systemUTC())) {
+      first.postcodes().resolve(Postcode.parse("DH1 3LE").orElseThrow());
     }
     asked.clear();
   }

@@ -1,6 +1,5 @@
 package grapevine.client.endtoend;
 
-import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -47,17 +46,12 @@ class TalkTest {
           .as("what one has read and written, in that order")
           .containsSubsequence(and(read, text));
     }
-    people.get(0).awaitConvergence(cluster.frontEnd(1));
-    // The status of the cluster can be older than the last notice.
-    await()
-        .untilAsserted(
-            () -> {
-              List<String> first = board(people.get(0), 1);
-              assertThat(first).containsExactlyInAnyOrderElementsOf(said);
-              for (Customer each : people) {
-                assertThat(board(each, 2)).isEqualTo(first);
-              }
-            });
+    cluster.awaitConvergence();
+    List<String> first = board(people.get(0), 1);
+    assertThat(first).containsExactlyInAnyOrderElementsOf(said);
+    for (Customer each : people) {
+      assertThat(board(each, 2)).isEqualTo(first);
+    }
   }
 
   @Test

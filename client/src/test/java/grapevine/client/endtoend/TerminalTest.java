@@ -1,5 +1,6 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -81,6 +82,7 @@ class TerminalTest {
 
       Customer diner = new Customer(session);
       String order = diner.through(fe1).orders().json().at("/items/0/id").asText();
+      cluster.awaitConvergence(); // The owner's token does not name the order.
       owner.through(fe1).move(order, "accept", "accept");
       terminal.awaitText("ACCEPTED");
       assertThat(terminal.screen().lines())
@@ -118,6 +120,7 @@ class TerminalTest {
       terminal.awaitText("kitchen > accept");
       terminal.enter(number + " 25m");
       terminal.awaitText("ACCEPTED. Expected ");
+      cluster.awaitConvergence();
       assertThat(customer.statusOf(fe1, order)).isEqualTo("ACCEPTED");
       terminal.awaitPrompt("kitchen >");
       terminal.press("C-d");
@@ -168,9 +171,10 @@ class TerminalTest {
   /** Also works after the line editor was used. The message has the command for the shell. */
   @Test
   void control_c_during_a_write_at_a_desk_says_the_key() throws Exception {
+    CountDownLatch written = new CountDownLatch(1);
     CountDownLatch done = new CountDownLatch(1);
     try (MockWebServer server = new MockWebServer()) {
-      server.setDispatcher(neverAnswersWrites(done));
+      server.setDispatcher(neverAnswersWrites(written, done));
       server.start();
       String url = server.url("/").toString();
       String session = folder.resolve("desk.json").toString();
@@ -186,6 +190,8 @@ class TerminalTest {
             .as("a question to the terminal, whose late answer would be read as typing")
             .doesNotContain("\033[c");
         terminal.enter("claim 1");
+        // A slow read shows the same line.
+        await().until(() -> written.getCount() == 0);
         terminal.awaitText("waiting for an answer");
         terminal.press("C-c");
         terminal.awaitText("grapevine claim o-1 --key ");
@@ -196,7 +202,7 @@ class TerminalTest {
     }
   }
 
-  private static Dispatcher neverAnswersWrites(CountDownLatch done) {
+  private static Dispatcher neverAnswersWrites(CountDownLatch written, CountDownLatch done) {
     String page =
         "{\"items\":[{\"id\":\"o-1\",\"status\":\"READY\",\"totalPence\":100,"
             + "\"placedAt\":\"2026-11-21T18:00:00Z\",\"lines\":[]}],\"nextCursor\":null}";
@@ -204,6 +210,7 @@ class TerminalTest {
       @Override
       public MockResponse dispatch(RecordedRequest request) throws InterruptedException {
         if (!request.getMethod().equals("GET")) {
+          written.countDown();
           done.await(2, TimeUnit.MINUTES);
         }
         int status = request.getTarget().contains("/events") ? 503 : 200;
@@ -220,6 +227,7 @@ class TerminalTest {
   void a_password_is_neither_shown_nor_remembered() throws Exception {
     Customer bob = new Customer(folder.resolve("bob.json"));
     bob.through(fe1).create("Bob", PASSWORD, null, "create", null);
+    cluster.awaitConvergence(); // The terminal has no token.
     Path state = folder.resolve("secret-state");
     Map<String, String> environment = Map.of("XDG_STATE_HOME", state.toString());
     try (Tmux terminal = client(environment, folder.resolve("login.json"), "login", "Bob")) {

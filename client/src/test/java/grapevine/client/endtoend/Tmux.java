@@ -1,5 +1,6 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.PATIENCE;
 import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
  * At the end, the screen shows {@code ended with N}, and {@code sane} if the terminal was reset.
  */
 final class Tmux implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static final int HEIGHT = 70;
 
@@ -112,20 +111,17 @@ final class Tmux implements AutoCloseable {
 
   /** Waits until the screen shows this text, ignoring line breaks. */
   void awaitText(String text) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(words(screen())).contains(text));
+    await().untilAsserted(() -> assertThat(words(screen())).contains(text));
   }
 
   /** Waits until this prompt is the last text on the screen. */
   void awaitPrompt(String text) {
-    await()
-        .atMost(PATIENCE)
-        .untilAsserted(() -> assertThat(words(screen()).stripTrailing()).endsWith(text));
+    await().untilAsserted(() -> assertThat(words(screen()).stripTrailing()).endsWith(text));
   }
 
   /** Waits until the client has written this text, and returns all that it has written. */
   String awaitWritten(String text) {
     return await()
-        .atMost(PATIENCE)
         .ignoreExceptions()
         .until(() -> Files.readString(folder.resolve("written")), all -> all.contains(text));
   }

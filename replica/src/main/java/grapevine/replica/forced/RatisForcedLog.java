@@ -207,6 +207,11 @@ public final class RatisForcedLog implements ForcedLog {
     return !isClosed && division.getInfo().isLeaderReady();
   }
 
+  /** For tests: whether this member votes, and no change of the voters is half done. */
+  public boolean isVoter() {
+    return currentVoters().contains(me) && division.getRaftConf().getPreviousPeers().isEmpty();
+  }
+
   /** The current voters, as far as this member knows. */
   List<MemberId> currentVoters() {
     return division.getRaftConf().getCurrentPeers().stream()

@@ -25,6 +25,7 @@ public final class InputQueue {
 
   private final int entriesMax;
   private final long bytesMax;
+  private final long callWaitNanosMax;
   private final HostClock clock;
   private final ArrayDeque<QueuedInput> first = new ArrayDeque<>();
   private final ArrayDeque<QueuedInput> calls = new ArrayDeque<>();
@@ -32,6 +33,11 @@ public final class InputQueue {
   private boolean isWoken;
 
   public InputQueue(int entriesMax, long bytesMax, HostClock clock) {
+    this(entriesMax, bytesMax, CALL_WAIT_NANOS_MAX, clock);
+  }
+
+  public InputQueue(int entriesMax, long bytesMax, long callWaitNanosMax, HostClock clock) {
+    this.callWaitNanosMax = callWaitNanosMax;
     this.clock = clock;
     this.entriesMax = entriesMax;
     this.bytesMax = bytesMax;
@@ -85,7 +91,7 @@ public final class InputQueue {
     boolean isFull =
         size() >= entriesMax
             || bytes + arrival.bytes() > bytesMax
-            || (arrival.isCall() && waitNanos(calls.peek()) > CALL_WAIT_NANOS_MAX);
+            || (arrival.isCall() && waitNanos(calls.peek()) > callWaitNanosMax);
     if (isFull && !arrival.isNeverRepeated()) {
       return false;
     }

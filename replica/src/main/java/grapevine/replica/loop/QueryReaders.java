@@ -44,6 +44,7 @@ public final class QueryReaders implements AutoCloseable {
 
   private final ArrayBlockingQueue<Waiting> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
   private final ReplicaMetrics metrics;
+  private final long waitNanosMax;
   private final HostClock clock;
   private final List<QueryReader> readers = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
@@ -53,6 +54,16 @@ public final class QueryReaders implements AutoCloseable {
 
   public QueryReaders(
       String name, Supplier<QueryReader> opener, ReplicaMetrics metrics, HostClock clock) {
+    this(name, opener, metrics, InputQueue.CALL_WAIT_NANOS_MAX, clock);
+  }
+
+  public QueryReaders(
+      String name,
+      Supplier<QueryReader> opener,
+      ReplicaMetrics metrics,
+      long waitNanosMax,
+      HostClock clock) {
+    this.waitNanosMax = waitNanosMax;
     this.clock = clock;
     this.metrics = metrics;
     for (int i = 1; i <= READERS; i++) {
@@ -76,7 +87,7 @@ public final class QueryReaders implements AutoCloseable {
   /** Returns false if too many queries wait, or the oldest has waited too long. */
   boolean offer(CallTable.Origin origin, Payload query) {
     long nowNanos = clock.nanos();
-    return oldestWaitNanos(nowNanos) <= InputQueue.CALL_WAIT_NANOS_MAX
+    return oldestWaitNanos(nowNanos) <= waitNanosMax
         && waiting.offer(new Waiting(origin, query, nowNanos));
   }
 

@@ -1,0 +1,57 @@
+package grapevine.client.endtoend;
+
+import grapevine.common.security.ClusterKey;
+import grapevine.frontend.cluster.FrontEndLoop;
+import grapevine.protocol.FrontEndSettings;
+import grapevine.replica.forced.ForcedSettings;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Settings with which a stall of the machine only delays a call. With the shipped ones, half a
+ * second can cost an order its second disk, or get it refused. Timeouts that only cause another try
+ * stay as they are, so a lost replica manager is replaced as quickly as ever.
+ */
+final class Patient {
+  /** Less than the time after which a front end closes an idle connection. */
+  static final Duration CALL_MAX = Duration.ofSeconds(25);
+
+  private Patient() {}
+
+  static FrontEndSettings frontEnd(List<String> replicas, int fanOut) {
+    FrontEndSettings usual = FrontEndSettings.standard(replicas, fanOut);
+    int ticks = (int) (CALL_MAX.toMillis() / FrontEndLoop.TICK_MILLIS);
+    return new FrontEndSettings(
+        replicas,
+        fanOut,
+        usual.hedgeTicks(),
+        ticks,
+        ticks,
+        usual.silentTicks(),
+        usual.suspectTicks(),
+        usual.retryReserve(),
+        usual.callsMax());
+  }
+
+  /**
+   * A stall can still cause an election, but calls wait for its end.
+   *
+   * @param isAlone the only founder has no rival, so it need not wait before it elects itself
+   */
+  static ForcedSettings forcedLog(ClusterKey key, boolean isAlone) {
+    ForcedSettings usual = ForcedSettings.standard(key.clusterId());
+    return new ForcedSettings(
+        usual.group(),
+        usual.electionMin(),
+        usual.electionMax(),
+        isAlone ? Duration.ofMillis(5) : usual.firstElection(),
+        CALL_MAX,
+        CALL_MAX,
+        usual.proposalRepeat(),
+        CALL_MAX,
+        usual.proposalsMax(),
+        usual.markerEvery(),
+        usual.kept(),
+        usual.segmentBytes());
+  }
+}

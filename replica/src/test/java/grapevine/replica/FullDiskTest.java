@@ -84,7 +84,7 @@ class FullDiskTest {
       link.send(TestFrontEnd.placing(900, CAUGHT, Token.EMPTY));
       await().until(() -> isShort(cluster));
       // This waits in the same queue, so a refusal of call 900 has arrived before its own.
-      assertThat(link.callOnce(link.reading(BEFORE, AHEAD)).outcome()).isEqualTo(Outcome.BUSY);
+      assertThat(link.read(BEFORE, AHEAD).outcome()).isEqualTo(Outcome.BUSY);
     } while (isRefused(link.replies().remove(900L)));
   }
 

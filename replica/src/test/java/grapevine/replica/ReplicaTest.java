@@ -109,7 +109,7 @@ class ReplicaTest {
     try (TestCluster cluster = new TestCluster(directory, "rm1")) {
       TestFrontEnd rm1 = cluster.link("rm1");
       ReplicaReply late =
-          rm1.callOnce(TestFrontEnd.placing(900, ORDER, Token.EMPTY).withDeadlineTicks(0));
+          rm1.call(TestFrontEnd.placing(900, ORDER, Token.EMPTY).withDeadlineTicks(0));
 
       assertThat(late.outcome()).isEqualTo(Outcome.BUSY);
       assertThat(rm1.place(ORDER, Token.EMPTY).known()).isFalse();

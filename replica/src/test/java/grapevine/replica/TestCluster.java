@@ -16,6 +16,7 @@ import grapevine.common.time.VirtualTime;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.replica.forced.ForcedLog;
+import grapevine.replica.forced.ForcedLogFactory;
 import grapevine.replica.forced.ForcedSettings;
 import grapevine.replica.forced.ForcedTransport;
 import grapevine.replica.forced.RatisForcedLog;
@@ -177,7 +178,13 @@ public final class TestCluster implements AutoCloseable {
     HostPort address = addresses.getOrDefault(name, new HostPort("127.0.0.1", 0));
     URI member = addresses.get(via).uri("http", "/");
     releasePort(name);
-    Replica replica = Replica.listen(configuration(name, address, key, List.of(member)));
+    Replica replica =
+        Replica.listen(
+            configuration(name, address, key, List.of(member)),
+            ForcedLogFactory.ratis(key),
+            LiveProviders.of(ProviderSettings.OFFLINE, HostClock.SYSTEM),
+            new ThreadScheduler(name),
+            TestFrontEnd.PATIENCE);
     running.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));
     sayFailure(name);
@@ -355,6 +362,7 @@ public final class TestCluster implements AutoCloseable {
         true);
   }
 
+  /** A call that has waited through a stall does not make the next one BUSY. */
   private void listen(String name, int port) {
     releasePort(name);
     Replica replica =
@@ -362,7 +370,8 @@ public final class TestCluster implements AutoCloseable {
             configuration(name, new HostPort("127.0.0.1", port)),
             TestCluster::openForcedLog,
             providers.apply(name),
-            schedulers.apply(name));
+            schedulers.apply(name),
+            TestFrontEnd.PATIENCE);
     running.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));
   }

@@ -40,7 +40,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import org.awaitility.Awaitility;
 
 /** The far end of one link: sends calls to one replica manager and waits for its replies. */
 public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
@@ -105,13 +104,10 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
   }
 
   QueryReply read(CallId callId, Token prev) {
-    return (QueryReply) call(reading(callId, prev));
-  }
-
-  ReplicaCall reading(CallId callId, Token prev) {
     String orderId = CanonicalHash.orderId(new Hash128(callId.high(), callId.low()));
     Payload query = Payload.of(Json.bytes(new OrderQuery.GetOrder(orderId, CUSTOMER)));
-    return new ReplicaCall.QueryCall(calls.incrementAndGet(), prev, query, DEADLINE_TICKS);
+    return (QueryReply)
+        call(new ReplicaCall.QueryCall(calls.incrementAndGet(), prev, query, DEADLINE_TICKS));
   }
 
   /** For many calls at once. */
@@ -152,15 +148,8 @@ public final class TestFrontEnd implements LinkClient.Listener, AutoCloseable {
     send(call);
   }
 
-  /** Asks again after BUSY, as front ends do. A stall of half a second can cause that answer. */
   public ReplicaReply call(ReplicaCall call) {
-    return Awaitility.await()
-        .pollInSameThread()
-        .until(() -> callOnce(call), reply -> reply.outcome() != Outcome.BUSY);
-  }
-
-  ReplicaReply callOnce(ReplicaCall call) {
-    sendAgain(call);
+    send(call);
     await(() -> replies.containsKey(call.call()));
     return replies.get(call.call());
   }

@@ -19,6 +19,9 @@ record ClockTime(int minute, Style style) {
   private static final Map<String, Integer> WORDS =
       Map.of("noon", HALF_DAY, "midday", HALF_DAY, "midnight", DAY);
 
+  /** As in "12 noon". */
+  private static final Pattern TWELVE = Pattern.compile("^12 ?");
+
   enum Style {
     /** "5pm", "noon": it cannot be another time. */
     NAMED,
@@ -34,8 +37,9 @@ record ClockTime(int minute, Style style) {
    * @param text in lower case, as {@link TypedText#narrow} writes it
    */
   static Optional<ClockTime> parse(String text) {
-    if (WORDS.containsKey(text)) {
-      return Optional.of(new ClockTime(WORDS.get(text), Style.NAMED));
+    String word = TWELVE.matcher(text).replaceFirst("");
+    if (WORDS.containsKey(word)) {
+      return Optional.of(new ClockTime(WORDS.get(word), Style.NAMED));
     }
     Matcher time = TIME.matcher(text);
     if (!time.matches()) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -21,21 +20,23 @@ public final class TypedHours {
       Pattern.compile(
           "mon(?:days?)?|tues?(?:days?)?|wed(?:s|nesdays?)?|thu(?:rs?)?(?:days?)?|fri(?:days?)?"
               + "|sat(?:urdays?)?|sun(?:days?)?");
+
+  /** The keys are patterns, and no text matches two of them. */
   private static final Map<String, String> GROUPS =
       Map.of(
-          "daily", "mon-sun",
-          "every day", "mon-sun",
-          "everyday", "mon-sun",
-          "all week", "mon-sun",
-          "weekdays", "mon-fri",
-          "weekends", "sat-sun",
-          "weekend", "sat-sun");
+          "daily|nightly|(?:every|each) ?(?:day|night)|all week|(?:7|seven) days(?: a week)?",
+              "mon-sun",
+          "week ?days", "mon-fri",
+          "weekends?", "sat-sun");
 
   /** Matches any word for several days. */
   static final String GROUP = String.join("|", new TreeSet<>(GROUPS.keySet()));
 
+  /** Matches any word between two times or two days. */
+  static final String TILL = "'?till?|untill?|to|thru|through";
+
   private static final Pattern AND = Pattern.compile(" ?(?:[,&]| and ) ?(?:and )?");
-  static final Pattern TO = Pattern.compile(" ?(?:-| to | till | until ) ?");
+  static final Pattern TO = Pattern.compile(" ?(?:-| (?:" + TILL + ") ) ?");
   private static final Pattern ALL_DAY =
       Pattern.compile("(?:open )?(?:all day|24 ?(?:h|hours?)|24/7)");
   private static final List<String> WHOLE_DAY = List.of("00:00", "00:00");
@@ -52,13 +53,14 @@ public final class TypedHours {
   public static SortedSet<Integer> days(String typed) {
     SortedSet<Integer> days = new TreeSet<>();
     String text = typed == null ? "" : lowerCase(typed);
-    for (String part : AND.split(GROUPS.getOrDefault(text, text), -1)) {
-      String[] ends = TO.split(GROUPS.getOrDefault(part, part), -1);
+    for (String part : AND.split(text, -1)) {
+      String[] ends = TO.split(range(part), -1);
       int first = day(ends[0]);
       int last = day(ends[ends.length - 1]);
       if (first < 0 || last < 0 || ends.length > 2) {
         throw new IllegalArgumentException(
-            "Write days like mon, mon-thu or fri-sun; several with a comma between them.");
+            cannotRead(part)
+                + "Write days like mon, mon-thu or fri-sun; several with a comma between them.");
       }
       for (int day = first; day != last; day = (day + 1) % DAYS.size()) {
         days.add(day);
@@ -86,7 +88,7 @@ public final class TypedHours {
     for (String part : AND.split(text, -1)) {
       String[] ends = TO.split(part, -1);
       if (ends.length != 2) {
-        throw malformed();
+        throw malformed(part);
       }
       spans.add(
           spans.isEmpty()
@@ -98,20 +100,15 @@ public final class TypedHours {
 
   /** A span whose two times were typed separately. */
   public static List<String> span(String opens, String closes) {
-    Optional<ClockTime> from = ClockTime.parse(lowerCase(opens));
-    Optional<ClockTime> to = ClockTime.parse(lowerCase(closes));
-    if (from.isEmpty() || to.isEmpty()) {
-      throw malformed();
-    }
-    List<String> span = meant(from.get(), to.get());
+    List<String> span = meant(time(lowerCase(opens)), time(lowerCase(closes)));
     // Forms that cannot say 24:00 make people write the last minute of the day.
     return span.equals(List.of("00:00", "23:59")) ? WHOLE_DAY : span;
   }
 
   /** After lunch, "5-10" is in the evening. */
   private static List<String> next(List<String> before, String opens, String closes) {
-    ClockTime from = ClockTime.parse(opens).orElseThrow(TypedHours::malformed);
-    ClockTime to = ClockTime.parse(closes).orElseThrow(TypedHours::malformed);
+    ClockTime from = time(opens);
+    ClockTime to = time(closes);
     int closed = ClockTime.of(before.get(1)).minute();
     boolean isEvening =
         from.isOpen()
@@ -130,7 +127,7 @@ public final class TypedHours {
    */
   static List<String> till(String opens, String closes) {
     ClockTime from = ClockTime.of(opens);
-    ClockTime to = ClockTime.parse(closes).orElseThrow(TypedHours::malformed);
+    ClockTime to = time(closes);
     if (to.isSure()) {
       return written(from, to);
     }
@@ -187,6 +184,14 @@ public final class TypedHours {
     return List.of(from.written(), to.written());
   }
 
+  private static String range(String days) {
+    return GROUPS.keySet().stream().filter(days::matches).findAny().map(GROUPS::get).orElse(days);
+  }
+
+  private static ClockTime time(String text) {
+    return ClockTime.parse(text).orElseThrow(() -> malformed(text));
+  }
+
   private static int day(String text) {
     return DAY.matcher(text).matches() ? DAYS.indexOf(text.substring(0, 3)) : -1;
   }
@@ -195,8 +200,14 @@ public final class TypedHours {
     return TypedText.narrow(typed).toLowerCase(Locale.ROOT);
   }
 
-  private static IllegalArgumentException malformed() {
+  /** The first sentence of a message. */
+  static String cannotRead(String unread) {
+    return unread.isEmpty() ? "" : "Cannot read \"" + unread + "\". ";
+  }
+
+  private static IllegalArgumentException malformed(String unread) {
     return new IllegalArgumentException(
-        "Write it like 12:00-14:30, 17:00-22:00 or 5pm-10pm; past midnight, 18:00-02:00.");
+        cannotRead(unread)
+            + "Write it like 12:00-14:30, 17:00-22:00 or 5pm-10pm; past midnight, 18:00-02:00.");
   }
 }

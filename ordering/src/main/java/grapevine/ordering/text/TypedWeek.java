@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,17 +27,27 @@ public final class TypedWeek {
   private static final String SEVERAL = WITHOUT_COMMA + "(?: ?, ?(?:and )?" + WITHOUT_COMMA + ")*";
 
   private static final Pattern ONE_RANGE = Pattern.compile(RANGE);
-  private static final Pattern DAYS = Pattern.compile(SEVERAL);
+  private static final String EXCEPT = "(?:except(?: for)?|but(?: not)?|apart from)";
+
+  /** Days, and those that are left out of them: "every day except Monday". */
+  private static final Pattern DAYS =
+      Pattern.compile(
+          "(%s)(?:(?:[, (]+%s| ?\\(closed)(?: on)? (%s)\\)?)?".formatted(SEVERAL, EXCEPT, SEVERAL));
 
   /** "closed Mon" at the start, or after hours. In "Mon closed Tue 12-9" it belongs to Monday. */
   private static final Pattern CLOSED_FIRST =
       Pattern.compile(
-          "(?:(?:^|[,;(] ?|\\. )closed|[, (]*except)(?: on)? (?:(%s)\\)?(?= ?(?:;|$))|(%s)\\)?[,.](?= ?%s:? ?[0-9]))"
-              .formatted(SEVERAL, WITHOUT_COMMA, WITHOUT_COMMA));
+          "(?:(?:^|[,;(] ?|\\. |(?<=[0-9m]|noon|night) )closed|[, (]*%s)(?: on)? (?:(%s)\\)?(?= ?(?:;|$))|(%s)\\)?[,.](?= ?%s:? ?[0-9]))"
+              .formatted(EXCEPT, SEVERAL, WITHOUT_COMMA, WITHOUT_COMMA));
 
   private static final Pattern FILLING =
-      Pattern.compile("^(?:[ ,:.(-]|(?:open|from|and)\\b)+|(?:[ ,:.()]|\\b(?:open|on|and))+$");
-  private static final Pattern TILL = Pattern.compile("(?:'?till?|until|to) (.+)");
+      Pattern.compile("^(?:[ ,:.(-]|(?:open|from|and)\\b)+|(?:[ ,:.()]|\\b(?:open|on|at|and))+$");
+  private static final Pattern TILL = Pattern.compile("(?:" + TypedHours.TILL + ") (.+)");
+  private static final Pattern KNOWN =
+      Pattern.compile(
+          "%s|(?<![a-z])(?:%s|%s|[ap]m?|[mh]|noon|midday|midnight|hours?|all day|closed|open|from|on|at|and)(?![a-z])"
+              .formatted(DAY, TypedHours.TILL, EXCEPT));
+  private static final Pattern WORD = Pattern.compile("\\p{L}+");
   private static final String EXAMPLE = "Write it like Tue-Sun 5pm-10:30pm, Fri Sat till 11pm.";
 
   /**
@@ -56,12 +67,14 @@ public final class TypedWeek {
   public static Map<String, List<List<String>>> read(String typed) {
     String text = TypedHours.lowerCase(typed);
     TypedWeek read = new TypedWeek();
-    if (text.equals("closed") || bare(text).equals("24/7")) {
-      read.set("daily", bare(text));
-    } else {
-      for (String part : CLOSED_FIRST.matcher(text).replaceAll(";$1$2 closed;").split(";", -1)) {
-        read.add(part);
-      }
+    try {
+      read.addAll(text);
+    } catch (IllegalArgumentException e) {
+      // A word that is not known explains more than what went wrong because of it.
+      Matcher unknown = WORD.matcher(KNOWN.matcher(text).replaceAll(" "));
+      throw unknown.find()
+          ? new IllegalArgumentException(TypedHours.cannotRead(unknown.group()) + EXAMPLE, e)
+          : e;
     }
     if (read.week.isEmpty()) {
       throw new IllegalArgumentException("Say on which days you open, and when. " + EXAMPLE);
@@ -95,25 +108,49 @@ public final class TypedWeek {
     return spans.stream().map(span -> String.join("-", span)).collect(Collectors.joining(", "));
   }
 
+  private void addAll(String text) {
+    if (text.equals("closed") || bare(text).equals("24/7")) {
+      set(days("daily"), bare(text));
+      return;
+    }
+    // "5pm-11pm, closed Tue" means all other days.
+    String open = CLOSED_FIRST.matcher(text).replaceAll("");
+    boolean isDaily =
+        !open.isEmpty()
+            && !open.equals(text)
+            && text.startsWith(open)
+            && !DAYS.matcher(open).find();
+    String parts = CLOSED_FIRST.matcher(text).replaceAll(";$1$2 closed;");
+    for (String part : (isDaily ? "daily " + parts : parts).split(";", -1)) {
+      add(part);
+    }
+  }
+
   /** Days and hours take turns. Either may come first, but the same in all of one part. */
   private void add(String part) {
-    List<String> days = DAYS.matcher(part).results().map(MatchResult::group).toList();
+    List<MatchResult> days = DAYS.matcher(part).results().toList();
     List<String> hours = Stream.of(DAYS.split(part, -1)).map(TypedWeek::bare).toList();
     boolean areDaysFirst = hours.get(0).isEmpty();
     if (!areDaysFirst && !hours.get(days.size()).isEmpty()) {
       throw new IllegalArgumentException("On which days? Some hours have none. " + EXAMPLE);
     }
     for (int i = 0; i < days.size(); i++) {
-      set(days.get(i), hours.get(areDaysFirst ? i + 1 : i));
+      SortedSet<Integer> named = days(days.get(i).group(1));
+      named.removeAll(days(Objects.toString(days.get(i).group(2), "")));
+      set(named, hours.get(areDaysFirst ? i + 1 : i));
     }
   }
 
-  private void set(String named, String hours) {
+  private static SortedSet<Integer> days(String named) {
     SortedSet<Integer> days = new TreeSet<>();
     ONE_RANGE
         .matcher(named)
         .results()
         .forEach(range -> days.addAll(TypedHours.days(range.group().replace(".", ""))));
+    return days;
+  }
+
+  private void set(SortedSet<Integer> days, String hours) {
     try {
       if (hours.isEmpty()) {
         throw new IllegalArgumentException("The hours are missing. " + EXAMPLE);

@@ -28,6 +28,16 @@ class TypedWeekTest {
           Mon closed, Tue-Sun 5pm-10pm | Tue-Sun 17:00-22:00
           daily 5pm-10pm, Sun 12-9 | Mon-Sat 17:00-22:00; Sun 12:00-21:00
           Fri-Sat 12-2, 5-10, Sat until 1 | Fri 12:00-14:00, 17:00-22:00; Sat 12:00-14:00, 17:00-01:00
+          fri & sat 11.30am til 1am | Fri-Sat 11:30-01:00
+          Mon thru Sat 12 noon \u2019til 12 midnight | Mon-Sat 12:00-00:00
+          7 days a week 5pm-11pm | Mon-Sun 17:00-23:00
+          open 5pm until 11pm, seven days | Mon-Sun 17:00-23:00
+          every night 5-11pm; til 1am at weekends | Mon-Fri 17:00-23:00; Sat-Sun 17:00-01:00
+          every day except monday 5pm-10pm | Tue-Sun 17:00-22:00
+          daily (closed Mon & Tue) 5pm-10pm | Wed-Sun 17:00-22:00
+          Mon-Sat apart from Tue, 5pm-10pm, Tue 12-2 | Mon 17:00-22:00; Tue 12:00-14:00; Wed-Sat 17:00-22:00
+          5-11pm closed tues | Mon 17:00-23:00; Wed-Sun 17:00-23:00
+          Tue-Sun 5pm-midnight closed Mon | Tue-Sun 17:00-00:00
           Open 24/7 | Mon-Sun 00:00-00:00
           Closed | closed
           """)
@@ -51,8 +61,14 @@ class TypedWeekTest {
           closed Mon, Tue, Wed 5pm-10pm | On which days
           Mon-Fri 12-2; 5pm-10pm | On which days
           Mon 12-2, Tue | The hours are missing
-          Mon 5pm-late | Write it like
-          Mon 12-2, not in August | Write it like
+          5-11 closed tues | Before or after noon? Write 05:00-11:00 or 17:00-23:00.
+          5pm-10pm daily except Sun 12-9 | On which days
+          Mon 5pm-late | Cannot read "late". Write it like
+          Mon 12-2, not in August | Cannot read "not". Write it like
+          wensday 5pm-10pm | Cannot read "wensday".
+          Fri 11.30am tll 1 a.m. | Cannot read "tll".
+          daily 5pm-10pm except bank holidays | Cannot read "bank".
+          Mon 17:00-25:00 | Mon: Cannot read "25:00".
           ; | Say on which days
           """)
   void what_is_unclear_gets_a_message_and_no_guess(String typed, String message) {

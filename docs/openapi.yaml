@@ -2081,7 +2081,7 @@ paths:
         A page looks at up to 1,000 accounts, the one that changed last first. Deleted accounts are left out.
       parameters:
         - {$ref: '#/components/parameters/Said'}
-        - {name: approval, in: query, schema: {enum: [APPROVED, WAITING, WITHDRAWN]}}
+        - {name: approval, in: query, description: WAITING leaves out own drivers, schema: {enum: [APPROVED, WAITING, WITHDRAWN]}}
         - {$ref: '#/components/parameters/Cursor'}
       responses:
         '200':

@@ -1,7 +1,7 @@
 // The operators' page.
 
 import {loginForm, whoIsIn} from './accounts/login.js';
-import {couriersView, waitingCouriers} from './office/accounts.js';
+import {couriers, couriersView} from './office/accounts.js';
 import {findView, searchBox} from './office/find.js';
 import {inviteView} from './office/invite.js';
 import {stuckOrders} from './office/orders.js';
@@ -38,7 +38,7 @@ async function todayView({again, leaving}) {
     h('h1', {}, 'Office'), whoIsIn(again), await unfinished(leaving), searchBox(),
     h('p', {class: 'actions'}, button('Look again', again, {class: 'quiet', id: 'again'}),
       h('span', {class: 'soft'}, `As of ${clock(Date.now())}. This page does not update by itself.`)),
-    h('div', {class: 'columns'}, stuckOrders(leaving), waitingCouriers(leaving)),
+    h('div', {class: 'columns'}, stuckOrders(leaving), couriers(['WAITING'], leaving)),
   ];
 }
 

@@ -68,16 +68,18 @@ class OfficePageTest {
     String[] courier = Workers.session(home, "Cy Rider");
     browser.click("#views a[href='#/couriers']");
     browser.click("#waiting [data-do=approve]");
-    browser.awaitText("#waiting .tag", "Approved");
-    browser.click("#waiting [data-do=withdraw]");
-    browser.awaitText("#waiting .tag", "Approval withdrawn");
+    browser.awaitText("#waiting", "Cy Rider can take public deliveries.");
+    browser.awaitText("#waiting", "Nobody.");
+    browser.click("#approved [data-do=withdraw]");
+    browser.awaitText("#withdrawn .tag", "Approval withdrawn");
+    browser.awaitText("#approved", "Nobody.");
     assertThat(
             Customer.send("GET", home + "/v1/sessions", "", courier)
                 .path("deliversForAll")
                 .asBoolean())
         .isFalse();
 
-    browser.click("#waiting [data-do=reset]");
+    browser.click("#withdrawn [data-do=reset]");
     String link = link();
     look("couriers");
     browser.visit(link);
@@ -118,9 +120,12 @@ class OfficePageTest {
     browser.click("#save-settings");
     browser.awaitText("#settings", "cannot be below the least, £3.00");
     look("settings");
-    browser.type("#fee-most", "4", Keys.ENTER);
+    browser.type("#fee-most", "4");
+    browser.type("#fee-percent", "2.5", Keys.ENTER);
+    browser.awaitText("#fee-percent-wrong", "Write a whole number from 0 to 25");
+    browser.type("#fee-percent", "3 %", Keys.ENTER);
     browser.awaitText("#settings-said", "Saved");
-    assertThat(fee().toString()).isEqualTo("{\"percent\":5,\"minPence\":300,\"maxPence\":400}");
+    assertThat(fee().toString()).isEqualTo("{\"percent\":3,\"minPence\":300,\"maxPence\":400}");
 
     browser.driver().navigate().refresh();
     browser.click("#charged");

@@ -8,6 +8,7 @@ import {money} from '../shared/format.js';
 import {address} from '../shared/router.js';
 
 const BUSINESSES = [['ONE_RESTAURANT', 'One restaurant: my own'], ['MARKETPLACE', 'A marketplace: several restaurants, each with its owner']];
+const FEE_PERCENT_MAX = 25;
 const FEE_PENCE_MAX = 2_000;
 
 export async function settingsView({leaving}) {
@@ -59,9 +60,11 @@ function couriersChoice(isOpen) {
 
 function feeChoice(fee) {
   const charged = tick('Add a service fee to every delivery', {id: 'charged', checked: fee.maxPence > 0, onchange: () => turn()});
-  const percent = field('Per cent of the dishes', {id: 'fee-percent', type: 'number', min: 0, max: 25, inputmode: 'numeric', required: true, value: String(fee.percent)});
-  const least = field('At least, in pounds', {id: 'fee-least', ...pounds(fee.minPence, {maxPence: FEE_PENCE_MAX})});
-  const most = field('At most, in pounds', {id: 'fee-most', ...pounds(fee.maxPence || undefined, {minPence: 1, maxPence: FEE_PENCE_MAX})});
+  const percent = field('Per cent of the dishes', {id: 'fee-percent', inputmode: 'numeric', required: true, value: String(fee.percent)},
+    `A whole number, up to ${FEE_PERCENT_MAX}.`);
+  const least = field('At least, in pounds', {id: 'fee-least', ...pounds(fee.minPence, {maxPence: FEE_PENCE_MAX})}, 'Write 0 for no minimum.');
+  const most = field('At most, in pounds', {id: 'fee-most', ...pounds(fee.maxPence || undefined, {minPence: 1, maxPence: FEE_PENCE_MAX})},
+    `Every fee needs a maximum, up to ${money(FEE_PENCE_MAX)}.`);
   const amounts = h('div', {}, h('div', {class: 'pair'}, percent, least, most),
     h('p', {class: 'hint'}, 'For a fixed fee, give the same amount twice. Customers see it before they order, and the takings show it as a line.'));
   const turn = () => {
@@ -71,11 +74,15 @@ function feeChoice(fee) {
   };
   turn();
   return group('Service fee', () => {
-    const serviceFee = amounts.hidden ? {percent: 0, minPence: 0, maxPence: 0}
-      : {percent: Number(percent.input.value), minPence: penceOf(least), maxPence: penceOf(most)};
-    const isWrong = serviceFee.maxPence < serviceFee.minPence;
-    most.say(isWrong ? `This cannot be below the least, ${money(serviceFee.minPence)}.` : '');
-    isWrong && most.input.focus();
-    return isWrong ? null : {serviceFee};
+    if (amounts.hidden) {
+      return {serviceFee: {percent: 0, minPence: 0, maxPence: 0}};
+    }
+    const whole = /^\s*(\d+)(?:[.,]0*)?\s*%?\s*$/.exec(percent.input.value)?.[1];
+    const serviceFee = {percent: Number(whole), minPence: penceOf(least), maxPence: penceOf(most)};
+    percent.say(serviceFee.percent <= FEE_PERCENT_MAX ? '' : `Write a whole number from 0 to ${FEE_PERCENT_MAX}. Fractions of a per cent are not possible.`);
+    most.say(serviceFee.maxPence < serviceFee.minPence ? `This cannot be below the least, ${money(serviceFee.minPence)}.` : '');
+    const wrong = amounts.querySelector('[aria-invalid]');
+    wrong?.focus();
+    return wrong ? null : {serviceFee};
   }, charged, amounts);
 }

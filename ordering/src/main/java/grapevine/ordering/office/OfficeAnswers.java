@@ -5,7 +5,9 @@ import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.Approval;
+import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Standing;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.office.OfficeQuery.SoughtOrders;
@@ -109,9 +111,13 @@ public record OfficeAnswers(
     return new OfficeQuery.SoughtAccounts(found.page(), found.looked());
   }
 
+  /** A restaurant's own driver works without approval, and so does not wait for one. */
   private static boolean has(Account account, Approval approval) {
+    Standing standing = account.standingOrFirst();
     return approval == null
-        || (account.role() == Role.COURIER && account.standingOrFirst().approval() == approval);
+        || (account.role() == Role.COURIER
+            && standing.approval() == approval
+            && !(approval == Approval.WAITING && standing.jobs().containsValue(Job.DRIVER)));
   }
 
   /** An order's id finds it at once, however old it is. */

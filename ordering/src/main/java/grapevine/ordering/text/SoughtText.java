@@ -16,6 +16,15 @@ public final class SoughtText {
   private static final Pattern DIALLED_FIRST = Pattern.compile("^(00)?440?|^0");
   private static final Pattern UNHEARD = Pattern.compile("['.,]");
 
+  /** Words of addresses, each with its short form. */
+  private static final List<List<String>> SHORTENED =
+      Stream.of(
+              ("road rd,street st,saint st,avenue ave,lane ln,drive dr,close cl,court ct,"
+                      + "crescent cres,place pl,square sq,terrace terr,gardens gdns")
+                  .split(",", -1))
+          .map(pair -> List.of(pair.split(" ", -1)))
+          .toList();
+
   private final List<String> words;
   private final List<String> phones;
   private final Optional<String> postcode;
@@ -40,7 +49,17 @@ public final class SoughtText {
       return true;
     }
     String heard = heard(text);
-    return words.stream().allMatch(word -> heard.contains(word) || isHalfOf(place, word));
+    return words.stream()
+        .allMatch(
+            word -> heard.contains(word) || isHalfOf(place, word) || hasOtherForm(heard, word));
+  }
+
+  /** Whole words only: "road" does not find the "rd" in "Richard". */
+  private static boolean hasOtherForm(String heard, String word) {
+    return SHORTENED.stream()
+        .filter(forms -> forms.contains(word))
+        .flatMap(List::stream)
+        .anyMatch(form -> (" " + heard + " ").contains(" " + form + " "));
   }
 
   /** Whole halves only: LS1 is not LS16. */

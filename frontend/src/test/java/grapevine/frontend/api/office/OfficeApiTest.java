@@ -9,7 +9,9 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Shop;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SetJob;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -140,6 +142,31 @@ class OfficeApiTest {
     }
     assertThat(all("restaurants?q=oak", "listed")).containsExactly("false");
     assertThat(all("restaurants", "id")).contains(shop.id(), FakeCluster.RESTAURANT);
+  }
+
+  @Test
+  void a_street_is_found_in_its_long_and_its_short_form() {
+    shop.put("/profile", "{'name':'Yard Pies','address':'7 St. David\u2019s Rd, Mill Lane'}");
+
+    for (String said : List.of("st davids road", "saint david's rd", "davids mill ln")) {
+      assertThat(all("restaurants?q=" + encoded(said), "id")).as(said).containsExactly(shop.id());
+    }
+    shop.put("/profile", "{'name':'Yard Pies','address':'7 Mill Lane'}");
+    assertThat(all("restaurants?q=" + encoded("yard pies road"), "id")).isEmpty();
+  }
+
+  @Test
+  void an_own_driver_waits_for_no_approval() {
+    frontEnd.cluster().raiseLevel();
+    signUp("Cy Rider", "COURIER", frontEnd.bearer("ann", Role.CUSTOMER));
+    String id = all("accounts?approval=WAITING", "id").get(0);
+
+    frontEnd.cluster().force(new SetJob(shop.id(), id, Job.DRIVER));
+    assertThat(all("accounts?approval=WAITING", "id")).isEmpty();
+    assertThat(all("accounts?q=rider", "approval")).containsExactly("WAITING");
+
+    frontEnd.cluster().force(new SetJob(shop.id(), id, null));
+    assertThat(all("accounts?approval=WAITING", "id")).containsExactly(id);
   }
 
   @Test

@@ -28,7 +28,7 @@ class TakingsPartsTest {
     assertThat(client.out)
         .containsSubsequence(
             "91.39",
-            "Dishes in it",
+            "Dishes",
             "90.90",
             "Delivery fees",
             "2.00",
@@ -37,13 +37,13 @@ class TakingsPartsTest {
             "Tips",
             "1.50",
             "Vouchers",
-            "5.00");
+            "-\u00a35.00");
   }
 
   @Test
   void a_service_fee_of_nothing_has_no_line() {
     show("\"serviceFeePence\":0,");
-    assertThat(client.out).contains("Dishes in it").doesNotContainIgnoringCase("service fees");
+    assertThat(client.out).contains("Dishes").doesNotContainIgnoringCase("service fees");
   }
 
   @Test

@@ -106,9 +106,11 @@ function table(sum) {
   return [
     h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, ''), h('th', {class: 'figure'}, 'Number'), h('th', {class: 'figure'}, 'Sum'))),
       h('tbody', {}, line('Completed orders', sum.orders, sum.totalPence), sum.services.map(each => line(SERVICES[each.service], each.orders, each.totalPence))),
-      h('tbody', {id: 'parts'}, line(hasFees ? 'Dishes in it' : 'Dishes and service fees in it', '', dishesPence),
-        line('Delivery fees in it', '', sum.deliveryFeePence), sum.serviceFeePence > 0 && line('Service fees in it', '', sum.serviceFeePence),
-        line('Tips in it', '', sum.tipPence), line('Vouchers taken off', '', sum.discountPence))),
+      h('tbody', {id: 'parts'}, h('tr', {}, h('th', {scope: 'rowgroup', colspan: 3, class: 'soft'}, 'The total is made up of')),
+        line(hasFees ? 'Dishes' : 'Dishes and service fees', '', dishesPence),
+        line('Delivery fees', '', sum.deliveryFeePence), sum.serviceFeePence > 0 && line('Service fees', '', sum.serviceFeePence),
+        // A plain minus would show nothing as -£0.00.
+        line('Tips', '', sum.tipPence), line('Vouchers', '', 0 - sum.discountPence))),
     h('p', {class: 'small'}, `${plural(sum.open, 'order')} not finished, ${sum.lost} lost: expired, rejected, cancelled or not delivered.`),
     sum.dishes.length > 0 && h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), h('th', {class: 'figure'}, 'Sold'), h('th', {class: 'figure'}, 'Sum'))),
       h('tbody', {}, sum.dishes.map(dish => line(dishName(dish), dish.quantity, dish.totalPence)))),

@@ -60,14 +60,14 @@ public final class TakingsText {
     long dishes = takings.totalPence() + vouchers - delivery - service - tips;
 
     List<String> lines = new ArrayList<>();
-    lines.add(
-        screen.bill(hasFees ? "Dishes in it" : "Dishes and service fees", screen.money(dishes)));
-    lines.add(screen.bill("Delivery fees in it", screen.money(delivery)));
+    lines.add("The total is made up of:");
+    lines.add(screen.bill(hasFees ? "Dishes" : "Dishes and service fees", screen.money(dishes)));
+    lines.add(screen.bill("Delivery fees", screen.money(delivery)));
     if (service > 0) {
-      lines.add(screen.bill("Service fees in it", screen.money(service)));
+      lines.add(screen.bill("Service fees", screen.money(service)));
     }
-    lines.add(screen.bill("Tips in it", screen.money(tips)));
-    lines.add(screen.bill("Vouchers taken off", screen.money(vouchers)));
+    lines.add(screen.bill("Tips", screen.money(tips)));
+    lines.add(screen.bill("Vouchers", screen.money(-vouchers)));
     return lines;
   }
 

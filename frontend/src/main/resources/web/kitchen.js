@@ -49,19 +49,30 @@ let shown = null;
 
 const permissionsAt = id => ['COOK', 'MANAGE', 'HIRE'].filter(permission => may(permission, id)).join();
 
-async function startView({again}) {
+async function startView({name, again, leaving}) {
   const me = account();
   if (!me) {
     return [
       h('h1', {}, 'Kitchen'),
       h('p', {class: 'soft'}, 'Owners get their account by a link from the operator, and staff by a link from the owner.'),
-      loginForm({canSignUp: false, done: again}),
+      loginForm({canSignUp: false, done: name === 'account' ? () => go('#/') : again}),
     ];
   }
   await askRights();
   const all = (await Promise.all(kitchens().map(known))).filter(Boolean);
-  return [h('h1', {}, 'Kitchen'), whoIsIn(again), all.length > 0 ? restaurants(all) : none(me, again), me.role === 'OPERATOR' && [h('h2', {}, 'As an operator'), byId()]];
+  const isOnlyOne = all.length === 1 && await runsOneRestaurant();
+  if (isOnlyOne && name === '' && !leaving.aborted) {
+    go(address('inbox', all[0].id), {replace: true});
+    return null;
+  }
+  return [h('h1', {}, 'Kitchen'), whoIsIn(again), all.length > 0 ? restaurants(all) : none(me, again),
+    me.role === 'OPERATOR' && (isOnlyOne ? h('p', {}, toOffice()) : [h('h2', {}, 'As an operator'), byId()])];
 }
+
+/** Without an answer, the user chooses the restaurant as in a marketplace. */
+const runsOneRestaurant = () => get('/v1/settings').then(({business}) => business === 'ONE_RESTAURANT', () => false);
+
+const toOffice = () => h('a', {href: '/office'}, 'To the office');
 
 const mayOpen = () => account()?.role === 'RESTAURANT';
 
@@ -102,8 +113,7 @@ function byId() {
   return h('form', {class: 'panel login', onsubmit: event => {
     event.preventDefault();
     go(address('inbox', id.input.value.trim()));
-  }}, id, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Open'),
-    h('a', {href: '/office'}, 'To the office')));
+  }}, id, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Open'), toOffice()));
 }
 
 /** Shows the tabs of the current restaurant, and follows its orders. */
@@ -183,6 +193,7 @@ startAccepting();
 startBanner(document.getElementById('banner'));
 start(main, {
   '': startView,
+  account: startView,
   open: loggedIn(openView),
   order: loggedIn(talkView),
   ...Object.fromEntries([...VIEWS].map(([name, view]) => [name, permitted(view)])),

@@ -93,6 +93,7 @@ class KitchenDayTest {
     browser.type("#caller-doorNote", "Gate 12");
     browser.awaitText("#price", "\u2212\u00a31.00");
     browser.awaitText("#price", "below your minimum");
+
     look("telephone");
     browser.click("#place");
     browser.awaitText("#placed", "is accepted");
@@ -108,6 +109,17 @@ class KitchenDayTest {
     browser.awaitText("[data-voucher=RING-1]", "Ended");
     look("vouchers");
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
+  void the_cook_is_not_told_to_ask_the_restaurant() {
+    open(Browser.DESK, "Dee", "inbox");
+    String soup = "{\"category\":\"Specials\",\"name\":\"Soup\",\"pricePence\":350}";
+    String items = home + "/v1/restaurants/" + Customer.RESTAURANT + "/menu/items";
+    String id = Customer.post(items, soup, owner).path("id").asText();
+    view("telephone");
+    browser.click("[data-dish='" + id + "']");
+    browser.awaitText(".basket", "Allergens not stated");
   }
 
   @Test

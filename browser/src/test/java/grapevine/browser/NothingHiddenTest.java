@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -80,6 +81,31 @@ class NothingHiddenTest {
               NOTE);
       assertThat((List<?>) cut).isEmpty();
     }
+  }
+
+  @Test
+  void a_card_shows_all_dishes_and_begins_a_line_with_the_note_for_the_door() {
+
+    openBoard();
+    String line =
+        "{\"itemId\":\"%s\",\"quantity\":1,\"choices\":[]}"
+            .formatted(Workers.dish(home).path("id").asText());
+    String order =
+        """
+        {"restaurantId":"%s","service":"DELIVERY","postcode":"%s","note":"Nut free","doorNote":"Knock. Coeliac","lines":[%s],
+        "deliverTo":{"name":"Ada King","line1":"1 North Road"}}"""
+            .formatted(
+                Customer.RESTAURANT,
+                Customer.POSTCODE,
+                String.join(",", Collections.nCopies(6, line)));
+    String card =
+        Workers.card(Customer.post(home + "/v1/orders", order, customer).path("id").asText());
+
+    browser.awaitText(card + " .marks", "Knock");
+    assertThat(browser.text(card + " .marks")).contains("Nut free\nAt the door: ");
+    assertThat(browser.property(card + " .what", "scrollHeight"))
+        .isEqualTo(browser.property(card + " .what", "clientHeight"));
+    browser.picture("kitchen-notes");
   }
 
   @Test

@@ -97,7 +97,7 @@ class SetUpPageTest {
   }
 
   private void takeTheFirstOrder() {
-    String kitchen = browser.property("#to-inbox", "href");
+    String inbox = browser.property("#to-inbox", "href");
     browser.visit(browser.property("#to-order", "href"));
     Customer.addDishes(browser);
     Customer.toCheckout(browser);
@@ -105,11 +105,15 @@ class SetUpPageTest {
     browser.awaitText("#place", "£8.00");
     browser.click("#place");
     String order = Customer.placed(browser);
-    browser.visit(kitchen);
+    browser.visit(home + "/kitchen");
     browser.click(Workers.press(order, "accept"));
+    assertThat(browser.url()).isEqualTo(inbox);
     browser.find("[data-column=Accepted] " + Workers.card(order));
     assertThat(Workers.seen(home, order, Workers.session(home, "Boss")).path("drivers").asText())
         .isEqualTo("OWN");
+    browser.click("#account-link");
+    browser.awaitText("#main", "To the office");
+    assertThat(browser.count("#restaurant")).as("nobody is asked for an id").isZero();
   }
 
   private void look(String view) {

@@ -38,7 +38,7 @@ export function ticket(first, board) {
     now.wantedAt && h('strong', {class: 'mark'}, `For ${when(now.wantedAt)}`),
     now.note && h('span', {class: 'mark'}, now.note),
     // The allergy may have been written into the wrong field.
-    now.mentionsAllergy && now.doorNote ? h('span', {class: 'mark'}, `At the door: ${typed(now.doorNote)}`) : null);
+    now.mentionsAllergy && now.doorNote ? h('span', {class: 'mark'}, h('span', {class: 'soft'}, 'At the door: '), typed(now.doorNote)) : null);
   const tick = () => {
     const until = now.answerBy ? Date.parse(now.answerBy) - Date.now() : null;
     // An order for later has days.

@@ -7,6 +7,7 @@ import {named, sums} from '../orders/checkout.js';
 import {callerForm} from '../orders/kitchen-caller.js';
 import {printOrder} from '../orders/kitchen-print.js';
 import {ask, get, newKey, post} from '../shared/api.js';
+import {speakToTheKitchen} from '../shared/dish-facts.js';
 import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
 import {clock, money, plural, when} from '../shared/format.js';
 import {address} from '../shared/router.js';
@@ -17,6 +18,7 @@ const WAIVED = {BELOW_MINIMUM: 'This is below your minimum for a delivery.', CLO
 
 // Apart from the basket that the cook may have as a customer.
 keepBasketAs('caller-basket');
+speakToTheKitchen();
 
 /** What has become of the last order, to be shown once. */
 let outcome = null;

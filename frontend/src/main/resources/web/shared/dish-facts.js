@@ -10,6 +10,13 @@ export const DIETS = ['vegetarian', 'vegan', 'halal', 'kosher'];
 export const ALLERGENS = ['celery', 'gluten', 'crustaceans', 'eggs', 'fish', 'lupin', 'milk', 'molluscs', 'mustard', 'nuts',
   'peanuts', 'sesame', 'soya', 'sulphites'];
 
+let isInKitchen = false;
+
+/** For the kitchen's page, whose reader cannot ask the restaurant. */
+export function speakToTheKitchen() {
+  isInKitchen = true;
+}
+
 /** The allergens of a dish on a menu; null if nobody has stated them. */
 export const allergensOf = dish => (dish.allergensStated ?? dish.allergens.length > 0) ? dish.allergens : null;
 
@@ -33,7 +40,8 @@ export function added(dish, choice) {
   const {allergens} = choice;
   const diet = (choice.diet ?? []).filter(each => dish.diet.includes(each) || (each === 'vegetarian' && dish.diet.includes('vegan')));
   return h('span', {class: 'facts soft small'}, diet.length > 0 && `${diet.map(word).join(', ')} · `,
-    !allergens ? 'allergens: ask the restaurant' : allergens.length ? `adds ${allergens.join(', ')}` : 'adds no allergens');
+    !allergens ? (isInKitchen ? 'allergens not stated' : 'allergens: ask the restaurant')
+      : allergens.length ? `adds ${allergens.join(', ')}` : 'adds no allergens');
 }
 
 /** A warning that what a dish states need not hold with its choices; nothing if there is no doubt. */
@@ -47,4 +55,4 @@ export function aloneHint(dish) {
 export const call = phone => h(dial(phone) ? 'a' : 'span', {href: dial(phone)}, phone);
 
 /** Tells customers to ask, and where if the restaurant has given its number. */
-export const askBy = phone => ['Allergens: ask the restaurant', phone && [', ', call(phone)]];
+export const askBy = phone => isInKitchen ? 'Allergens not stated' : ['Allergens: ask the restaurant', phone && [', ', call(phone)]];

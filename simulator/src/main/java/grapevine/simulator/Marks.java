@@ -1,5 +1,6 @@
 package grapevine.simulator;
 
+import grapevine.ordering.restaurants.Drivers;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.Effect;
@@ -57,7 +58,12 @@ public final class Marks implements Probe {
           after.facts().pickUp() == null ? Mark.OFFERED_WITHOUT_A_CELL : Mark.OFFERED_IN_A_CELL);
       reachedIf(after.isForLater(), Mark.OFFERED_FOR_LATER);
       reachedIf(before.claim() != null, Mark.OFFERED_AGAIN);
+      reachedIf(after.facts().district() != null, Mark.OFFERED_IN_A_DISTRICT);
+      reachedIf(after.drivers() != Drivers.PUBLIC, Mark.OFFERED_TO_OWN_DRIVERS);
     }
+    reachedIf(!before.isHandedOver() && after.isHandedOver(), Mark.HANDED_OVER);
+    reachedIf(before.isHandedOver() && !after.isHandedOver(), Mark.TAKEN_BACK);
+    reachedIf(!before.isClaimOverruled() && after.isClaimOverruled(), Mark.CLAIM_OVERRULED);
     reachedIf(before.isOffered() && after.claim() != null, Mark.OFFER_CLAIMED);
     reachedIf(!after.placed().equals(before.placed()), Mark.ORDER_ROW_REPLACED);
     boolean isEventReplaced = !after.events().containsAll(before.events());

@@ -3,7 +3,9 @@ package grapevine.simulator;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.NothingOversold;
+import grapevine.simulator.check.OfficeModel;
 import grapevine.simulator.check.Probes;
 import grapevine.simulator.check.SameAsScan;
 import grapevine.simulator.client.FeatureWorkloads;
@@ -88,6 +90,9 @@ public final class Simulation {
 
   private static final long SLICE_MICROS = 100 * Timeline.MILLI;
 
+  /** The share of runs with telephone orders, own drivers and an office. They cost time. */
+  private static final double RESTAURANT_RUNS = 1.0 / 3;
+
   private final long seed;
   private final World world;
   private final OrderWorkload orders;
@@ -114,25 +119,37 @@ public final class Simulation {
     WorldSettings settings = WorldSettings.draw(dice.fork("settings"));
     this.seed = seed;
     EnumSet<FaultKind> kinds = Faults.draw(dice.fork("fault kinds"));
+    Dice restaurants = dice.fork("restaurant run");
+    boolean isRestaurantRun = restaurants.chance(RESTAURANT_RUNS);
+    marks.add(Mark.RESTAURANT_RUN, isRestaurantRun ? 1 : 0);
+    if (isRestaurantRun && restaurants.chance(0.8)) {
+      // Restaurants need the newest feature level, and most upgrades end only after the load.
+      kinds.remove(FaultKind.OTHER_RELEASE);
+    }
     Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
     boolean isMixed = kinds.contains(FaultKind.OTHER_RELEASE);
     this.releases = new Releases(checkers, dice.fork("releases"), isMixed);
     NothingOversold reservations = ReservationWorkload.newChecker();
+    OfficeModel office = new OfficeModel();
     Probes probes =
         new Probes(
-            List.of(checkers, reservations, new SameAsScan(marks::changed), marks, releases));
+            List.of(
+                checkers, reservations, office, new SameAsScan(marks::changed), marks, releases));
     this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
     releases.begin(world);
     new LinkObserver(world, probes).begin();
     boolean isOneDiskEnough =
         !kinds.contains(FaultKind.DISK_LOSS) && !kinds.contains(FaultKind.WRONG_RETIREMENT);
-    this.orders = new OrderWorkload(world, dice.fork("workload"), isOneDiskEnough, history::add);
+    this.orders =
+        new OrderWorkload(
+            world, dice.fork("workload"), isOneDiskEnough, isRestaurantRun, history::add);
     this.faults = new Faults(world, kinds, releases, dice.fork("faults"));
     this.fairWeatherClient =
         new SteadyClient("fair", world, dice.fork("fair weather"), this::requireFair);
     this.names = new NameWorkload(world, dice.fork("racers"));
     this.features =
-        new FeatureWorkloads(world, reservations, dice.fork("business"), isOneDiskEnough);
+        new FeatureWorkloads(
+            world, reservations, office, dice.fork("business"), isOneDiskEnough, isRestaurantRun);
     this.loadMicros = dice.fork("length").between(4, 12) * Timeline.SECOND;
   }
 
@@ -182,6 +199,7 @@ public final class Simulation {
         .ifPresent(this::requireFair);
     orders.inspect();
     features.inspect();
+    orders.marks().forEach(marks::add);
     features.marks(marks::add);
     history.finish();
     names.inspect();

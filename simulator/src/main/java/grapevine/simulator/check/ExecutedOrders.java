@@ -4,6 +4,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.ShortenOrder;
@@ -70,6 +71,7 @@ final class ExecutedOrders {
     return operation instanceof PlaceOrder
         || operation instanceof OrderCommand
         || operation instanceof ShortenOrder
+        || operation instanceof HandOver
         || operation instanceof AdjustReservation
         || operation instanceof ClaimDelivery
         || operation instanceof ReleaseDelivery;

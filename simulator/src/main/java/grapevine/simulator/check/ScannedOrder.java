@@ -5,6 +5,7 @@ import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderStatus;
@@ -12,22 +13,27 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.ShortenOrder;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
+import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An order as a scan of all executed operations finds it. It follows the contract but does not use
  * the code that keeps the real lists, so that the two can be compared.
  *
- * @param events its commands, {@link ShortenOrder}s and refused {@link AdjustReservation}s
+ * @param events its commands, {@link HandOver}s, {@link ShortenOrder}s and refused {@link
+ *     AdjustReservation}s
  * @param claim null while no courier has it
  */
 public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
   private static final long HASH_FACTOR = 0x9e3779b97f4a7c15L;
+  private static final long HEAD_START_MILLIS = 15 * 60_000;
 
   /** The variant of a call id that counts (R10). */
   public record Row(CallId callId, long lamport, long contentHash, Operation operation) {}
@@ -64,9 +70,31 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
     return facts().timing() != null && facts().timing().dueAtMillis() != null;
   }
 
+  public Drivers drivers() {
+    return facts().privacy() == null ? Drivers.PUBLIC : facts().privacy().drivers();
+  }
+
+  public boolean isHandedOver() {
+    return handOver().isPresent();
+  }
+
+  public boolean isClaimOverruled() {
+    return claim != null && isHandedOver();
+  }
+
+  /** The newest hand-over, unless it takes the delivery back. */
+  private Optional<HandOver> handOver() {
+    return events.stream()
+        .filter(event -> event.operation instanceof HandOver)
+        .max(Comparator.comparingLong(Row::lamport).thenComparing(Row::callId))
+        .map(event -> (HandOver) event.operation)
+        .filter(newest -> newest.driver() != null);
+  }
+
   public boolean isOffered() {
     return facts().service() == Service.DELIVERY
         && claim == null
+        && !isHandedOver()
         && List.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY)
             .contains(status());
   }
@@ -86,30 +114,14 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
     if (status() == OrderStatus.PLACED) {
       entries.add(entry("the unanswered orders", Subjects.ofUnanswered(), dueAtMillis(), null));
     }
-    if (claim != null) {
-      entries.add(
-          entry(
-              "the claims of " + claim.courier,
-              Subjects.ofCourier(claim.courier),
-              claim.decision,
-              null));
+    if (isHandedOver()) {
+      HandOver to = handOver().orElseThrow();
+      entries.add(carriedBy(to.driver(), to.atMillis()));
+    } else if (claim != null) {
+      entries.add(carriedBy(claim.courier, claim.decision));
     }
     if (isOffered()) {
-      OfferCell cell = OfferCell.of(facts().pickUp());
-      entries.add(whenDue("all offers", Subjects.ofDeliveries(), offeredAtMillis(), null));
-      String district = facts().district();
-      if (district == null || facts().pickUp() != null) {
-        entries.add(
-            whenDue("the offers in " + cell, cell.key(), offeredAtMillis(), facts().pickUp()));
-      }
-      if (district != null) {
-        entries.add(
-            whenDue(
-                "the offers in " + district,
-                Subjects.ofOffersIn(district),
-                offeredAtMillis(),
-                facts().pickUp()));
-      }
+      entries.addAll(publicOffers());
       entries.add(
           whenDue(
               "the offers of " + restaurant, Subjects.ofOffers(restaurant), dueAtMillis(), null));
@@ -117,10 +129,43 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
     return entries;
   }
 
+  private Entry carriedBy(String courier, long since) {
+    return entry("the deliveries of " + courier, Subjects.ofCourier(courier), since, null);
+  }
+
+  private List<Entry> publicOffers() {
+    List<Entry> offers = new ArrayList<>();
+    if (drivers() == Drivers.OWN) {
+      return offers;
+    }
+    Position pickUp = facts().pickUp();
+    String district = facts().district();
+    offers.add(publicOffer("all offers", Subjects.ofDeliveries(), null));
+    if (district == null || pickUp != null) {
+      OfferCell cell = OfferCell.of(pickUp);
+      offers.add(publicOffer("the offers in " + cell, cell.key(), pickUp));
+    }
+    if (district != null) {
+      offers.add(publicOffer("the offers in " + district, Subjects.ofOffersIn(district), pickUp));
+    }
+    return offers;
+  }
+
+  private Entry publicOffer(String name, long list, Position pickUp) {
+    if (drivers() == Drivers.PUBLIC) {
+      return whenDue(name, list, offeredAtMillis(), pickUp);
+    }
+    long atMillis = Math.max(offeredAtMillis(), dueAtMillis() + HEAD_START_MILLIS);
+    return entry(name + " for later", Subjects.forLater(list), atMillis, pickUp);
+  }
+
   /** The keys of all lists in which this operation could make an order stand, rightly or not. */
   static List<Long> listsOf(Operation operation) {
     if (operation instanceof ClaimDelivery claimed) {
       return List.of(Subjects.ofCourier(claimed.courier()));
+    }
+    if (operation instanceof HandOver to && to.driver() != null) {
+      return List.of(Subjects.ofCourier(to.driver()));
     }
     List<Long> lists = new ArrayList<>();
     if (operation instanceof PlaceOrder order) {
@@ -146,6 +191,9 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
   /** Since its first acceptance. An order that is accepted early is offered when it is due. */
   private long offeredAtMillis() {
     List<Long> times = new ArrayList<>();
+    if (facts().byTelephone() != null) {
+      times.add(dueAtMillis());
+    }
     for (Row event : events) {
       if (event.operation instanceof OrderCommand command
           && command.kind() == OrderCommandKind.ACCEPT) {

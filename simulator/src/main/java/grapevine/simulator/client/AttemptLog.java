@@ -48,7 +48,8 @@ final class AttemptLog {
       Try found = tries.get(event.at());
       if (found == null) {
         ids.add("an unknown write of " + event.at());
-      } else {
+      } else if (!found.write.byTelephone() || !event.status().equals("PLACED")) {
+        // A telephone order is one write with two events.
         ids.add(found.write.id());
         status = StatusRank.higher(status, found.write.target());
       }

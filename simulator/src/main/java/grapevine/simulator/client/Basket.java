@@ -4,6 +4,7 @@ import grapevine.common.Hash128;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.Privacy;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.places.Position;
 import java.util.List;
@@ -13,8 +14,19 @@ public record Basket(
     String restaurantId, String restaurantName, Service service, List<QuotedLine> lines) {
   /** What only some orders have; all but the discount may be null. */
   public record Extras(
-      long discountPence, String voucher, String note, Timing timing, Position pickUp) {
+      long discountPence,
+      String voucher,
+      String note,
+      Timing timing,
+      Position pickUp,
+      String district,
+      Privacy privacy,
+      Boolean byTelephone) {
     public static final Extras NONE = new Extras(0, null, null, null, null);
+
+    public Extras(long discountPence, String voucher, String note, Timing timing, Position pickUp) {
+      this(discountPence, voucher, note, timing, pickUp, null, null, null);
+    }
   }
 
   public static QuotedLine line(String dish, String name, int quantity, long pence) {
@@ -45,6 +57,9 @@ public record Basket(
         extras.note,
         null,
         extras.timing,
-        extras.pickUp);
+        extras.pickUp,
+        extras.district,
+        extras.privacy,
+        extras.byTelephone);
   }
 }

@@ -40,7 +40,7 @@ final class ExpiryWorkload extends Workload {
     private boolean isShownExpired;
 
     Meal(String customer, String key) {
-      this.placing = Write.placing(customer, key, "one soup");
+      this.placing = Write.placing(customer, key, "one soup", false);
       this.hash = CanonicalHash.callId(customer, key);
     }
 

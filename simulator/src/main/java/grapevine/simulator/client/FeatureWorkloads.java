@@ -2,6 +2,7 @@ package grapevine.simulator.client;
 
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.NothingOversold;
+import grapevine.simulator.check.OfficeModel;
 import grapevine.simulator.world.Dice;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
@@ -24,9 +25,15 @@ public final class FeatureWorkloads {
 
   /**
    * @param isOneDiskEnough as for {@link Workload}
+   * @param isRestaurantRun whether restaurants also manage their drivers, staff and shop window
    */
   public FeatureWorkloads(
-      World world, NothingOversold decisions, Dice dice, boolean isOneDiskEnough) {
+      World world,
+      NothingOversold decisions,
+      OfficeModel office,
+      Dice dice,
+      boolean isOneDiskEnough,
+      boolean isRestaurantRun) {
     all.add(new MessageWorkload(world, dice.fork("talkers"), isOneDiskEnough));
     all.add(new AccountWorkload(world, dice, isOneDiskEnough));
     all.add(new ExpiryWorkload(world, dice, isOneDiskEnough));
@@ -47,6 +54,15 @@ public final class FeatureWorkloads {
         new ReservationWorkload(world, decisions, dice.fork("pantry"), isOneDiskEnough);
     all.add(reservations);
     workloads.add(reservations);
+    List<Workload> ofRestaurants =
+        List.of(
+            new HandOverWorkload(world, dice.fork("drivers"), isOneDiskEnough),
+            new OfficeWorkload(world, office, dice.fork("office"), isOneDiskEnough),
+            new ShopWindowWorkload(world, dice.fork("shop window"), isOneDiskEnough));
+    all.addAll(ofRestaurants);
+    if (isRestaurantRun) {
+      workloads.addAll(ofRestaurants);
+    }
   }
 
   public void begin() {

@@ -1,7 +1,9 @@
 package grapevine.simulator.client;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
 import grapevine.simulator.history.HistoryEvent;
 import grapevine.simulator.history.SeenOrder;
 import grapevine.simulator.world.Dice;
@@ -10,6 +12,7 @@ import grapevine.simulator.world.Timeline;
 import grapevine.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** All clients of a run that place, move and read orders. */
@@ -18,14 +21,22 @@ public final class OrderWorkload extends Workload {
   final AttemptLog attemptLog = new AttemptLog();
   final List<Session> sessions = new ArrayList<>();
   final long thinkMicros;
+  private final boolean isRestaurantRun;
+  int telephoneOrders;
 
   /**
+   * @param isRestaurantRun as for {@link FeatureWorkloads}
    * @param history gets every event that the clients see
    */
   public OrderWorkload(
-      World world, Dice dice, boolean isOneDiskEnough, Consumer<HistoryEvent> history) {
+      World world,
+      Dice dice,
+      boolean isOneDiskEnough,
+      boolean isRestaurantRun,
+      Consumer<HistoryEvent> history) {
     super(world, dice, isOneDiskEnough);
     this.history = history;
+    this.isRestaurantRun = isRestaurantRun;
     this.thinkMicros = dice.between(20, 250) * Timeline.MILLI;
     int count = dice.between(2, 6);
     for (int i = 1; i <= count; i++) {
@@ -62,6 +73,15 @@ public final class OrderWorkload extends Workload {
       }
       record(new HistoryEvent.AtTheEnd(replica, seen));
     }
+  }
+
+  @Override
+  public Map<Mark, Integer> marks() {
+    return Map.of(Mark.ORDERED_BY_TELEPHONE, telephoneOrders);
+  }
+
+  boolean takesTelephoneOrders() {
+    return isRestaurantRun && isAgreed(FeatureLevel.SIXTH);
   }
 
   /** Called when a read failed. After the faults that means that the session's token is stuck. */

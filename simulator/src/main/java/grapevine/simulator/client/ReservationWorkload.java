@@ -111,7 +111,7 @@ public final class ReservationWorkload extends Workload {
       isOpen = true;
       customers.forEach(this::think);
       keepLooking();
-    } else if (!isLevelAgreed()) {
+    } else if (!isAgreed(FeatureLevel.SIXTH)) {
       begin();
     } else {
       owner.force(
@@ -124,12 +124,6 @@ public final class ReservationWorkload extends Workload {
             }
           });
     }
-  }
-
-  private boolean isLevelAgreed() {
-    return world.replicaNames().stream()
-        .flatMap(replica -> world.replica(replica).read(CommittedState::level).stream())
-        .anyMatch(level -> level >= FeatureLevel.SIXTH);
   }
 
   /** Does what a thread of the real process does. It goes on to the end: commands can be late. */

@@ -72,7 +72,7 @@ public final class ReturningClient {
   }
 
   private void write(World in) {
-    place(in, Write.placing(name, name + "-" + writes++, "one burger"));
+    place(in, Write.placing(name, name + "-" + writes++, "one burger", false));
   }
 
   private void place(World in, Write write) {

@@ -38,6 +38,7 @@ final class SequentialClient {
   private final Dice dice;
   private Token token = Token.EMPTY;
   private boolean retriesAfterTheEnd;
+  private boolean lacksMajority;
 
   /** An update with its call id. Each try creates new facts, but the request stays the same. */
   record Request(Hash128 hash, LongFunction<Operation> facts) {
@@ -124,6 +125,9 @@ final class SequentialClient {
         call ->
             new FrontEndInput.Forced(call, request.callId(), token, request.hash.low(), payload),
         completion -> {
+          lacksMajority =
+              completion.orElse(null) instanceof Refused refused
+                  && refused.refusal() == Refusal.NO_MAJORITY;
           if (completion.orElse(null) instanceof Decided decided) {
             token = token.merge(decided.token());
             whenDone.accept(Optional.of(Json.read(decided.result().bytes(), ForcedResult.class)));
@@ -133,6 +137,11 @@ final class SequentialClient {
             whenDone.accept(Optional.empty());
           }
         });
+  }
+
+  /** Whether the last try of a forced update was refused because there was no majority. */
+  boolean lacksMajority() {
+    return lacksMajority;
   }
 
   private boolean isToTryAgain(int attempt) {

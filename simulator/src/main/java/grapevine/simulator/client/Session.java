@@ -111,7 +111,8 @@ final class Session {
 
   private void place(Dice own, boolean isInHaste, Runnable then) {
     String key = name + "-" + position;
-    Write write = Write.placing(name, key, own.between(1, 9) + " burgers for " + key);
+    boolean byTelephone = workload.takesTelephoneOrders() && own.chance(0.2);
+    Write write = Write.placing(name, key, own.between(1, 9) + " burgers for " + key, byTelephone);
     placedOrders.add(write.order());
     known.add(write.order());
     perform(
@@ -121,6 +122,7 @@ final class Session {
         isDone -> {
           if (isDone) {
             placed.add(write);
+            workload.telephoneOrders += byTelephone ? 1 : 0;
           }
           then.run();
         });

@@ -58,7 +58,7 @@ public final class SteadyClient {
   }
 
   private void write() {
-    Write write = Write.placing(name, name + "-" + writes++, "one burger");
+    Write write = Write.placing(name, name + "-" + writes++, "one burger", false);
     call(true, attemptLog.newTry(write, token, world.timeline().nowMicros()), () -> read(write));
   }
 

@@ -4,6 +4,7 @@ import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.Payload;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Mark;
@@ -82,6 +83,13 @@ public abstract class Workload {
     return durability >= 2 || isOneDiskEnough;
   }
 
+  /** Whether a running replica manager knows that the cluster has this feature level (R26). */
+  final boolean isAgreed(int level) {
+    return world.replicaNames().stream()
+        .flatMap(replica -> world.replica(replica).read(CommittedState::level).stream())
+        .anyMatch(agreed -> agreed >= level);
+  }
+
   /**
    * Begins each step when the one before has ended, because all at once could overload a front end.
    */
@@ -93,13 +101,17 @@ public abstract class Workload {
     }
   }
 
+  /** Asks a running replica manager directly, so that several answers come from one state. */
+  final Answer answerOf(String replica, Query<?> query) {
+    Payload question = Payload.of(Json.bytes(query));
+    return Json.read(world.replica(replica).answer(question).answer().bytes(), Answer.class);
+  }
+
   /** Asks all replica managers after the run, and returns the answer that all must give. */
   final Answer finalAnswer(Query<?> query) {
-    Payload question = Payload.of(Json.bytes(query));
     Answer first = null;
     for (String replica : world.replicaNames()) {
-      Answer answer =
-          Json.read(world.replica(replica).answer(question).answer().bytes(), Answer.class);
+      Answer answer = answerOf(replica, query);
       first = first == null ? answer : first;
       if (!comparable(answer).equals(comparable(first))) {
         throw new InvariantViolated(

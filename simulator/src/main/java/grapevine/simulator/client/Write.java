@@ -22,8 +22,10 @@ import java.util.stream.Stream;
  *
  * @param move the change of an order; null if the write places one
  * @param body what the client orders; answers show it as the order's note
+ * @param byTelephone whether it places an order that is accepted already
  */
-record Write(String id, CallId callId, KnownOrder order, OrderMove move, String body) {
+record Write(
+    String id, CallId callId, KnownOrder order, OrderMove move, String body, boolean byTelephone) {
   /** An order that a session knows, and its owner. */
   record KnownOrder(String orderId, String owner) {}
 
@@ -35,24 +37,27 @@ record Write(String id, CallId callId, KnownOrder order, OrderMove move, String 
         .toList();
   }
 
-  static Write placing(String customer, String key, String body) {
+  static Write placing(String customer, String key, String body, boolean byTelephone) {
     Hash128 callId = CanonicalHash.callId(customer, key);
     KnownOrder order = new KnownOrder(CanonicalHash.orderId(callId), customer);
-    return new Write(key, callId.toCallId(), order, null, body);
+    return new Write(key, callId.toCallId(), order, null, body, byTelephone);
   }
 
   static Write moving(String session, String key, KnownOrder order, OrderMove move) {
     Hash128 callId = CanonicalHash.callId(session, key);
-    return new Write(key, callId.toCallId(), order, move, HistoryEvent.WriteInvoked.NO_BODY);
+    return new Write(key, callId.toCallId(), order, move, HistoryEvent.WriteInvoked.NO_BODY, false);
   }
 
   /** Returns a write with the same key but another request, which is an error of a client. */
   Write withOtherBody() {
-    return new Write(id + " again", callId, order, move, body + ", no onions");
+    return new Write(id + " again", callId, order, move, body + ", no onions", byTelephone);
   }
 
   OrderStatus target() {
-    return move == null ? OrderStatus.PLACED : move.to();
+    if (move != null) {
+      return move.to();
+    }
+    return byTelephone ? OrderStatus.ACCEPTED : OrderStatus.PLACED;
   }
 
   /** The hash of the request, which is the same for every try. */
@@ -72,7 +77,8 @@ record Write(String id, CallId callId, KnownOrder order, OrderMove move, String 
 
   Operation placed(long atMillis) {
     QuotedLine burger = Basket.line("burger", "Burger", 1, AttemptLog.priceAt(atMillis));
-    Basket.Extras note = new Basket.Extras(0, null, body, null, null);
+    Basket.Extras note =
+        new Basket.Extras(0, null, body, null, null, null, null, byTelephone ? true : null);
     return new Basket("dh1-3le-burger", "The Bun", Service.COLLECTION, List.of(burger))
         .order(order.orderId(), order.owner(), new Hash128(0, requestHash()), atMillis, note);
   }

@@ -9,8 +9,10 @@ import grapevine.ordering.Query;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AdjustReservation;
+import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
@@ -91,15 +93,9 @@ final class CommittedOrders {
   private record Fact(ValueRow row, Optional<Operation> operation) {
     long atMillis() {
       Operation known = operation.orElseThrow();
-      if (known instanceof PlaceOrder order) {
-        return order.placedAtMillis();
-      }
-      if (known instanceof AdjustReservation adjust) {
-        return adjust.atMillis();
-      }
-      return known instanceof ShortenOrder shorten
-          ? shorten.atMillis()
-          : ((OrderCommand) known).atMillis();
+      return known instanceof PlaceOrder order
+          ? order.placedAtMillis()
+          : ((OrderEvent) known).atMillis();
     }
   }
 
@@ -117,9 +113,7 @@ final class CommittedOrders {
       Hash128 hash = Hash128.of(callId);
       return CanonicalHash.orderId(hash).equals(order.orderId()) && order.customerId() != null;
     }
-    return (operation instanceof OrderCommand
-            || operation instanceof ShortenOrder
-            || operation instanceof AdjustReservation)
+    return operation instanceof OrderEvent
         && CanonicalHash.parseOrderId(operation.orderId()).isPresent();
   }
 
@@ -165,7 +159,15 @@ final class CommittedOrders {
     OrderStatus status = OrderStatus.PLACED;
     boolean isSettled = isSettled(fact, safety);
     List<Order.Event> events = new ArrayList<>();
-    events.add(new Order.Event(status.publicName(), Rfc3339.ofMillis(fact.atMillis()), "customer"));
+    String at = Rfc3339.ofMillis(fact.atMillis());
+    if (placed.byTelephone() != null) {
+      events.add(new Order.Event(status.publicName(), at, "restaurant"));
+      status = OrderStatus.ACCEPTED;
+    }
+    events.add(
+        new Order.Event(status.publicName(), at, events.isEmpty() ? "customer" : "restaurant"));
+    TreeMap<ValueRow, HandOver> handOvers =
+        new TreeMap<>(Comparator.comparingLong(ValueRow::lamport).thenComparing(ValueRow::callId));
     TreeMap<Integer, Integer> left = new TreeMap<>();
     for (Fact given : commandsOfOrder.getOrDefault(placed.orderId(), new TreeSet<>(BY_TIME))) {
       isSettled &= isSettled(given, safety);
@@ -175,6 +177,9 @@ final class CommittedOrders {
       } else if (given.operation.get() instanceof AdjustReservation adjust) {
         status = status.join(OrderStatus.CANCELLED_BY_RESTAURANT);
         events.add(adjust.event());
+      } else if (given.operation.get() instanceof HandOver handOver) {
+        handOvers.put(given.row, handOver);
+        events.add(handOver.event());
       } else {
         OrderCommand command = (OrderCommand) given.operation.get();
         status = status.join(command.target());
@@ -182,7 +187,9 @@ final class CommittedOrders {
       }
     }
     Order order = Order.of(placed, status, isSettled, safety.durability, events).withLeft(left);
-    // Only the customer sends queries here, and no delivery is claimed.
+    String driver = handOvers.isEmpty() ? null : handOvers.lastEntry().getValue().driver();
+    order = driver == null ? order : order.withCourier(driver, null, true);
+    // Only the customer sends queries here. Claims are left out.
     return new OrderQuery.FoundOrder(order, status, placed.customerId(), List.of(Actor.CUSTOMER));
   }
 

@@ -16,7 +16,7 @@ public sealed interface HistoryEvent {
   }
 
   /**
-   * A write begins: it places an order (status PLACED) or moves it. Attempts with the same key are
+   * A write begins: it places an order (with a body) or moves it. Attempts with the same key are
    * one write.
    *
    * @param position number of the operation in this session

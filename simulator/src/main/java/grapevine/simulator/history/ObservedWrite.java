@@ -68,7 +68,7 @@ final class ObservedWrite {
   }
 
   boolean isPlacing() {
-    return asked.status() == OrderStatus.PLACED;
+    return !asked.body().equals(HistoryEvent.WriteInvoked.NO_BODY);
   }
 
   boolean isAcknowledged() {

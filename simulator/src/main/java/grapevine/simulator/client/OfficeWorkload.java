@@ -1,0 +1,197 @@
+package grapevine.simulator.client;
+
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Service;
+import grapevine.ordering.accounts.ApproveCourier;
+import grapevine.ordering.accounts.ChangePassword;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.IssueLink;
+import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.SetJob;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.accounts.UseLink;
+import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.cluster.ServiceFee;
+import grapevine.ordering.vouchers.EndVoucher;
+import grapevine.ordering.vouchers.IssueVoucher;
+import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.OfficeModel;
+import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Invariant 33. Two clerks make and use links, change jobs, approvals, passwords and settings, and
+ * end vouchers, often the same ones at the same time. {@link OfficeModel} checks each decision.
+ * This class checks that replica managers show what the decisions so far give.
+ */
+final class OfficeWorkload extends Workload {
+  private static final String RESTAURANT = OfficeModel.RESTAURANT;
+  private static final long PAUSE_MICROS = 120 * Timeline.MILLI;
+  private static final long LINK_MILLIS = 3000;
+  private static final long DISCOUNT = 100;
+  private static final int VOUCHERS_MAX = 3;
+
+  /** So few that a name is often taken. */
+  private static final List<String> NAMES = List.of("Driver A", "Driver B", "Driver C", "Driver D");
+
+  private static final PasswordHash HASH = new PasswordHash("$argon2id$");
+
+  private final OfficeModel model;
+  private final List<SequentialClient> clerks = List.of(client("clerk 1"), client("clerk 2"));
+  // All that were sent, whatever became of them.
+  private final List<IssueLink> links = new ArrayList<>();
+  private int keys;
+
+  OfficeWorkload(World world, OfficeModel model, Dice dice, boolean isOneDiskEnough) {
+    super(world, dice, isOneDiskEnough);
+    this.model = model;
+  }
+
+  @Override
+  public void begin() {
+    clerks.forEach(this::think);
+  }
+
+  private void think(SequentialClient clerk) {
+    clerk.after(PAUSE_MICROS, () -> act(clerk));
+  }
+
+  private void act(SequentialClient clerk) {
+    if (isOver) {
+      return;
+    }
+    if (!isAgreed(FeatureLevel.SIXTH)) {
+      think(clerk);
+      return;
+    }
+    String replica = dice.pick(world.replicaNames());
+    requireShown(replica, 0.2);
+    Hash128 key = CanonicalHash.callId("office", "key " + ++keys);
+    Operation operation = model.accounts().isEmpty() ? newAccount(clerk) : next(clerk, key);
+    clerk.force(new Request(key, at -> operation), result -> think(clerk));
+  }
+
+  private Operation next(SequentialClient clerk, Hash128 key) {
+    String account = dice.pick(model.accounts());
+    int turn = model.passwordTurnOf(account);
+    return switch (dice.between(0, 11)) {
+      case 0, 1, 2, 3, 4 ->
+          links.isEmpty() || dice.chance(0.35) ? newLink(clerk, account) : useLink(clerk, account);
+      case 5, 6 ->
+          new SetJob(
+              RESTAURANT, account, dice.chance(0.6) ? null : dice.pick(List.of(Job.values())));
+      case 7 -> new ApproveCourier(account, dice.chance(0.5));
+      case 8 ->
+          new ChangePassword(
+              account,
+              HASH,
+              dice.between(Math.max(0, turn - 1), turn),
+              turn == 0 ? OfficeModel.SESSION : "a later session");
+      case 9 ->
+          dice.chance(0.5)
+              ? new ChangeSettings(null, null, dice.chance(0.5), null)
+              : new ChangeSettings(null, new ServiceFee(dice.between(0, 20), 0, 200), null, null);
+      default -> aboutVouchers(clerk, key);
+    };
+  }
+
+  private CreateAccount newAccount(SequentialClient clerk) {
+    UniqueName name = UniqueName.parse(dice.pick(NAMES)).orElseThrow();
+    return new CreateAccount(
+        "staff-" + keys, name.shown(), name.key(), Role.COURIER, HASH, null, clerk.nowMillis());
+  }
+
+  private Operation newLink(SequentialClient clerk, String account) {
+    long until = clerk.nowMillis() + LINK_MILLIS;
+    Link link =
+        dice.chance(0.7)
+            ? new Link(Link.Purpose.STAFF, RESTAURANT, Job.DRIVER, null, null, null, until)
+            : new Link(
+                Link.Purpose.RESET,
+                null,
+                null,
+                account,
+                model.passwordTurnOf(account),
+                null,
+                until);
+    IssueLink issue = new IssueLink("link-" + keys, link);
+    links.add(issue);
+    return issue;
+  }
+
+  /** Mostly the newest link, whether it is used or not. */
+  private Operation useLink(SequentialClient clerk, String account) {
+    IssueLink issued = dice.chance(0.8) ? links.get(links.size() - 1) : dice.pick(links);
+    long now = clerk.nowMillis();
+    if (issued.link().purpose() == Link.Purpose.RESET) {
+      return new UseLink(issued.linkId(), now, null, null, HASH);
+    }
+    return dice.chance(0.5)
+        ? new UseLink(issued.linkId(), now, newAccount(clerk), null, null)
+        : new UseLink(issued.linkId(), now, null, account, null);
+  }
+
+  private Operation aboutVouchers(SequentialClient clerk, Hash128 key) {
+    List<String> codes = model.voucherCodes();
+    if (codes.isEmpty() || (codes.size() < VOUCHERS_MAX && dice.chance(0.1))) {
+      return new IssueVoucher(
+          "OFFICE" + keys, DISCOUNT, Bounds.VOUCHER_USES, null, true, RESTAURANT);
+    }
+    String code = dice.pick(codes);
+    if (dice.chance(0.35)) {
+      return new EndVoucher(code);
+    }
+    return new Basket(
+            RESTAURANT,
+            "The Takeaway",
+            Service.COLLECTION,
+            List.of(Basket.line("chips", "Chips", 1, 300)))
+        .order(
+            CanonicalHash.orderId(key),
+            clerk.name,
+            key,
+            clerk.nowMillis(),
+            new Basket.Extras(DISCOUNT, code, null, null, null));
+  }
+
+  /** Compares this share of the answers, if the replica manager is running. */
+  private void requireShown(String replica, double share) {
+    long forced =
+        world.replica(replica).read(state -> state.timestamps().value().forced()).orElse(0L);
+    model
+        .answersAt(forced)
+        .forEach(
+            (query, right) -> {
+              Answer shown = dice.chance(share) ? answerOf(replica, query) : right;
+              if (!shown.equals(right)) {
+                throw new InvariantViolated(
+                    OfficeModel.NAME,
+                    replica + " answers " + query + " with " + shown + ", not " + right);
+              }
+            });
+  }
+
+  @Override
+  public void inspect() {
+    world.replicaNames().forEach(replica -> requireShown(replica, 1));
+  }
+
+  @Override
+  Map<Mark, Integer> marks() {
+    return model.marks();
+  }
+}

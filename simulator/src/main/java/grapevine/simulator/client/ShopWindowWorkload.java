@@ -1,0 +1,137 @@
+package grapevine.simulator.client;
+
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.reviews.AnswerReview;
+import grapevine.ordering.reviews.GetReview;
+import grapevine.ordering.reviews.ReviewPage;
+import grapevine.ordering.reviews.WriteReview;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.World;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Two managers of a restaurant without a position choose its districts and its drivers, and answer
+ * a review, each from a place of their own.
+ */
+final class ShopWindowWorkload extends Workload {
+  static final String RESTAURANT =
+      CanonicalHash.restaurantId(CanonicalHash.callId("leeds", "open"));
+
+  private static final long PAUSE_MICROS = 500 * Timeline.MILLI;
+  private static final Hash128 REVIEW = CanonicalHash.callId("critic", "review");
+  private static final String REVIEWED =
+      CanonicalHash.orderId(CanonicalHash.callId("critic", "order"));
+
+  private final List<SequentialClient> managers = List.of(client("m1"), client("m2"));
+  private final Register<RestaurantProfile> profile = new Register<>("the profile", null);
+  private final Register<Drivers> drivers = new Register<>("the choice of drivers", Drivers.PUBLIC);
+  private final Register<String> reply = new Register<>("the answer to the review", null);
+  private boolean isReviewed;
+  private int numbers;
+
+  ShopWindowWorkload(World world, Dice dice, boolean isOneDiskEnough) {
+    super(world, dice, isOneDiskEnough);
+  }
+
+  @Override
+  public void begin() {
+    managers.forEach(this::think);
+  }
+
+  private void think(SequentialClient manager) {
+    manager.after(PAUSE_MICROS, () -> act(manager));
+  }
+
+  private void act(SequentialClient manager) {
+    if (isOver) {
+      return;
+    }
+    if (!isAgreed(FeatureLevel.SIXTH)) {
+      think(manager);
+      return;
+    }
+    Consumer<Boolean> goOn = isDone -> think(manager);
+    switch (dice.between(0, 2)) {
+      case 0 -> {
+        RestaurantProfile next = serving("LS" + (++numbers % 99 + 1));
+        profile.set(manager, next, at -> new KitchenEdit.SetProfile(RESTAURANT, next, at), goOn);
+      }
+      case 1 -> {
+        Drivers next = dice.pick(List.of(Drivers.values()));
+        drivers.set(manager, next, at -> new KitchenEdit.SetDrivers(RESTAURANT, next, at), goOn);
+      }
+      default -> answerReview(manager, goOn);
+    }
+  }
+
+  private static RestaurantProfile serving(String district) {
+    return new RestaurantProfile(
+        "Leeds Grill",
+        List.of("grill"),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        true,
+        true,
+        0,
+        List.of(district),
+        20,
+        List.of());
+  }
+
+  private void answerReview(SequentialClient manager, Consumer<Boolean> whenDone) {
+    if (isReviewed) {
+      String text = dice.chance(0.2) ? null : "Thank you " + ++numbers;
+      reply.set(
+          manager, text, at -> new AnswerReview(REVIEWED, REVIEW.base32(), text, at), whenDone);
+    } else {
+      Author critic = new Author("critic", "critic", "critic");
+      manager.update(
+          new Request(REVIEW, at -> new WriteReview(REVIEWED, RESTAURANT, critic, 4, "Hot", at)),
+          () -> isReviewed = true,
+          () -> think(manager));
+    }
+  }
+
+  @Override
+  public void inspect() {
+    long now = managers.get(0).nowMillis();
+    Answer restaurant = finalAnswer(new RestaurantQuery.GetRestaurant(RESTAURANT, now));
+    profile.requireFinal(
+        restaurant instanceof RestaurantQuery.FoundRestaurant found ? found.profile() : null);
+    Answer chosen = finalAnswer(new RestaurantQuery.GetDrivers(RESTAURANT));
+    drivers.requireFinal(((RestaurantQuery.FoundDrivers) chosen).drivers());
+    if (isReviewed) {
+      Answer review = finalAnswer(new GetReview(RESTAURANT, REVIEW.base32()));
+      ReviewPage.Said said = ((GetReview.FoundReview) review).review().answer();
+      reply.requireFinal(said == null ? null : said.text());
+    }
+  }
+
+  @Override
+  Map<Mark, Integer> marks() {
+    return Map.of(
+        Mark.DISTRICTS_CHOSEN,
+        profile.acknowledged(),
+        Mark.DRIVERS_CHOSEN,
+        drivers.acknowledged(),
+        Mark.REVIEW_ANSWERED,
+        reply.acknowledged());
+  }
+}

@@ -24,10 +24,18 @@ public final class AllergyWords {
           "epi-pen",
           "epi- pen");
 
-  private static final Pattern FREE_OF_SOMETHING =
+  private static final String ALLERGEN =
+      "(?:nuts?|peanuts?|gluten|wheat|dairy|milk|lactose|eggs?|soya?|sesame|fish|shellfish|mustard"
+          + "|celery)";
+
+  /** Such as "nut free", "no nuts", "no onions or sesame" and "can't have any eggs". */
+  private static final Pattern AVOIDED =
       Pattern.compile(
-          "\\b(?:nuts?|peanuts?|gluten|wheat|dairy|milk|lactose|eggs?|soya?|sesame|fish"
-              + "|shellfish|mustard|celery)[ -]?free\\b");
+          ("\\b(?:ALLERGEN[ -]?free|(?:no|without|(?:can ?not|can.?t) (?:have|eat)) (?:\\w+,? ){0,3}"
+                  + "ALLERGEN)\\b")
+              .replace("ALLERGEN", ALLERGEN));
+
+  private static final List<String> SIGNS_OF_AVOIDING = List.of("free", "no", "without", "can");
 
   private AllergyWords() {}
 
@@ -41,6 +49,7 @@ public final class AllergyWords {
     String folded = FoldedText.of(text);
     // Looking for fixed words is much faster than a pattern, and every order's note is read.
     return PARTS.stream().anyMatch(folded::contains)
-        || (folded.contains("free") && FREE_OF_SOMETHING.matcher(folded).find());
+        || (SIGNS_OF_AVOIDING.stream().anyMatch(folded::contains)
+            && AVOIDED.matcher(folded).find());
   }
 }

@@ -20,7 +20,12 @@ class AllergyWordsTest {
           "the EPI-PEN is in her bag",
           "must be nut free",
           "gluten-free\nplease",
-          "Dairyfree"
+          "Dairyfree",
+          "No nuts pls",
+          "no onions or sesame",
+          "without egg",
+          "he can't have any milk",
+          "she can’t eat peanuts"
         }) {
       assertThat(AllergyWords.isIn(text)).as(text).isTrue();
     }
@@ -29,7 +34,16 @@ class AllergyWordsTest {
   @Test
   void other_wishes_are_no_allergy() {
     for (String text :
-        new String[] {null, "", "No onions", "Ring twice", "Free delivery?", "nuts are fine"}) {
+        new String[] {
+          null,
+          "",
+          "No onions",
+          "Ring twice",
+          "Free delivery?",
+          "nuts are fine",
+          "No onions. Extra egg",
+          "No 4 Fisher Row"
+        }) {
       assertThat(AllergyWords.isIn(text)).as(text).isFalse();
     }
   }

@@ -3616,6 +3616,15 @@ components:
         fetchedAt: {type: string, format: date-time, description: 'When a real restaurant was last found in the open data'}
         opensAt: {type: string, format: date-time, description: 'When a closed restaurant takes orders again; absent if that is not known'}
         services: {type: array, items: {enum: [DELIVERY, COLLECTION]}}
+        opening:
+          description: 'The opening hours, in London time. Absent in lists, and below feature level 6.'
+          type: object
+          additionalProperties: false
+          required: [line, week, dates]
+          properties:
+            line: {type: string, description: The week in one line}
+            week: {type: object, description: 'By day, from mon to sun', additionalProperties: {$ref: '#/components/schemas/Spans'}}
+            dates: {$ref: '#/components/schemas/Dates'}
         hygiene:
           description: 'The rating by the Food Standards Agency, for real restaurants. Not part of `rating`.'
           type: object

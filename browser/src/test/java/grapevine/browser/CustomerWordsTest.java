@@ -6,7 +6,10 @@ import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -51,14 +54,14 @@ class CustomerWordsTest {
   }
 
   @Test
-  void a_cancelled_order_is_called_neither_safe_nor_confirmed() {
+  void an_order_says_how_to_pay_until_it_is_cancelled() {
     Customer.order(browser, home);
-    browser.find("#settled");
+    browser.awaitText("#how-to-pay", "You pay at the door");
     browser.click("#cancel");
     browser.click("dialog .main");
     browser.awaitText("#status", "Cancelled");
     assertThat(browser.text("main"))
-        .doesNotContain("safe", "confirmed", "received")
+        .doesNotContain("safe", "confirmed", "You pay")
         .containsOnlyOnce("Cancelled");
     browser.picture("cancelled");
   }
@@ -113,6 +116,48 @@ class CustomerWordsTest {
     } finally {
       pause("null");
     }
+  }
+
+  @Test
+  void the_menu_shows_the_hours_and_the_checkout_offers_no_day_that_is_closed() {
+    LocalDate closed = LocalDate.now(ZoneId.of("Europe/London")).plusDays(3);
+    String week = "{\"hours\":{\"mon-sun\":[[\"00:00\",\"00:00\"]]},\"dates\":";
+    put("/hours", week + "{\"" + closed + "\":[]}}");
+    try {
+      Customer.fillBasket(browser, home);
+      assertThat(browser.text("#hours")).contains("Mon-Sun all day").endsWith("closed");
+      browser.awaitText("#terms", "minimum order");
+      Customer.toCheckout(browser);
+      browser.awaitText("#how-to-pay", "Nothing is paid online");
+      browser.awaitText("#day option[value='" + closed + "']:disabled", "closed");
+      assertThat(browser.count("#day option:disabled")).isOne();
+      // A day that is open can have no times either.
+      put("/slots", "{\"perQuarter\":0}");
+      browser.click("#day option[value='" + closed.plusDays(1) + "']");
+      browser.awaitText("#no-times", "Choose another day");
+      assertThat(browser.run("return document.querySelector('#eta').textContent")).isEqualTo("");
+      browser.type("#deliver-phone", "+44 7700 900456");
+      browser.picture("no-times");
+    } finally {
+      put("/slots", "{\"perQuarter\":null}");
+      put("/hours", week + "{}}");
+    }
+  }
+
+  @Test
+  void a_bare_flat_gets_its_word_and_a_night_keeps_the_next_day_open() {
+    browser.visit(home + "/");
+    Object lines =
+        browser.run(
+            "const {addressLines} = await import('/assets/shared/format.js');"
+                + " return ['2b', 'Flat 2', 'Bow Street'].map(line2 => addressLines({line1: '7 Mill Rd', line2}).join(', '))");
+    assertThat(lines)
+        .isEqualTo(List.of("Flat 2b, 7 Mill Rd", "7 Mill Rd, Flat 2", "7 Mill Rd, Bow Street"));
+    Object closed =
+        browser.run(
+            "const {isClosedOn} = await import('/assets/shared/opening.js');"
+                + " return ['23:00', '00:00', '01:00'].map(end => isClosedOn('2026-12-28', {week: {sun: [['17:00', end]], mon: []}, dates: {}}))");
+    assertThat(closed).isEqualTo(List.of(true, true, false));
   }
 
   @Test

@@ -189,8 +189,8 @@ function ownCard(first) {
     const waits = pressed(first.id);
     const status = waits.length ? LATER[lastOf(waits)] : now.status;
     fill(state, statusText(now.status), readyAt(now));
-    // The money may be taken at the door, and the kitchen can take dishes off.
-    fill(summary, `${dishes(now)}, total ${money(now.totalPence)}`);
+    // The kitchen can take dishes off.
+    fill(summary, h('strong', {}, `Collect ${money(now.totalPence)}`), ` · ${dishes(now)}`);
     fill(lines, linesOf(now));
     fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be, as soon as there is a connection.`);
     if (shown !== status) {

@@ -3,7 +3,7 @@
 import {commander, courierOf, linesOf, withReason} from '../orders/cards.js';
 import {get} from '../shared/api.js';
 import {fill, h, parts} from '../shared/dom.js';
-import {clock, isOver, money, statusText, when} from '../shared/format.js';
+import {addressLines, clock, isOver, money, statusText, when} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {ringing, saying, sought} from './parts.js';
 
@@ -43,7 +43,7 @@ function facts(order) {
     h('p', {class: 'stands'}, statusText(order.status), reason && [': ', h('bdi', {}, reason)]),
     h('p', {class: 'soft'}, [`Placed ${when(order.placedAt)}`, order.answerBy && `expires ${when(order.answerBy)}`,
       expected(order), money(order.totalPence), courierOf(order)].filter(Boolean).join(' · ')),
-    h('p', {}, parts(to?.name, ...(isDelivery ? [to?.line1, to?.line2, order.postcode] : ['collects']))),
+    h('p', {}, parts(to?.name, ...(isDelivery ? [...addressLines(to ?? {}), order.postcode] : ['collects']))),
     to?.phone && h('p', {}, 'Customer: ', ringing(to.phone)),
     h('details', {}, h('summary', {}, 'Dishes'), linesOf(order)),
   ];

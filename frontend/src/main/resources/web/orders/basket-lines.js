@@ -27,7 +27,7 @@ async function profile(restaurantId) {
 }
 
 /** The number to ask about allergens; null if none is known, or if all allergens are stated. */
-export async function phoneFor(restaurantId, lines) {
+async function phoneFor(restaurantId, lines) {
   // Lines from before the upgrade say nothing of diets.
   const isOpen = lines.some(line => line.diet && !line.allergens);
   return isOpen ? (await profile(restaurantId)).phone : null;

@@ -51,7 +51,7 @@ export function deliveryForm(service, moved) {
   }, moved);
   let isDelivery = true;
   const form = {
-    element: h('fieldset', {class: 'panel'}, legend, h('div', {class: 'fields'}, name, phone, where, addresses), credit, note, doorNote),
+    element: h('fieldset', {class: 'panel'}, legend, h('div', {class: 'fields recipient'}, name, phone, where, addresses), credit, note, doorNote),
     postcode: () => postcode.input.value.trim(),
     correct: meant => {
       postcode.input.value = meant;

@@ -3,11 +3,16 @@
 import {get, withQuery} from '../shared/api.js';
 import {h, select} from '../shared/dom.js';
 import {clock, plural, when} from '../shared/format.js';
-import {dateOf, dayOf} from '../shared/opening.js';
+import {dateOf, dayOf, isClosedOn} from '../shared/opening.js';
 
 const DAYS_AHEAD = 14;
 const DAY_MILLIS = 86_400_000;
 const PATIENCE_MILLIS = 5_000;
+
+/** The restaurant whose menu was read last, so that its checkout need not ask again. */
+let last = null;
+
+export const restaurantOf = async id => (last = await get(`/v1/restaurants/${encodeURIComponent(id)}`));
 
 /** The days for which orders are taken, each as [date, name]. */
 export function orderDays() {
@@ -20,9 +25,10 @@ export function orderDays() {
  * Offers only what the restaurant would take.
  *
  * @param chosen the time that was chosen before; null for as soon as possible
- * @param order postcode(): empty for a collection; lacksPostcode(); mayBeNow(): a promise of whether an order for now would be taken
+ * @param order postcode(): empty for a collection; lacksPostcode(); mayBeNow(): a promise of whether an order for now would be taken;
+ *   shown(): called when the times have changed
  * @param changed called with the new choice
- * @return {element, refresh()}: refresh is called when the service or the postcode has changed
+ * @return {element, lacksTime(), refresh()}: refresh is called when the service or the postcode has changed
  */
 export function timeForm(restaurantId, chosen, order, changed, leaving) {
   const today = dateOf(Date.now());
@@ -32,8 +38,10 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
   let dayOfWanted = day.input.value;
   const time = select('Time', [], null, value => {
     wanted = value || null;
+    time.input.setCustomValidity('');
     changed(wanted);
   }, {id: 'time'});
+  const why = h('p', {class: 'wrong wide', id: 'no-times', role: 'status', hidden: true});
   /** Another day has no "as soon as possible", so its first time is chosen. An order for later never becomes one for now. */
   const refresh = async () => {
     const mine = ++turn;
@@ -47,9 +55,13 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
     }
     const keep = day.input.value === dayOfWanted ? wanted : isToday ? null : slots?.[0]?.at ?? null;
     dayOfWanted = day.input.value;
-    const none = lacksPostcode ? 'Postcode first' : !slots ? 'Times are not known' : slots.length ? 'Choose a time' : 'No times on this day';
+    const none = lacksPostcode ? 'Postcode first' : !slots ? 'Not known' : slots.length ? 'Choose a time' : 'No times';
     time.input.replaceChildren(...options(slots, mayBeNow, keep, none));
     time.input.required = !mayBeNow;
+    why.hidden = Boolean(lacksPostcode || mayBeNow || keep || slots?.length);
+    why.textContent = why.hidden ? '' : slots ? 'No orders are taken for this day. Choose another day.' : 'The times did not load. Choose the day again.';
+    time.input.setCustomValidity(why.textContent);
+    order.shown();
     if (keep !== wanted) {
       wanted = keep;
       changed(wanted);
@@ -57,7 +69,19 @@ export function timeForm(restaurantId, chosen, order, changed, leaving) {
   };
   time.input.append(h('option', {value: wanted ?? ''}, wanted ? clock(wanted) : '…'));
   refresh();
-  return {element: h('div', {class: 'fields'}, day, time), refresh};
+  markClosedDays(day.input, restaurantId);
+  return {element: h('div', {class: 'fields'}, day, time, why), lacksTime: () => !time.input.validity.valid, refresh};
+}
+
+/** Without the hours all days stay, and each says for itself that it has no times. */
+async function markClosedDays(days, restaurantId) {
+  const {opening} = last?.id === restaurantId ? last : await restaurantOf(restaurantId).catch(() => ({}));
+  for (const option of days.options) {
+    if (opening && !option.selected && isClosedOn(option.value, opening)) {
+      option.disabled = true;
+      option.append(': closed');
+    }
+  }
 }
 
 /** A time that was chosen and is gone stays in view, so that the customer chooses the next one. */

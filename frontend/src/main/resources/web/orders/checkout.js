@@ -44,7 +44,8 @@ class Checkout {
       this.time.refresh();
     });
     this.time = timeForm(this.restaurantId, this.choice.wantedAt ?? null,
-      {postcode: () => this.postcode(), lacksPostcode: () => this.choice.service === 'DELIVERY' && !this.postcode(), mayBeNow: () => this.mayBeNow()},
+      {postcode: () => this.postcode(), lacksPostcode: () => this.choice.service === 'DELIVERY' && !this.postcode(), mayBeNow: () => this.mayBeNow(),
+        shown: () => this.showTime()},
       wantedAt => this.choose({wantedAt}), leaving);
     this.eta = h('span', {id: 'eta', class: 'small'});
     onBasket(() => this.changed(), leaving);
@@ -87,7 +88,7 @@ class Checkout {
   showTime() {
     const arrival = this.quote?.arrival;
     const minutes = !this.choice.wantedAt && this.quote?.orderable && basketNow()?.etaMinutes;
-    this.eta.textContent = arrival ? `${arrival.travelUnknown ? 'Leaves ' : ''}${when(arrival.from)}–${clock(arrival.to)}`
+    this.eta.textContent = this.time.lacksTime() ? '' : arrival ? `${arrival.travelUnknown ? 'Leaves ' : ''}${when(arrival.from)}–${clock(arrival.to)}`
       : minutes ? `${minutes.join('–')} min` : '';
   }
 
@@ -186,7 +187,7 @@ class Checkout {
       // Nobody has made a mistake by not having typed yet.
       quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
         ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, named(issue, read('checkout', {}).voucher)))),
-      isPriced && sums(quote));
+      isPriced && [sums(quote), howToPay(this.choice.service)]);
     this.placeButton.disabled = !quote.orderable;
     this.placeButton.textContent = isPriced ? `Place order for ${money(quote.totalPence)}` : 'Place order';
   }
@@ -275,6 +276,9 @@ export function sums(priced) {
     priced.tipPence > 0 && row('Tip', priced.tipPence),
     h('dt', {class: 'total'}, 'Total'), h('dd', {class: 'total', id: 'total'}, money(priced.totalPence)));
 }
+
+export const howToPay = service =>
+  h('p', {class: 'small', id: 'how-to-pay'}, `Nothing is paid online. You pay ${service === 'DELIVERY' ? 'at the door' : 'when you collect it'}.`);
 
 /** The view for an order that was sent but not answered. */
 function openOrder(leaving, again) {

@@ -3,14 +3,14 @@
 import {customerTalk} from '../messages/talk.js';
 import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post} from '../shared/api.js';
-import {askBy, facts} from '../shared/dish-facts.js';
+import {askBy, call, facts} from '../shared/dish-facts.js';
 import {button, confirmed, fill, h, notice, parts} from '../shared/dom.js';
-import {clock, dishName, isOver, money, statusText, when} from '../shared/format.js';
+import {addressLines, clock, dishName, isOver, money, statusText, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {failure} from '../shared/router.js';
 import {follow} from '../shared/stream-lists.js';
-import {phoneFor} from './basket-lines.js';
-import {sums} from './checkout.js';
+import {profileOf} from './basket-lines.js';
+import {howToPay, sums} from './checkout.js';
 import {reorder} from './customer-orders.js';
 import {justPlaced} from './placing.js';
 
@@ -24,7 +24,7 @@ const LIVE = {live: 'Live: this page updates by itself.', waiting: 'No updates a
 export async function orderView({argument: id, leaving, again}) {
   const path = `/v1/orders/${encodeURIComponent(id)}`;
   const first = justPlaced(id) ?? await get(path, {signal: leaving});
-  const phone = await phoneFor(first.restaurantId, first.lines);
+  const {phone} = await profileOf({id: first.restaurantId, services: true});
   const live = h('p', {class: 'soft small', id: 'live', role: 'status'});
   const status = h('p', {role: 'status', id: 'status', class: 'stands'});
   const state = h('div');
@@ -41,7 +41,7 @@ export async function orderView({argument: id, leaving, again}) {
     if (status.textContent !== text) {
       status.textContent = text;
     }
-    fill(state, progressOf(now), trouble(now), !isOver(now.status) && pending(now));
+    fill(state, progressOf(now), trouble(now), !isOver(now.status) && howToPay(now.service));
     fill(events, now.events.map(happened));
     const ordered = JSON.stringify(now.lines);
     if (lines !== ordered) {
@@ -83,7 +83,8 @@ export async function orderView({argument: id, leaving, again}) {
     h('h1', {}, `Order ${first.number} at ${first.restaurantName}`),
     h('div', {class: 'order'},
       h('div', {},
-        h('section', {class: 'panel', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, state, history, live, actions),
+        h('section', {class: 'panel', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, state,
+          phone && h('p', {class: 'small', id: 'contact'}, 'Call the restaurant: ', call(phone)), history, live, actions),
         review,
         customerTalk(path, leaving)),
       what),
@@ -133,15 +134,6 @@ function trouble(order) {
   return last.status === 'DELAYED' ? notice('warn', h('p', {class: 'typed'}, 'It will take longer', last.reason ? `: ${last.reason}` : '.')) : null;
 }
 
-/** How safely the order is stored, in words for customers. */
-function pending(order) {
-  if (order.settled && order.status !== 'PLACED') {
-    return h('p', {class: 'soft small', id: 'settled'}, 'Your order is confirmed.');
-  }
-  return h('p', {class: 'soft small', id: 'settled'},
-    order.durability > 1 ? 'Your order is safe.' : 'Your order was received.');
-}
-
 const happened = event => h('li', {class: 'typed'}, h('time', {datetime: event.at}, when(event.at)),
   ` ${statusText(event.status)}`, event.by !== 'system' && !OF_DRIVERS.includes(event.status) && ` (by the ${event.by})`, event.reason && `: ${event.reason}`);
 
@@ -181,7 +173,7 @@ function receipt(order, phone) {
         h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, askBy(phone)))),
       h('span', {}, money(line.linePence))))),
     sums(order),
-    to && h('p', {class: 'small'}, order.service === 'DELIVERY' ? ['To ', parts(to.name, to.line1, to.line2, order.postcode)] : ['For ', parts(to.name)]),
+    to && h('p', {class: 'small'}, order.service === 'DELIVERY' ? ['To ', parts(to.name, ...addressLines(to), order.postcode)] : ['For ', parts(to.name)]),
     order.note && h('p', {class: 'small typed'}, order.doorNote === undefined ? 'Note: ' : 'For the kitchen: ', h('bdi', {}, order.note)),
     order.doorNote ? h('p', {class: 'small typed'}, 'For the door: ', h('bdi', {}, order.doorNote)) : null,
     h('p', {class: 'soft small'}, 'Placed ', h('time', {datetime: order.placedAt}, when(order.placedAt)), ' · ', h('code', {id: 'order-id'}, order.id)),

@@ -4,7 +4,7 @@ import {workerTalk} from '../messages/talk.js';
 import {markHeard} from '../messages/unread.js';
 import {call} from '../shared/dish-facts.js';
 import {answerOf, button, field, fill, h, notice, parts, select} from '../shared/dom.js';
-import {isOver, money, plural, statusText, when} from '../shared/format.js';
+import {addressLines, isOver, money, plural, statusText, when} from '../shared/format.js';
 import {commander, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, withChoices, withReason} from './cards.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {printOrder} from './kitchen-print.js';
@@ -72,7 +72,7 @@ function content(order) {
     order.mentionsAllergy && notice('bad', h('p', {}, h('strong', {}, 'The note may speak of an allergy.'))),
     order.note && h('p', {class: 'typed'}, h('strong', {}, 'Note: ', h('bdi', {}, order.note))),
     linesOf(order),
-    to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, to.line1, to.line2, order.postcode) : parts(to.name), to.phone && [' · ', call(to.phone)]),
+    to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to), order.postcode) : parts(to.name), to.phone && [' · ', call(to.phone)]),
     doorNoteOf(order),
     h('p', {class: 'soft small'}, `${money(order.totalPence)} · Placed `, h('time', {datetime: order.placedAt}, when(order.placedAt))),
   ];

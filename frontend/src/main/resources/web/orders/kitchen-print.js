@@ -1,7 +1,7 @@
 // Prints an order with the browser: large and without prices for the kitchen, or with address and prices for the bag.
 
 import {h, parts} from '../shared/dom.js';
-import {clock, money} from '../shared/format.js';
+import {addressLines, clock, money} from '../shared/format.js';
 import {doorNoteOf, dueAt, isInHouse, withChoices} from './cards.js';
 
 // Always with the date: nobody knows when paper is read.
@@ -51,7 +51,7 @@ const isNoteForBag = order => order.service === 'COLLECTION' || (isInHouse(order
 function bag(order) {
   const to = order.deliverTo;
   return [
-    to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, to.line1, to.line2, order.postcode, to.phone) : parts(to.name, to.phone)),
+    to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to), order.postcode, to.phone) : parts(to.name, to.phone)),
     doorNoteOf(order),
     isNoteForBag(order) && order.note && h('p', {class: 'typed'}, order.note),
     h('table', {}, h('tbody', {}, order.lines.map(line => amount(dish(line), line.linePence)),

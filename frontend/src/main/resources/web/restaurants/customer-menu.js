@@ -2,7 +2,7 @@
 
 import {askFacts, lineList, profileOf} from '../orders/basket-lines.js';
 import {add, areLeft, basketNow, basketPence, headingOf, limitBy, mayFill, onBasket} from '../orders/basket.js';
-import {slotsOf} from '../orders/checkout-time.js';
+import {orderDays, restaurantOf, slotsOf} from '../orders/checkout-time.js';
 import {rememberPostcode} from '../places/postcode.js';
 import {reviewList} from '../reviews/review.js';
 import {get} from '../shared/api.js';
@@ -12,7 +12,7 @@ import {money, plural, rating, word} from '../shared/format.js';
 import {dateOf, momentOf, openingOf} from '../shared/opening.js';
 import {address} from '../shared/router.js';
 import {read} from '../shared/store.js';
-import {delivers, favouriteIds, heart, minutes, tags} from './customer-restaurants.js';
+import {delivers, deliveryTerms, favouriteIds, heart, minutes, tags} from './customer-restaurants.js';
 import {lineFor} from './dish-dialog.js';
 
 const REVIEWS = 5;
@@ -22,7 +22,7 @@ export async function menuView({argument: id, query, leaving}) {
   const postcode = query.get('postcode') ?? read('postcode', '');
   rememberPostcode(postcode);
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
-  const found = get(path);
+  const found = restaurantOf(id);
   const [restaurant, menu, reviews, favourites, profile] = await Promise.all([
     found, get(`${path}/menu`), get(`${path}/reviews?limit=${REVIEWS}`), favouriteIds(), found.then(profileOf)]);
   const whenOpen = !restaurant.openNow && await closed(restaurant, postcode, leaving);
@@ -43,10 +43,10 @@ export async function menuView({argument: id, query, leaving}) {
   show();
   return [
     h('p', {}, h('a', {href: address('restaurants', '', {postcode})}, '← Restaurants')),
-    h('div', {class: 'row'}, h('h1', {}, restaurant.name), heartHere(restaurant, favourites)),
+    h('div', {class: 'row title'}, h('h1', {}, restaurant.name), heartHere(restaurant, favourites)),
     h('p', {class: 'soft'}, restaurant.cuisines.map(word).join(', '), ' · ', rating(restaurant.rating, restaurant.reviewCount),
       ` · ${minutes(restaurant)}`),
-    tags(restaurant), about(profile),
+    tags(restaurant), h('p', {class: 'small', id: 'terms'}, deliveryTerms(restaurant)), hours(restaurant), about(profile),
     menu.demo && notice('warn', h('p', {}, 'Demo menu: dishes, prices and allergens are invented. Do not rely on them if you have an allergy.')),
     whenOpen,
     said,
@@ -63,6 +63,13 @@ async function closed(restaurant, postcode, leaving) {
   const slots = restaurant.opensAt && await slotsOf(restaurant.id, dateOf(restaurant.opensAt), to, leaving);
   return notice('warn', h('p', {id: 'closed'}, `${openingOf(restaurant)}.`,
     slots?.length > 0 && ' You can order for later.', !restaurant.opensAt && ' You cannot order here at the moment.'));
+}
+
+/** The week, and the dates that differ from it among those for which orders are taken. */
+function hours({opening}) {
+  const written = spans => spans.map(span => span.join('-')).join(', ') || 'closed';
+  return opening && h('p', {class: 'small', id: 'hours'}, `Hours: ${opening.line.replaceAll('00:00-00:00', 'all day')}`,
+    orderDays().map(([date, name]) => opening.dates[date] && `; ${name} ${written(opening.dates[date])}`));
 }
 
 function heartHere(restaurant, favourites) {

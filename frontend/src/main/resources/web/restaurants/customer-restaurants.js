@@ -111,12 +111,14 @@ function card(restaurant, postcode, favourites) {
     heart(restaurant, favourites),
     h('p', {class: 'soft'}, [restaurant.cuisines.map(word).join(', '), distance(restaurant.distanceMetres)].filter(Boolean).join(' · ')),
     h('p', {}, rating(restaurant.rating, restaurant.reviewCount), ` · ${minutes(restaurant)}`),
-    h('p', {class: 'soft small'}, delivers(restaurant)
-      ? [`Delivery ${restaurant.deliveryFeePence ? money(restaurant.deliveryFeePence) : 'free'}`,
-        restaurant.minimumOrderPence > 0 && `, from ${money(restaurant.minimumOrderPence)}`]
-      : 'Collection only'),
+    h('p', {class: 'soft small'}, deliveryTerms(restaurant)),
     tags(restaurant));
 }
+
+export const deliveryTerms = restaurant => delivers(restaurant)
+  ? [`Delivery ${restaurant.deliveryFeePence ? money(restaurant.deliveryFeePence) : 'free'}`,
+    restaurant.minimumOrderPence > 0 && `, minimum order ${money(restaurant.minimumOrderPence)}`]
+  : 'Collection only';
 
 /** Without a distance, the minutes are only those of the kitchen. */
 export const minutes = ({etaMinutes, distanceMetres}) => `${etaMinutes.join('–')} min${distanceMetres === null ? ' to prepare' : ''}`;

@@ -44,6 +44,9 @@ export const distance = metres =>
 /** Writes a valid postcode in the usual way: dh13le becomes DH1 3LE. */
 export const tidyPostcode = typed => typed.normalize('NFKC').toUpperCase().replace(/[^A-Z0-9]/g, '').replace(/(?=...$)/, ' ');
 
+/** The lines of an address. A bare flat such as 2b gets its word and comes first, or it reads like a house number. */
+export const addressLines = ({line1, line2}) => /^(\d+ ?[a-z]?|[a-z]\d*|\d+\/\d+)$/i.test(line2 ?? '') ? [`Flat ${line2}`, line1] : [line1, line2];
+
 export const plural = (count, one, many = one + 's') => `${count} ${count === 1 ? one : many}`;
 
 export const rating = (value, count) => value === null ? 'No reviews yet' : `★ ${value.toFixed(1)} (${count})`;

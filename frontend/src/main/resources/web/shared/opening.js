@@ -33,3 +33,10 @@ export const openingOf = ({opensAt}, now = new Date()) => opensAt ? `Opens ${mom
 
 /** Today as restaurants count it, like 2026-12-25. A night belongs to the evening before, until London's clocks show 04:00. */
 export const today = (now = Date.now()) => dateOf(CLOCK.format(now) < '04:00' ? Date.parse(`${dateOf(now)}T12:00Z`) - DAY_MILLIS : now);
+
+/** Whether the hours leave nothing of a date, not even the end of the night before. */
+export function isClosedOn(date, {week, dates}) {
+  const spans = at => dates[dateOf(at)] ?? week[WEEKDAY.format(at).toLowerCase()];
+  const noon = Date.parse(`${date}T12:00Z`);
+  return spans(noon).length === 0 && !spans(noon - DAY_MILLIS).some(([opens, closes]) => closes <= opens && closes !== '00:00');
+}

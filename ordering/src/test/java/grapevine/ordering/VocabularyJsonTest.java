@@ -301,7 +301,8 @@ class VocabularyJsonTest {
     List<Answer> answers =
         List.of(
             new RestaurantQuery.FoundRestaurants(new RestaurantPage(List.of(restaurant()), "next")),
-            new RestaurantQuery.FoundRestaurant(restaurant(), KitchenJsonTest.PROFILE),
+            new RestaurantQuery.FoundRestaurant(
+                restaurant(), KitchenJsonTest.PROFILE, OpeningHours.always()),
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(QUOTE),
             new OrderQuery.Prepared(order(), HASH, QUOTE, "R", false, null, null, null, null, null),

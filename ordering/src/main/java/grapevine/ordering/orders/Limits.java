@@ -27,8 +27,7 @@ public record Limits(
       new Limits(StockFact.NONE, null, false, Quarters.UNLIMITED, ServiceFee.FIRST);
 
   public static final QuoteIssue VOUCHER_USED_UP =
-      new QuoteIssue(
-          QuoteIssue.Code.VOUCHER_USED_UP, "/voucher", "it was used as often as it may be");
+      new QuoteIssue(QuoteIssue.Code.VOUCHER_USED_UP, "/voucher", "it is used up");
 
   public Limits withVoucherLeft() {
     return new Limits(stock, voucher, false, quarters, serviceFee);

@@ -148,7 +148,9 @@ public record RestaurantAnswers(
     return run.isEmpty()
         ? CatalogueQueries.restaurantUnknown()
         : new RestaurantQuery.FoundRestaurant(
-            summary(run.get(), get.atMillis()), run.get().restaurant().shownProfile());
+            summary(run.get(), get.atMillis()),
+            run.get().restaurant().shownProfile(),
+            run.get().restaurant().hours());
   }
 
   private RestaurantSummary summary(Run run, long atMillis) throws CommittedState.Outdated {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.places.Postcode;
@@ -44,11 +45,14 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
 
   /**
    * @param profile null from a replica manager of feature level 1
+   * @param hours null below feature level 6
    */
   record FoundRestaurant(
       RestaurantSummary restaurant,
       @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          RestaurantProfile profile)
+          RestaurantProfile profile,
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          OpeningHours hours)
       implements Answer {}
 
   record GetMenu(String restaurantId, long atMillis) implements RestaurantQuery<FoundMenu> {}

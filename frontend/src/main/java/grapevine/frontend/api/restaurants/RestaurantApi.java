@@ -1,5 +1,7 @@
 package grapevine.frontend.api.restaurants;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.Paging;
@@ -12,9 +14,14 @@ import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.OpeningHours;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
+import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.text.TypedText;
+import grapevine.ordering.text.TypedWeek;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -57,7 +64,25 @@ record RestaurantApi(CallHandler calls, OpenDataQueries openData) {
   private CompletableFuture<Reply> restaurant(ApiRequest request) {
     RestaurantQuery.GetRestaurant query =
         new RestaurantQuery.GetRestaurant(PathIds.restaurant(request), calls.nowMillis());
-    return calls.answer(request, call -> call.show(query, found -> found.restaurant()));
+    return calls.answer(request, call -> call.show(query, Shown::of));
+  }
+
+  /** A restaurant with its hours, which lists leave out. */
+  record Shown(
+      @JsonUnwrapped RestaurantSummary restaurant,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Opening opening) {
+    static Shown of(RestaurantQuery.FoundRestaurant found) {
+      return new Shown(
+          found.restaurant(), found.hours() == null ? null : Opening.of(found.hours()));
+    }
+  }
+
+  record Opening(
+      String line, Map<String, List<List<String>>> week, Map<String, List<List<String>>> dates) {
+    static Opening of(OpeningHours hours) {
+      return new Opening(
+          TypedWeek.written(hours.toTemplate()), hours.toTemplate(), hours.datesToTemplate());
+    }
   }
 
   private CompletableFuture<Reply> menu(ApiRequest request) {

@@ -76,7 +76,7 @@ public final class OrderText {
     if (order.isFinal()) {
       return ending(order);
     }
-    return isSafe(order) ? "Your order is safe." : "Your order is not backed up yet.";
+    return isSafe(order) ? "Your order is backed up." : "Your order is not backed up yet.";
   }
 
   private static boolean isSafe(Order order) {

@@ -78,7 +78,7 @@ class TerminalTest {
       answer(terminal, "Note (Enter for none) >", "");
       answer(terminal, "(yes/no) >", "yes");
       terminal.awaitText("Following your order live");
-      terminal.awaitText("Your order is safe.");
+      terminal.awaitText("Your order is backed up.");
 
       Customer diner = new Customer(session);
       String order = diner.through(fe1).orders().json().at("/items/0/id").asText();

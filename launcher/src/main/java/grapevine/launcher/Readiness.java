@@ -47,6 +47,9 @@ final class Readiness {
   /** Returns false if a process ends, or if there is no more progress. */
   boolean await() throws IOException {
     while (true) {
+      // Without a replica manager, no front end can become ready. This comes before the look, so
+      // that the look notes the end of the last one.
+      boolean isHopeless = cluster.processes.running(cluster.settings.replicas()).isEmpty();
       look();
       if (Signals.hasArrived() && !isUpgrade) {
         cluster.stop(cluster.started);
@@ -55,8 +58,7 @@ final class Readiness {
       if (awaited.isEmpty()) {
         return ended.isEmpty();
       }
-      // Without a replica manager, no front end can become ready.
-      if (cluster.processes.running(cluster.settings.replicas()).isEmpty()
+      if (isHopeless
           || sinceProgress.seconds() >= IDLE_SECONDS_MAX
           || waited.seconds() >= SECONDS_MAX) {
         return false;

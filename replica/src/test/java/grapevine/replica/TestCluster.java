@@ -76,6 +76,7 @@ public final class TestCluster implements AutoCloseable {
   private final TreeMap<String, Replica> running = new TreeMap<>();
   private final TreeMap<String, HostPort> addresses = new TreeMap<>();
   private final Map<String, HeldPort> stopped = new TreeMap<>();
+  private final Map<String, RatisForcedLog> forcedLogs = new ConcurrentHashMap<>();
   private final List<TestFrontEnd> links = new ArrayList<>();
 
   /** Starts the named ones, if there are any. */
@@ -124,6 +125,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** Starts them together, and waits until all take calls and reach each other. */
   public TestCluster start(String... names) {
+    boolean isNewMajority = names.length > 2 && Files.notExists(directory.resolve(names[0]));
     listen(names);
     for (String name : names) {
       run(name);
@@ -131,6 +133,9 @@ public final class TestCluster implements AutoCloseable {
     awaitReady();
     for (String name : names) {
       await().until(() -> openPeerLinks(name) >= names.length - 1);
+      if (isNewMajority) {
+        await().until(() -> forcedLogs.containsKey(name) && forcedLogs.get(name).hasBegun());
+      }
     }
     return this;
   }
@@ -368,7 +373,7 @@ public final class TestCluster implements AutoCloseable {
     Replica replica =
         Replica.listen(
             configuration(name, new HostPort("127.0.0.1", port)),
-            TestCluster::openForcedLog,
+            this::openForcedLog,
             providers.apply(name),
             schedulers.apply(name),
             TestFrontEnd.PATIENCE);
@@ -377,7 +382,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** The only founder of a new log has no rival, so it need not wait before it elects itself. */
-  private static ForcedLog openForcedLog(
+  private ForcedLog openForcedLog(
       Path directory,
       MemberId me,
       List<MemberId> founders,
@@ -401,8 +406,18 @@ public final class TestCluster implements AutoCloseable {
             usual.markerEvery(),
             usual.kept(),
             usual.segmentBytes());
-    return RatisForcedLog.open(
-        directory, me, founders, !founders.isEmpty(), appliedIndex, transport, listener, settings);
+    RatisForcedLog log =
+        RatisForcedLog.open(
+            directory,
+            me,
+            founders,
+            !founders.isEmpty(),
+            appliedIndex,
+            transport,
+            listener,
+            settings);
+    forcedLogs.put(me.name(), log);
+    return log;
   }
 
   /** Starts one that listens, and does not wait for it. */

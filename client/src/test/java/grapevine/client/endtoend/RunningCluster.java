@@ -28,6 +28,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -174,6 +175,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   }
 
   private void start() throws Exception {
+    boolean isNewMajority = replicaCount > 2 && Files.notExists(directory.get().resolve("rm1"));
     // All must listen before the first one starts, because each needs the addresses of its peers.
     for (int i = 1; i <= replicaCount; i++) {
       listen("rm" + i, 0);
@@ -181,6 +183,13 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     replicas.keySet().forEach(this::start);
     for (int i = 1; i <= frontEndCount; i++) {
       frontEnds.add(startFrontEnd("fe" + i, key));
+    }
+    if (isNewMajority) {
+      await()
+          .until(
+              () ->
+                  forcedLogs.values().stream().filter(RatisForcedLog::hasBegun).count()
+                      == replicaCount);
     }
   }
 

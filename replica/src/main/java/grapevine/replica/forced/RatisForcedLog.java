@@ -207,6 +207,15 @@ public final class RatisForcedLog implements ForcedLog {
     return !isClosed && division.getInfo().isLeaderReady();
   }
 
+  /**
+   * For tests. The library does not count the vote of a member with an empty log, unless the
+   * candidate has committed nothing either. So a new group outlives its leader only when all have
+   * begun.
+   */
+  public boolean hasBegun() {
+    return division.getRaftLog().getLastCommittedIndex() >= 0;
+  }
+
   /** For tests: whether this member votes, and no change of the voters is half done. */
   public boolean isVoter() {
     return currentVoters().contains(me) && division.getRaftConf().getPreviousPeers().isEmpty();

@@ -32,6 +32,7 @@ final class TestGroup implements AutoCloseable {
     for (MemberId founder : founders) {
       add(founder).open(founders);
     }
+    await().until(() -> all().stream().allMatch(member -> member.log().hasBegun()));
   }
 
   /**

@@ -212,7 +212,9 @@ final class OperationKinds {
                 some.chance(0.5),
                 some.chance(0.5) ? some.text() : null,
                 some.pick(List.of(Drivers.values()))),
-        some.chance(0.2) ? true : null);
+        some.chance(0.2) ? true : null,
+        null,
+        null);
   }
 
   private static Timing timing(Universe some) {

@@ -2,11 +2,13 @@ package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.ordering.orders.Quarter;
+import java.util.List;
 
 /** How a forced operation was decided. It is kept for ever, so that retries get the same result. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "result")
 public sealed interface ForcedResult {
   ForcedResult DONE = new Done();
+  ForcedResult OVERTAKEN = new Overtaken();
 
   record Done() implements ForcedResult {}
 
@@ -43,4 +45,19 @@ public sealed interface ForcedResult {
 
   /** The password that the caller knew is no longer the account's. */
   record PasswordChanged() implements ForcedResult {}
+
+  /** What the update was about has changed meanwhile. It has no effect. */
+  record Overtaken() implements ForcedResult {}
+
+  /**
+   * @param places of the steps of a batch that had no effect, from 0
+   */
+  record StepsLost(List<Integer> places) implements ForcedResult {
+    public StepsLost {
+      places = List.copyOf(places);
+    }
+  }
+
+  /** Less can be refunded than was asked for. */
+  record RefundTooLarge(long leftPence) implements ForcedResult {}
 }

@@ -9,6 +9,8 @@ import grapevine.ordering.cluster.ClusterOperations;
 import grapevine.ordering.deliveries.DeliveryOperations;
 import grapevine.ordering.messages.MessageOperations;
 import grapevine.ordering.orders.OrderOperations;
+import grapevine.ordering.outbox.OutboxOperations;
+import grapevine.ordering.payments.PaymentOperations;
 import grapevine.ordering.places.ProviderOperations;
 import grapevine.ordering.restaurants.RestaurantOperations;
 import grapevine.ordering.reviews.AnswerReview;
@@ -33,6 +35,8 @@ public final class OperationTypes extends TypeIdResolverBase {
               AccountOperations.TYPES,
               RestaurantOperations.TYPES,
               ProviderOperations.TYPES,
+              OutboxOperations.TYPES,
+              PaymentOperations.TYPES,
               OrderOperations.TYPES,
               DeliveryOperations.TYPES,
               MessageOperations.TYPES,

@@ -60,6 +60,11 @@ public final class Subjects {
     return of("unanswered");
   }
 
+  /** The key of the online orders whose books have to follow them. */
+  public static long ofBooksBehind() {
+    return of("books-behind");
+  }
+
   /** The key of the orders whose reservations have to be adjusted. */
   public static long ofAdjustments() {
     return of("adjustments");

@@ -89,7 +89,7 @@ public record Timing(
     long travel = TimeUnit.MINUTES.toMillis(travelMinutes);
     long from =
         switch (status) {
-          case PLACED, ACCEPTED, PREPARING ->
+          case AWAITING_PAYMENT, PLACED, ACCEPTED, PREPARING ->
               readyAtMillis == null ? after(cookAt(sinceMillis)) : readyAtMillis + travel;
           case READY, OUT_FOR_DELIVERY -> sinceMillis + travel;
           default -> 0;

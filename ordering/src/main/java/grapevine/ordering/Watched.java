@@ -8,6 +8,7 @@ import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderView;
+import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.OfferCell;
 import java.util.List;
 
@@ -38,7 +39,9 @@ public sealed interface Watched {
     public List<Long> keys() {
       Hash128 id = CanonicalHash.parseOrderId(orderId).orElseThrow();
       return List.of(
-          Subjects.ofOrder(id.toCallId()), Subjects.ofFact(OrderFacts.claimKey(orderId)).high());
+          Subjects.ofOrder(id.toCallId()),
+          Subjects.ofFact(OrderFacts.claimKey(orderId)).high(),
+          Subjects.ofFact(Payment.key(orderId)).high());
     }
   }
 

@@ -26,9 +26,9 @@ class ArchitectureTest {
   /** A feature uses only those in the rows above its own. */
   private static final List<List<String>> FEATURES =
       List.of(
-          List.of("cluster"),
+          List.of("cluster", "outbox"),
           List.of("accounts", "places"),
-          List.of("reviews", "vouchers"),
+          List.of("payments", "reviews", "vouchers"),
           List.of("restaurants"),
           List.of("orders"),
           List.of("deliveries", "messages", "office", "takings"));

@@ -398,6 +398,7 @@ class VocabularyJsonTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -26,6 +26,7 @@ import java.util.Map;
  * @param doorNote as in {@link Privacy}
  * @param drivers null, and then not written, if the delivery is offered to all couriers at once
  * @param handedOver true if the restaurant has chosen the courier; else null, and not written
+ * @param payment null, and then not written, if all that is known is that it is paid at the door
  */
 public record Order(
     String id,
@@ -56,7 +57,10 @@ public record Order(
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String doorNote,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Drivers drivers,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        Boolean handedOver) {
+        Boolean handedOver,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        OrderPayment payment) {
+  static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
 
   public Order {
@@ -80,9 +84,25 @@ public record Order(
     }
   }
 
+  /** The order right after its acknowledgement, before anything else can have happened to it. */
+  public static Order placed(PlaceOrder facts, int durability) {
+    return of(
+        facts,
+        Paying.of(facts.paysOnline()),
+        facts.firstStatus(),
+        false,
+        durability,
+        facts.firstEvents());
+  }
+
   /** Makes an order from the operation that placed it and from its events. */
   public static Order of(
-      PlaceOrder facts, OrderStatus status, boolean settled, int durability, List<Event> events) {
+      PlaceOrder facts,
+      Paying paying,
+      OrderStatus status,
+      boolean settled,
+      int durability,
+      List<Event> events) {
     Privacy privacy = facts.privacyOrNone();
     return new Order(
         facts.orderId(),
@@ -115,7 +135,8 @@ public record Order(
         null,
         privacy.doorNote(),
         privacy.drivers() == Drivers.PUBLIC ? null : privacy.drivers(),
-        null);
+        null,
+        OrderPayment.of(facts, paying, status));
   }
 
   /** The same order with new values of {@code settled} and {@code durability}. */
@@ -222,7 +243,8 @@ public record Order(
         courierName,
         doorNote,
         drivers,
-        handedOver);
+        handedOver,
+        payment);
   }
 
   public long placedAtMillis() {
@@ -250,6 +272,13 @@ public record Order(
   public long dueAtMillis() {
     Timing timing = timing();
     return timing != null && timing.dueAtMillis() != null ? timing.dueAtMillis() : placedAtMillis();
+  }
+
+  /** Since when the restaurant can answer. */
+  public long answerFromMillis() {
+    return payment == null || payment.openedAt() == null
+        ? dueAtMillis()
+        : Math.max(dueAtMillis(), Rfc3339.toMillis(payment.openedAt()));
   }
 
   /** From when on all couriers are offered the delivery. */
@@ -291,7 +320,8 @@ public record Order(
         courierName,
         newDoorNote,
         drivers,
-        handedOver);
+        handedOver,
+        payment);
   }
 
   private Order copy(
@@ -331,6 +361,7 @@ public record Order(
         newCourierName,
         doorNote,
         drivers,
-        newHandedOver);
+        newHandedOver,
+        payment);
   }
 }

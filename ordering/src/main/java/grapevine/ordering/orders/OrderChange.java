@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
+import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -12,12 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A row that changes an order: one of its events, the fact that says who has claimed it, or its
- * reservation.
+ * A row that changes an order: one of its events, the fact that says who has claimed it, its
+ * reservation, or its book.
  *
  * @param target the status to join with the order's; the lowest if the row leaves it as it is
  * @param reserved null unless the row is the order's reservation
  * @param handed null unless the row is a hand-over
+ * @param event null if the row is a fact
+ * @param book null unless the row is the order's book
  */
 public record OrderChange(
     CallId order,
@@ -25,7 +28,9 @@ public record OrderChange(
     OrderStatus target,
     Cooking cooking,
     Reserved reserved,
-    OrderProgress.Handed handed) {
+    OrderProgress.Handed handed,
+    Operation event,
+    Payment book) {
   private static final Set<OrderStatus> COOKED =
       EnumSet.of(
           OrderStatus.PREPARING,
@@ -59,21 +64,25 @@ public record OrderChange(
         reserving.isEmpty()
             ? null
             : Json.readOwn(Json.bytes(fact.value()), Reservation.class).reserved();
+    Optional<String> paid = Payment.orderOf(fact.key());
+    Payment book = paid.isEmpty() ? null : Json.readOwn(Json.bytes(fact.value()), Payment.class);
     return reserving
+        .or(() -> paid)
         .or(() -> OrderFacts.orderOfClaim(fact.key()))
         .flatMap(CanonicalHash::callIdOf)
         .map(
             order ->
-                new OrderChange(order, row, OrderStatus.PLACED, Cooking.NOT_BEGUN, reserved, null));
+                new OrderChange(
+                    order, row, OrderStatus.LOWEST, Cooking.NOT_BEGUN, reserved, null, null, book));
   }
 
   private static Optional<OrderChange> ofEvent(OperationRow row, Operation event) {
-    OrderStatus target = event instanceof OrderEvent known ? known.target() : OrderStatus.PLACED;
+    OrderStatus target = event instanceof OrderEvent known ? known.target() : OrderStatus.LOWEST;
     Cooking begun = COOKED.contains(target) ? Cooking.BEGUN : Cooking.NOT_BEGUN;
     Cooking cooking = event instanceof AdjustReservation ? Cooking.STOPPED : begun;
     OrderProgress.Handed handed =
         event instanceof HandOver to ? new OrderProgress.Handed(row, to.driver()) : null;
     return CanonicalHash.callIdOf(event.orderId())
-        .map(id -> new OrderChange(id, row, target, cooking, null, handed));
+        .map(id -> new OrderChange(id, row, target, cooking, null, handed, event, null));
   }
 }

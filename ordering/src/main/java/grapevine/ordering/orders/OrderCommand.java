@@ -80,7 +80,7 @@ public record OrderCommand(
 
   @Override
   public OrderStatus target() {
-    return OrderMove.of(kind, by).map(OrderMove::to).orElse(OrderStatus.PLACED);
+    return OrderMove.of(kind, by).map(OrderMove::to).orElse(OrderStatus.LOWEST);
   }
 
   @Override

@@ -10,12 +10,12 @@ import java.util.Optional;
 
 /** An operation that becomes an event in the history of an order. */
 public sealed interface OrderEvent extends Operation
-    permits OrderCommand, ShortenOrder, AdjustReservation, HandOver {
+    permits OrderCommand, ShortenOrder, AdjustReservation, HandOver, PayAtDoor, RefundOrder {
   long atMillis();
 
   /** The status to join with the order's. The lowest changes nothing. */
   default OrderStatus target() {
-    return OrderStatus.PLACED;
+    return OrderStatus.LOWEST;
   }
 
   /** What people see in the order's history. */

@@ -25,7 +25,10 @@ import java.util.Set;
  */
 public enum OrderMove {
   CUSTOMER_CANCELS(
-      OrderCommandKind.CANCEL, Actor.CUSTOMER, EnumSet.of(PLACED, ACCEPTED), CANCELLED_BY_CUSTOMER),
+      OrderCommandKind.CANCEL,
+      Actor.CUSTOMER,
+      EnumSet.of(OrderStatus.AWAITING_PAYMENT, PLACED, ACCEPTED),
+      CANCELLED_BY_CUSTOMER),
   /**
    * Only if the kitchen has shortened the order. The status must win over a kitchen that goes on
    * cooking, so it is not that of an ordinary cancellation.

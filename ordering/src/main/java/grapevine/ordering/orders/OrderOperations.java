@@ -11,6 +11,8 @@ public final class OrderOperations {
           OrderCommand.TYPE,
           ShortenOrder.TYPE,
           HandOver.TYPE,
+          PayAtDoor.TYPE,
+          RefundOrder.TYPE,
           AdjustReservation.TYPE,
           ReservePlaces.TYPE,
           SetQuarterLimit.TYPE);

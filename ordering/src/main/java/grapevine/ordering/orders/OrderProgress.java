@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,6 +25,7 @@ import java.util.Set;
  * What decides in which lists an order stands. It follows from the order's rows, in whatever
  * sequence they are added.
  *
+ * @param ofEvents the status without what the book of money says
  * @param acceptedAtMillis the time under which its first acceptance is indexed; null before that
  * @param claim the indexEntry of its claim; null while no courier has it
  * @param handed the hand-over that counts; null without one
@@ -32,15 +34,17 @@ import java.util.Set;
  */
 public record OrderProgress(
     Placed placed,
-    OrderStatus status,
+    OrderStatus ofEvents,
     Long acceptedAtMillis,
     IndexEntry claim,
     Handed handed,
     OrderChange.Cooking cooking,
     Reserved reserved,
+    Paying paying,
     long rowsHash) {
   private static final long DELIVERIES = Subjects.ofDeliveries();
   private static final long UNANSWERED = Subjects.ofUnanswered();
+  private static final long BOOKS_BEHIND = Subjects.ofBooksBehind();
   private static final long TO_ADJUST = Subjects.ofAdjustments();
   private static final Set<OrderStatus> OFFERED =
       EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
@@ -100,7 +104,7 @@ public record OrderProgress(
   public static OrderProgress ofNew(OperationRow row) {
     String body = new String(row.body().bytes(), StandardCharsets.ISO_8859_1);
     boolean mayBeForLater = body.contains("dueAtMillis");
-    boolean isParsed = mayBeForLater || body.contains("byTelephone");
+    boolean isParsed = mayBeForLater || body.contains("byTelephone") || body.contains("\"ONLINE\"");
     return placed(row, isParsed ? row.as(PlaceOrder.class) : Optional.empty());
   }
 
@@ -128,32 +132,66 @@ public record OrderProgress(
         null,
         OrderChange.Cooking.NOT_BEGUN,
         null,
+        Paying.of(facts.filter(PlaceOrder::paysOnline).isPresent()),
         row.contentHash());
   }
 
-  /** With one more event, or with the newest claim or reservation. */
+  public OrderStatus status() {
+    return ofEvents.join(paying.status());
+  }
+
+  /** With one more event, or with the newest claim, reservation or book. */
   public OrderProgress after(OrderChange change) {
     IndexEntry indexEntry = change.row().indexEntry();
     if (change.reserved() != null) {
       return new OrderProgress(
-          placed, status, acceptedAtMillis, claim, handed, cooking, change.reserved(), rowsHash);
+          placed,
+          ofEvents,
+          acceptedAtMillis,
+          claim,
+          handed,
+          cooking,
+          change.reserved(),
+          paying,
+          rowsHash);
+    }
+    if (change.book() != null) {
+      return new OrderProgress(
+          placed,
+          ofEvents,
+          acceptedAtMillis,
+          claim,
+          handed,
+          cooking,
+          reserved,
+          paying.with(change.book(), change.row()),
+          rowsHash);
     }
     if (indexEntry.kind() == OperationKind.FACT) {
       IndexEntry newClaim = indexEntry.audience() == null ? null : indexEntry;
       return new OrderProgress(
-          placed, status, acceptedAtMillis, newClaim, handed, cooking, reserved, rowsHash);
+          placed,
+          ofEvents,
+          acceptedAtMillis,
+          newClaim,
+          handed,
+          cooking,
+          reserved,
+          paying,
+          rowsHash);
     }
     boolean isFirstAcceptance =
         change.target() == OrderStatus.ACCEPTED
             && (acceptedAtMillis == null || indexEntry.atMillis() < acceptedAtMillis);
     return new OrderProgress(
         placed,
-        status.join(change.target()),
+        ofEvents.join(change.target()),
         isFirstAcceptance ? Long.valueOf(indexEntry.atMillis()) : acceptedAtMillis,
         claim,
         isNewer(change.handed()) ? change.handed() : handed,
         Collections.max(List.of(cooking, change.cooking())),
         reserved,
+        paying.after(change.event(), change.row()),
         rowsHash + change.row().contentHash());
   }
 
@@ -164,7 +202,7 @@ public record OrderProgress(
 
   /** What the order should have of its reservation (invariant 31). */
   public Reserved rightlyReserved() {
-    if (!status.isLost()) {
+    if (!status().isLost()) {
       return Reserved.ALL;
     }
     return cooking == OrderChange.Cooking.BEGUN ? Reserved.PORTIONS : Reserved.NOTHING;
@@ -177,14 +215,19 @@ public record OrderProgress(
     if (reserved != null && reserved != rightlyReserved()) {
       listings.add(listing(TO_ADJUST, dueAtMillis, null));
     }
-    if (status.isFinal()) {
+    OrderStatus status = status();
+    if (paying.isBehind(status)) {
+      listings.add(listing(BOOKS_BEHIND, dueAtMillis, null));
+    }
+    if (status.isFinal() || paying.isHidden()) {
       return listings;
     }
     if (placed.indexEntry.audience() != null) {
       listings.add(whenDue(placed.indexEntry.audience(), dueAtMillis, null));
     }
     if (status == OrderStatus.PLACED) {
-      listings.add(listing(UNANSWERED, dueAtMillis, null));
+      long openedAtMillis = Objects.requireNonNullElse(paying.openedAtMillis(), dueAtMillis);
+      listings.add(listing(UNANSWERED, Math.max(dueAtMillis, openedAtMillis), null));
     }
     if (handed != null && handed.driver != null) {
       listings.add(
@@ -219,7 +262,7 @@ public record OrderProgress(
   }
 
   private Listing listing(long list, long atMillis, Position pickUp) {
-    long version = rowsHash + (claim == null ? 0 : claim.atMillis());
+    long version = rowsHash + paying.bookHash() + (claim == null ? 0 : claim.atMillis());
     return new Listing(list, new ListCursor(atMillis, placed.order), version, pickUp);
   }
 }

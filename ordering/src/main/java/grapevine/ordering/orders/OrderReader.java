@@ -1,11 +1,14 @@
 package grapevine.ordering.orders;
 
 import grapevine.common.Hash128;
+import grapevine.common.Json;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Subjects;
+import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
@@ -17,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -53,7 +57,8 @@ public record OrderReader(CommittedState committed, Safety safety) {
       long version,
       int bytes,
       List<Dot> dots,
-      boolean byAccount) {
+      boolean byAccount,
+      Paying paying) {
     /**
      * @param claimed the number of the forced command of its claim; 0 without one
      */
@@ -66,7 +71,15 @@ public record OrderReader(CommittedState committed, Safety safety) {
           version + claimed,
           bytes,
           dots,
-          byAccount);
+          byAccount,
+          paying);
+    }
+
+    /** The records of its rows, as a timestamp. */
+    public VectorTimestamp records() {
+      return dots.stream()
+          .map(OrderReader::upTo)
+          .reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
     }
 
     /**
@@ -84,8 +97,15 @@ public record OrderReader(CommittedState committed, Safety safety) {
     /** The same rows, when they are stored as safely as this. */
     Found seenWith(Safety safety) {
       Order seen = order.seenAs(dots.stream().allMatch(safety::isSettled), safety.durability());
-      return new Found(seen, exactStatus, customerId, requestHash, version, bytes, dots, byAccount);
+      return new Found(
+          seen, exactStatus, customerId, requestHash, version, bytes, dots, byAccount, paying);
     }
+  }
+
+  static VectorTimestamp upTo(Dot dot) {
+    return dot.origin().equals(MemberId.FORCED)
+        ? VectorTimestamp.ZERO.withForced(dot.n())
+        : VectorTimestamp.of(dot);
   }
 
   /** Finds an order of this customer. Empty if it belongs to another customer. */
@@ -114,7 +134,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
         order = Optional.of(row);
       }
     }
-    return order.flatMap(row -> assemble(row, customerId, events));
+    return order.isEmpty() ? Optional.empty() : assemble(order.get(), customerId, events);
   }
 
   /** The order that this row placed. Empty if the row is no order, or another customer's order. */
@@ -129,21 +149,25 @@ public record OrderReader(CommittedState committed, Safety safety) {
   private record Event(OperationRow row, OrderEvent operation) {}
 
   private Optional<Found> assemble(
-      OperationRow row, Optional<String> customerId, List<OperationRow> eventRows) {
+      OperationRow row, Optional<String> customerId, List<OperationRow> eventRows)
+      throws CommittedState.Outdated {
     PlaceOrder placed = row.as(PlaceOrder.class).orElse(null);
     // Two customers can have the same fingerprint.
     if (placed == null || !customerId.orElse(placed.customerId()).equals(placed.customerId())) {
       return Optional.empty();
     }
-    OrderStatus status = placed.firstStatus();
+    List<Event> events = events(eventRows, placed.orderId());
+    Paying paying = paying(placed, events);
+    OrderStatus status = placed.firstStatus().join(paying.status());
     Long readyAt = null;
-    long since = placed.placedAtMillis();
-    long version = row.contentHash();
+    long since = Objects.requireNonNullElse(paying.openedAtMillis(), placed.placedAtMillis());
+    long version = row.contentHash() + paying.bookHash();
     List<Dot> dots = new ArrayList<>(List.of(row.dot()));
     List<Order.Event> shown = new ArrayList<>(placed.firstEvents());
+    paying.event().ifPresent(shown::add);
     Map<Integer, Integer> left = new HashMap<>();
     Event handed = null;
-    for (Event event : events(eventRows, placed.orderId())) {
+    for (Event event : events) {
       dots.add(event.row.dot());
       version += event.row.contentHash();
       status = status.join(event.operation.target());
@@ -159,7 +183,8 @@ public record OrderReader(CommittedState committed, Safety safety) {
       }
     }
     boolean isSettled = dots.stream().allMatch(safety::isSettled);
-    Order order = Order.of(placed, status, isSettled, safety.durability(), shown).withLeft(left);
+    Order order =
+        Order.of(placed, paying, status, isSettled, safety.durability(), shown).withLeft(left);
     if (handed != null && handed.operation instanceof HandOver to && to.driver() != null) {
       order = order.withCourier(to.driver(), null, true);
     }
@@ -175,7 +200,25 @@ public record OrderReader(CommittedState committed, Safety safety) {
             version,
             row.body().length() + eventRows.stream().mapToInt(event -> event.body().length()).sum(),
             dots,
-            placed.privacyOrNone().byAccount()));
+            placed.privacyOrNone().byAccount(),
+            paying));
+  }
+
+  /** Most orders have no book, and that shows without a look. */
+  private Paying paying(PlaceOrder placed, List<Event> events) throws CommittedState.Outdated {
+    Paying paying = Paying.of(placed.paysOnline());
+    for (Event event : events) {
+      paying = paying.after(event.operation, event.row);
+    }
+    if (!placed.paysOnline()
+        && events.stream().noneMatch(event -> event.operation instanceof RefundOrder)) {
+      return paying;
+    }
+    String key = Payment.key(placed.orderId());
+    Optional<OperationRow> row = committed.operation(Fact.callId(key));
+    return row.isEmpty()
+        ? paying
+        : paying.with(Json.readOwn(Fact.valueIn(row.get(), key), Payment.class), row.get());
   }
 
   private static List<Event> events(List<OperationRow> rows, String orderId) {

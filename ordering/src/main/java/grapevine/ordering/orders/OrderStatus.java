@@ -8,6 +8,8 @@ import java.util.Locale;
  * changes the meaning of stored logs. Clients see all cancellations as CANCELLED.
  */
 public enum OrderStatus {
+  /** It is to be paid online, and only its customer sees it. */
+  AWAITING_PAYMENT,
   PLACED,
   ACCEPTED,
   EXPIRED,
@@ -20,6 +22,9 @@ public enum OrderStatus {
   DELIVERY_FAILED,
   COMPLETED,
   CANCELLED_BY_OPERATOR;
+
+  /** Joining it changes nothing. */
+  public static final OrderStatus LOWEST = AWAITING_PAYMENT;
 
   /**
    * Returns the higher status. This is commutative, associative and idempotent, so the result does
@@ -47,7 +52,7 @@ public enum OrderStatus {
   /** No legal move leads out of it. */
   public boolean isFinal() {
     return switch (this) {
-      case PLACED, ACCEPTED, PREPARING, READY, OUT_FOR_DELIVERY -> false;
+      case AWAITING_PAYMENT, PLACED, ACCEPTED, PREPARING, READY, OUT_FOR_DELIVERY -> false;
       case EXPIRED,
           REJECTED,
           CANCELLED_BY_CUSTOMER,

@@ -13,6 +13,8 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.Timing;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.state.IndexEntry;
@@ -35,6 +37,8 @@ import java.util.Optional;
  * @param district the restaurant's postcode district; null in the same cases
  * @param privacy null, and then not written, if the order has nothing of it
  * @param byTelephone true if the restaurant has entered it; else null, and not written
+ * @param billing null, and then not written, if the order has nothing of it
+ * @param announced true if webhooks are to be told of it; else null, and not written
  */
 public record PlaceOrder(
     String orderId,
@@ -60,7 +64,9 @@ public record PlaceOrder(
     @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
     @JsonInclude(JsonInclude.Include.NON_NULL) String district,
     @JsonInclude(JsonInclude.Include.NON_NULL) Privacy privacy,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone)
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Billing billing,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced)
     implements ForcedOperation {
   static final OperationType TYPE =
       new OperationType("place-order", PlaceOrder.class, OperationKind.ORDER, PlaceOrder::index);
@@ -116,6 +122,8 @@ public record PlaceOrder(
         pickUp,
         null,
         null,
+        null,
+        null,
         null);
   }
 
@@ -123,6 +131,9 @@ public record PlaceOrder(
    * A telephone order is accepted by its own row, so no replica manager ever sees it unanswered.
    */
   public OrderStatus firstStatus() {
+    if (paysOnline()) {
+      return OrderStatus.AWAITING_PAYMENT;
+    }
     return byTelephone == null ? OrderStatus.PLACED : OrderStatus.ACCEPTED;
   }
 
@@ -131,10 +142,26 @@ public record PlaceOrder(
     String at = Rfc3339.ofMillis(placedAtMillis);
     String placed = OrderStatus.PLACED.publicName();
     return byTelephone == null
-        ? List.of(new Order.Event(placed, at, "customer"))
+        ? List.of(new Order.Event(firstStatus().publicName(), at, Order.BY_CUSTOMER))
         : List.of(
             new Order.Event(placed, at, Order.BY_RESTAURANT),
             new Order.Event(firstStatus().publicName(), at, Order.BY_RESTAURANT));
+  }
+
+  public boolean paysOnline() {
+    return billing != null && billing.method() == PaymentMethod.ONLINE;
+  }
+
+  /** Only for an order that is paid online. */
+  Checkout checkout() {
+    return new Checkout(
+        orderId,
+        billing.account(),
+        totalPence,
+        restaurantName + ", order " + OrderNumber.of(orderId),
+        billing.returnUrl(),
+        placedAtMillis + Checkout.PAY_MILLIS_MAX,
+        timing == null || timing.dueAtMillis() == null ? placedAtMillis : timing.dueAtMillis());
   }
 
   Privacy privacyOrNone() {
@@ -143,7 +170,7 @@ public record PlaceOrder(
 
   @Override
   public int level() {
-    if (byTelephone != null) {
+    if (byTelephone != null || billing != null || announced != null) {
       return FeatureLevel.SIXTH;
     }
     boolean isByDistrict = district != null || (timing != null && timing.travelUnknown() != null);

@@ -16,7 +16,6 @@ import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
-import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
@@ -64,16 +63,10 @@ public final class UnansweredOrders implements AutoCloseable {
               dueAtMillis + ANSWER_MILLIS_MAX);
       return new Update(
           hash.toCallId(),
-          new Token(upTo(dot), List.of(), lamport),
+          new Token(OrderReader.upTo(dot), List.of(), lamport),
           lamport,
           hash.low(),
           Payload.of(Json.bytes(command)));
-    }
-
-    private static VectorTimestamp upTo(Dot dot) {
-      return dot.origin().equals(MemberId.FORCED)
-          ? VectorTimestamp.ZERO.withForced(dot.n())
-          : VectorTimestamp.of(dot);
     }
 
     private static byte[] utf8(String text) {
@@ -107,7 +100,7 @@ public final class UnansweredOrders implements AutoCloseable {
         new Unanswered(
             orderId,
             found.get().customerId(),
-            row.get().indexEntry().atMillis(),
+            found.get().order().answerFromMillis(),
             row.get().dot(),
             state.timestamps().lamport() + 1));
   }

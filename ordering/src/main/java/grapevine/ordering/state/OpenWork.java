@@ -7,6 +7,7 @@ import grapevine.ordering.Subjects;
 import grapevine.ordering.orders.OrderChange;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.payments.Payment;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Map;
@@ -46,11 +47,13 @@ public final class OpenWork {
     return hasOrphans;
   }
 
-  /** The call ids of the facts about an order: its claim and its reservation. */
+  /** The call ids of the facts about an order: its claim, its reservation and its book. */
   public static List<CallId> factsOf(CallId order) {
     String orderId = CanonicalHash.orderId(Hash128.of(order));
     return List.of(
-        Fact.callId(OrderFacts.claimKey(orderId)), Fact.callId(OrderFacts.reservationKey(orderId)));
+        Fact.callId(OrderFacts.claimKey(orderId)),
+        Fact.callId(OrderFacts.reservationKey(orderId)),
+        Fact.callId(Payment.key(orderId)));
   }
 
   /**

@@ -60,6 +60,8 @@ public record Basket(
         extras.pickUp,
         extras.district,
         extras.privacy,
-        extras.byTelephone);
+        extras.byTelephone,
+        null,
+        null);
   }
 }

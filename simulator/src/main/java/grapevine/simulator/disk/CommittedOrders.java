@@ -16,6 +16,7 @@ import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.Paying;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.ShortenOrder;
 import grapevine.protocol.CallId;
@@ -186,7 +187,9 @@ final class CommittedOrders {
         events.add(command.event());
       }
     }
-    Order order = Order.of(placed, status, isSettled, safety.durability, events).withLeft(left);
+    Order order =
+        Order.of(placed, Paying.of(false), status, isSettled, safety.durability, events)
+            .withLeft(left);
     String driver = handOvers.isEmpty() ? null : handOvers.lastEntry().getValue().driver();
     order = driver == null ? order : order.withCourier(driver, null, true);
     // Only the customer sends queries here. Claims are left out.

@@ -182,7 +182,7 @@ public final class PlaceOrderApi {
       ClusterCall call, PlaceOrder facts, boolean known, int durability) {
     if (!known) {
       return CompletableFuture.completedFuture(
-          created(Placement.placed(facts, durability), durability));
+          created(Order.placed(facts, durability), durability));
     }
     // A replica manager knew the order already, from an earlier try or because gossip was faster
     // than this call. The order's time shows which.

@@ -7,7 +7,6 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
 import grapevine.ordering.Timing;
-import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.PlaceOrder;
@@ -102,7 +101,9 @@ record Placement(
         prepared.pickUp(),
         prepared.district(),
         privacy(prepared.drivers()),
-        byTelephone);
+        byTelephone,
+        null,
+        null);
   }
 
   /**
@@ -112,10 +113,5 @@ record Placement(
     Privacy privacy =
         drivers == null ? Privacy.NONE : new Privacy(isLoggedIn, request.doorNote(), drivers);
     return privacy.equals(Privacy.NONE) ? null : privacy;
-  }
-
-  /** The order right after its acknowledgement, before anything else can have happened to it. */
-  static Order placed(PlaceOrder facts, int durability) {
-    return Order.of(facts, facts.firstStatus(), false, durability, facts.firstEvents());
   }
 }

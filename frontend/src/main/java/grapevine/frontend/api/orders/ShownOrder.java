@@ -54,7 +54,7 @@ public record ShownOrder(
     if (!order.status().equals(OrderStatus.PLACED.publicName())) {
       return null;
     }
-    return Rfc3339.ofMillis(order.dueAtMillis() + Timing.ANSWER_MILLIS_MAX);
+    return Rfc3339.ofMillis(order.answerFromMillis() + Timing.ANSWER_MILLIS_MAX);
   }
 
   public static Page of(OrderPage page, int durability) {

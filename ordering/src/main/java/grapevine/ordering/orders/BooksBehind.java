@@ -1,0 +1,68 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.orders.OrderReader.Found;
+import grapevine.ordering.orders.OrderReader.Safety;
+import grapevine.ordering.outbox.Cause;
+import grapevine.ordering.payments.FollowOrder;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Listing;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** The online orders whose books have to be opened, or to follow what has become of them. */
+public final class BooksBehind implements Cause {
+  /**
+   * While a member is silent, no order settles. A customer's money does not wait longer for that.
+   */
+  public static final long SETTLE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(10);
+
+  @Override
+  public long list() {
+    return Subjects.ofBooksBehind();
+  }
+
+  @Override
+  public Optional<Step> find(Listing entry, CommittedState state, long nowMillis)
+      throws CommittedState.Outdated {
+    Found found =
+        new OrderReader(state, new Safety(state.timestamps().settled(), 1))
+            .find(entry.orderId())
+            .orElse(null);
+    if (found == null
+        || !found.paying().isBehind(found.exactStatus())
+        || mayStillBeCooked(found, nowMillis)) {
+      return Optional.empty();
+    }
+    PlaceOrder placed =
+        state.operation(entry.order()).orElseThrow().as(PlaceOrder.class).orElseThrow();
+    Payment book = found.paying().book();
+    long orderState = found.paying().orderState(found.exactStatus());
+    Long duePence =
+        orderState == Paying.UNDECIDED
+            ? null
+            : Long.valueOf(orderState == Paying.NOTHING_DUE ? 0 : found.order().totalPence());
+    FollowOrder follow =
+        new FollowOrder(
+            placed.restaurantId(),
+            placed.checkout(),
+            book == null ? null : book.decidedFor(),
+            orderState,
+            duePence,
+            nowMillis);
+    return Optional.of(new Step(follow, found.records()));
+  }
+
+  /** Until a lost order has settled, a kitchen beyond a split network may take it for open. */
+  private static boolean mayStillBeCooked(Found found, long nowMillis) {
+    List<Order.Event> events = found.order().events();
+    long lastMillis = Rfc3339.toMillis(events.get(events.size() - 1).at());
+    return found.exactStatus().isLost()
+        && !found.paying().isHidden()
+        && !found.order().settled()
+        && nowMillis < lastMillis + SETTLE_MILLIS_MAX;
+  }
+}

@@ -1,0 +1,89 @@
+package grapevine.ordering.orders;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.Statement;
+import java.util.List;
+
+/**
+ * An order's money, as API v1 shows it.
+ *
+ * @param method null if nobody has said how it is paid at the door
+ * @param online where the money stands at the provider; null if the order was never to be paid
+ *     there
+ * @param onlinePence how much of the price is held or taken there
+ * @param url the provider's page, while the customer can pay there
+ * @param payBy when the order ends if it is still unpaid; null if it is not waiting for that
+ * @param openedAt when an order that was to be paid online reached the kitchen
+ * @param dispute as in {@link Statement}
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record OrderPayment(
+    PaymentMethod method,
+    Online online,
+    long onlinePence,
+    String url,
+    String payBy,
+    String openedAt,
+    List<Refunded> refunds,
+    String dispute) {
+  public enum Online {
+    UNPAID,
+    HELD,
+    TAKEN,
+    RELEASING,
+    RELEASED
+  }
+
+  /** A {@link Refund}; {@code at} is RFC 3339. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Refunded(
+      String id, long pence, Refund.State state, String reason, String at, boolean automatic) {}
+
+  public OrderPayment {
+    refunds = List.copyOf(refunds);
+  }
+
+  /** Null if nothing is known but that the order is paid at the door. */
+  static OrderPayment of(PlaceOrder placed, Paying paying, OrderStatus status) {
+    PaymentMethod chosen = placed.billing() == null ? null : placed.billing().method();
+    Payment book = paying.book();
+    if (chosen == null && book == null) {
+      return null;
+    }
+    Statement said = book == null ? null : book.statement();
+    boolean isWaiting = status == OrderStatus.AWAITING_PAYMENT;
+    boolean isCovered = book != null && paying.atDoor() == null && !paying.isHidden();
+    return new OrderPayment(
+        paying.atDoor() == null ? chosen : paying.atDoor().method(),
+        paying.isOnline() ? online(book) : null,
+        isCovered ? book.coveredPence() : 0,
+        isWaiting && said != null ? said.url() : null,
+        isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
+        paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
+        book == null ? List.of() : book.refunds().stream().map(OrderPayment::shown).toList(),
+        said == null ? null : said.dispute());
+  }
+
+  private static Online online(Payment book) {
+    return switch (book == null ? Statement.Stage.OPEN : book.stage()) {
+      case OPEN -> Online.UNPAID;
+      case HELD -> book.releases() ? Online.RELEASING : Online.HELD;
+      case TAKEN -> Online.TAKEN;
+      case RELEASED -> book.heldAtMillis() == null ? Online.UNPAID : Online.RELEASED;
+    };
+  }
+
+  private static Refunded shown(Refund refund) {
+    return new Refunded(
+        refund.id(),
+        refund.pence(),
+        refund.state(),
+        refund.reason(),
+        Rfc3339.ofMillis(refund.atMillis()),
+        refund.isAutomatic());
+  }
+}

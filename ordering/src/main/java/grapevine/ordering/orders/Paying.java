@@ -1,0 +1,99 @@
+package grapevine.ordering.orders;
+
+import grapevine.ordering.Operation;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.state.OperationRow;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * What an order's rows say about its money. It does not depend on the sequence of the rows.
+ *
+ * @param isOnline whether the order was placed to be paid online
+ * @param book null before its first decision
+ * @param bookHash the content hash of the book's row
+ * @param atDoor the first choice to pay at the door instead; null without one
+ * @param shortenings the sum of the content hashes of the rows that have shortened the order
+ */
+public record Paying(
+    boolean isOnline, Payment book, long bookHash, PayAtDoor atDoor, long shortenings) {
+  private static final Comparator<PayAtDoor> FIRST =
+      Comparator.comparingLong(PayAtDoor::atMillis)
+          .thenComparing(choice -> String.valueOf(choice.method()));
+
+  // The states of an order that its book has to follow. A ready order has one for each price.
+  static final long UNDECIDED = 0;
+  static final long NOTHING_DUE = 1;
+  private static final long READY = 2;
+
+  public static Paying of(boolean isOnline) {
+    return new Paying(isOnline, null, 0, null, 0);
+  }
+
+  Paying with(Payment newest, OperationRow row) {
+    return new Paying(isOnline, newest, row.contentHash(), atDoor, shortenings);
+  }
+
+  Paying after(Operation event, OperationRow row) {
+    if (event instanceof PayAtDoor choice
+        && (atDoor == null || FIRST.compare(choice, atDoor) < 0)) {
+      return new Paying(isOnline, book, bookHash, choice, shortenings);
+    }
+    return event instanceof ShortenOrder
+        ? new Paying(isOnline, book, bookHash, atDoor, shortenings + row.contentHash())
+        : this;
+  }
+
+  /** When an online order became the kitchen's business. Null before that, and for other orders. */
+  Long openedAtMillis() {
+    if (atDoor != null) {
+      return atDoor.atMillis();
+    }
+    return book == null ? null : book.heldAtMillis();
+  }
+
+  /** Whether only its customer sees the order. */
+  public boolean isHidden() {
+    return isOnline && openedAtMillis() == null;
+  }
+
+  /** The status to join with that of the order's events. */
+  OrderStatus status() {
+    if (!isHidden()) {
+      return OrderStatus.PLACED;
+    }
+    return book != null && book.endedAtMillis() != null
+        ? OrderStatus.EXPIRED
+        : OrderStatus.AWAITING_PAYMENT;
+  }
+
+  /** What the book adds to the order's history. */
+  Optional<Order.Event> event() {
+    if (!isOnline || atDoor != null || status() == OrderStatus.AWAITING_PAYMENT) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        isHidden()
+            ? new Order.Event(
+                status().publicName(),
+                Rfc3339.ofMillis(book.endedAtMillis()),
+                "system",
+                "It was not paid in time.")
+            : new Order.Event(
+                status().publicName(), Rfc3339.ofMillis(book.heldAtMillis()), Order.BY_CUSTOMER));
+  }
+
+  /** As {@link Payment#decidedFor}. */
+  long orderState(OrderStatus status) {
+    if (status.isLost() || atDoor != null) {
+      return NOTHING_DUE;
+    }
+    return status.compareTo(OrderStatus.READY) < 0 ? UNDECIDED : READY + shortenings;
+  }
+
+  /** Whether the book has to be opened, or to follow the order. */
+  boolean isBehind(OrderStatus status) {
+    return isOnline && (book == null || book.decidedFor() != orderState(status));
+  }
+}

@@ -1,0 +1,66 @@
+package grapevine.ordering.orders;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.payments.PaymentRules;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.state.OperationKind;
+import java.util.Locale;
+
+/**
+ * Forced: an owner or an operator gives money back. If there is enough left, this becomes an event
+ * of the order.
+ *
+ * @param refundId the call id of this update
+ * @param atDoorPence what the customer has paid at the door
+ */
+public record RefundOrder(
+    String orderId,
+    String restaurantId,
+    String refundId,
+    long pence,
+    long atDoorPence,
+    Actor by,
+    String reason,
+    long atMillis)
+    implements ForcedOperation, OrderEvent {
+  static final OperationType TYPE =
+      new OperationType(
+          "refund-order", RefundOrder.class, OperationKind.ORDER_EVENT, OrderEvent::index);
+
+  public RefundOrder {
+    CanonicalHash.requireOrderId(orderId);
+    Bounds.required("refundId", refundId, Bounds.ID_CHARS);
+    Bounds.number("pence", pence, 1, Bounds.PENCE);
+    Bounds.present("by", by);
+    Bounds.required("reason", reason, Bounds.NOTE_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    Refund refund = new Refund(refundId, pence, Refund.State.WANTED, reason, atMillis);
+    return new PaymentRules(state).refund(orderId, restaurantId, refund, atDoorPence);
+  }
+
+  @Override
+  public boolean getsRow(ForcedResult result) {
+    return result instanceof ForcedResult.Done;
+  }
+
+  @Override
+  public Order.Event event() {
+    return new Order.Event(
+        "REFUND", Rfc3339.ofMillis(atMillis), by.name().toLowerCase(Locale.ROOT), reason);
+  }
+}

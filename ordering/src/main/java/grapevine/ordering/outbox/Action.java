@@ -1,0 +1,105 @@
+package grapevine.ordering.outbox;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedState;
+
+/**
+ * A fact: something that the cluster has to do outside itself, and how far it is. It is performed
+ * at least once. A member that was replaced may still be at it, so doing it twice must be harmless.
+ *
+ * @param turn how often it was taken. Only the member that took it last can end it
+ * @param failures how many tries have failed in a row
+ * @param dueAtMillis if it is wanted, when it may be taken; if it is taken, when another member may
+ *     take it over; else when it ended
+ * @param takenBy the name of the member that took it last; null before that
+ * @param isWantedAgain whether it was wanted anew while it was taken
+ * @param note how the last try went, in words for people; null if there is nothing to say
+ */
+public record Action(
+    Task task,
+    State state,
+    int turn,
+    int failures,
+    long wantedAtMillis,
+    long dueAtMillis,
+    String takenBy,
+    boolean isWantedAgain,
+    String note) {
+  public enum State {
+    WANTED,
+    TAKEN,
+    DONE,
+    GIVEN_UP
+  }
+
+  public static String key(String id) {
+    return ForcedFacts.key("action", id);
+  }
+
+  /**
+   * Part of a decision. So the action is wanted exactly if the decision was made, and a majority of
+   * the disks has both. An action that has ended begins anew.
+   */
+  public static void want(Task task, long atMillis, ForcedState state) {
+    Action wanted =
+        state
+            .find(key(task.id()), Action.class)
+            .map(known -> known.wantedAgain(atMillis))
+            .orElse(new Action(task, State.WANTED, 0, 0, atMillis, atMillis, null, false, null));
+    state.keep(key(task.id()), wanted);
+  }
+
+  @JsonIgnore
+  public boolean isOpen() {
+    return state == State.WANTED || state == State.TAKEN;
+  }
+
+  /** The running try may have begun before the new reason to act, so another one follows it. */
+  private Action wantedAgain(long atMillis) {
+    return switch (state) {
+      case WANTED ->
+          new Action(
+              task,
+              state,
+              turn,
+              failures,
+              wantedAtMillis,
+              Math.min(dueAtMillis, atMillis),
+              takenBy,
+              false,
+              note);
+      case TAKEN ->
+          new Action(task, state, turn, failures, wantedAtMillis, dueAtMillis, takenBy, true, note);
+      case DONE, GIVEN_UP ->
+          new Action(task, State.WANTED, turn, 0, atMillis, atMillis, takenBy, false, note);
+    };
+  }
+
+  /** The action as it is when this member has won the next turn. */
+  public Action taken(String member, long untilMillis) {
+    return new Action(
+        task, State.TAKEN, turn + 1, failures, wantedAtMillis, untilMillis, member, false, note);
+  }
+
+  Action ended(Attempt attempt, long atMillis) {
+    State next =
+        switch (attempt.ending()) {
+          case DONE -> State.DONE;
+          case LATER, FAILED -> State.WANTED;
+          case GIVEN_UP -> State.GIVEN_UP;
+        };
+    Action ended =
+        new Action(
+            task,
+            next,
+            turn,
+            attempt.hasFailed() ? failures + 1 : 0,
+            wantedAtMillis,
+            next == State.WANTED ? attempt.againAtMillis() : atMillis,
+            takenBy,
+            false,
+            attempt.note());
+    return isWantedAgain ? ended.wantedAgain(atMillis) : ended;
+  }
+}

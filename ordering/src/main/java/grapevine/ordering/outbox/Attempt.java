@@ -1,0 +1,53 @@
+package grapevine.ordering.outbox;
+
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.Operation;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * How one try of an {@link Action} went.
+ *
+ * @param againAtMillis when the next try is due; 0 if there is none
+ * @param note as in {@link Action}
+ * @param findings what the try has learned, as operations without rows. They are decided with its
+ *     end
+ */
+public record Attempt(Ending ending, long againAtMillis, String note, List<Operation> findings) {
+  public enum Ending {
+    DONE,
+    /** Nothing went wrong, and there is more to do later. */
+    LATER,
+    FAILED,
+    GIVEN_UP
+  }
+
+  public Attempt {
+    findings = List.copyOf(findings);
+  }
+
+  public static Attempt done(String note) {
+    return new Attempt(Ending.DONE, 0, note, List.of());
+  }
+
+  public static Attempt later(long againAtMillis) {
+    return new Attempt(Ending.LATER, againAtMillis, null, List.of());
+  }
+
+  public static Attempt failed(String note, long againAtMillis) {
+    return new Attempt(Ending.FAILED, againAtMillis, note, List.of());
+  }
+
+  public static Attempt givenUp(String note) {
+    return new Attempt(Ending.GIVEN_UP, 0, note, List.of());
+  }
+
+  public Attempt finding(ForcedOperation finding) {
+    return new Attempt(
+        ending, againAtMillis, note, Stream.concat(findings.stream(), Stream.of(finding)).toList());
+  }
+
+  boolean hasFailed() {
+    return ending == Ending.FAILED || ending == Ending.GIVEN_UP;
+  }
+}

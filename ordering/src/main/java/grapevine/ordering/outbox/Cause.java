@@ -1,0 +1,23 @@
+package grapevine.ordering.outbox;
+
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.VectorTimestamp;
+import java.util.Optional;
+
+/** A list of open work whose entries need a decision, which may want actions. */
+public interface Cause {
+  /** One of {@link grapevine.ordering.Subjects}. The decision takes the entry off it. */
+  long list();
+
+  /** Empty if there is nothing to decide, or not yet. */
+  Optional<Step> find(Listing entry, CommittedState state, long nowMillis)
+      throws CommittedState.Outdated;
+
+  /**
+   * @param operation it must get no row, and be harmless if several members propose it
+   * @param after the records that it follows from. It is proposed when two disks hold them (R22)
+   */
+  record Step(ForcedOperation operation, VectorTimestamp after) {}
+}

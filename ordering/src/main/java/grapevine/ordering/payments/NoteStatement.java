@@ -1,0 +1,37 @@
+package grapevine.ordering.payments;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import java.util.List;
+
+/**
+ * Forced: what a try has learned from the provider.
+ *
+ * @param statement null if the provider has said nothing
+ * @param refused the ids of refunds that the provider will not make
+ * @param isOverdue whether an unpaid order ends without the word of the provider
+ */
+public record NoteStatement(
+    String orderId, Statement statement, List<String> refused, boolean isOverdue, long atMillis)
+    implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("note-statement", NoteStatement.class);
+
+  public NoteStatement {
+    CanonicalHash.requireOrderId(orderId);
+    refused = List.copyOf(refused);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    return new PaymentRules(state).note(this);
+  }
+}

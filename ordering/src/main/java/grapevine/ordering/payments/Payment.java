@@ -1,0 +1,135 @@
+package grapevine.ordering.payments;
+
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.outbox.Task;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A fact: our book for one order. An order that is paid at the door has one only after a refund.
+ *
+ * @param checkout null if the order was never to be paid online
+ * @param statement the provider's last word; null before its first
+ * @param heldAtMillis when the hold let the order into the kitchen; null if it has not
+ * @param endedAtMillis when the order ended unpaid; null if it has not
+ * @param decision null until the order is ready, or has come to nothing
+ * @param decidedFor the state of the order that the book has last followed, as a number
+ */
+public record Payment(
+    String orderId,
+    String restaurantId,
+    Checkout checkout,
+    Statement statement,
+    Long heldAtMillis,
+    Long endedAtMillis,
+    Decision decision,
+    List<Refund> refunds,
+    long decidedFor) {
+  /**
+   * @param takePence how much of the hold is taken; 0 to release it. This never changes
+   * @param duePence what the order is worth online by now. What was taken beyond it is refunded
+   */
+  public record Decision(long takePence, long duePence) {}
+
+  public Payment {
+    refunds = List.copyOf(refunds);
+  }
+
+  public static String key(String orderId) {
+    return ForcedFacts.key("payment", orderId);
+  }
+
+  /** The order id in the key of a payment. Empty for any other key. */
+  public static Optional<String> orderOf(String key) {
+    return ForcedFacts.orderOf("payment", key);
+  }
+
+  static Payment of(String orderId, String restaurantId, Checkout checkout) {
+    return new Payment(orderId, restaurantId, checkout, null, null, null, null, List.of(), 0);
+  }
+
+  /** The action that makes the provider agree with this book, and this book with the provider. */
+  public Task task() {
+    return new Task(
+        "pay-" + orderId, Task.Kind.PAYMENT, "payments/" + checkout.account(), orderId, null);
+  }
+
+  public Statement.Stage stage() {
+    return statement == null ? Statement.Stage.OPEN : statement.stage();
+  }
+
+  public boolean releases() {
+    return decision != null && decision.takePence == 0;
+  }
+
+  /** What the provider has taken, or is going to take. */
+  public long takePence() {
+    return switch (stage()) {
+      case TAKEN -> statement.takenPence();
+      case HELD -> decision == null ? 0 : decision.takePence;
+      case OPEN, RELEASED -> 0;
+    };
+  }
+
+  /** What counts towards the order's price. A refund out of goodwill leaves the order paid. */
+  public long coveredPence() {
+    return stage() == Statement.Stage.HELD && decision == null
+        ? checkout.pence()
+        : Math.max(0, takePence() - refundedPence(Refund::isAutomatic));
+  }
+
+  public long refundedPence(Predicate<Refund> which) {
+    return refunds.stream().filter(which).mapToLong(Refund::countedPence).sum();
+  }
+
+  /** What can still go back through the provider. */
+  public long refundablePence() {
+    return Math.max(0, takePence() - refundedPence(any -> true));
+  }
+
+  Optional<Refund> refund(String id) {
+    return refunds.stream().filter(refund -> refund.id().equals(id)).findFirst();
+  }
+
+  /** Whether the provider knows a refund that this book does not, as after a restore. */
+  boolean lacksRefundOf(Statement said) {
+    return said.refunds().stream().anyMatch(made -> refund(made.id()).isEmpty());
+  }
+
+  Payment with(List<Refund> changed) {
+    return new Payment(
+        orderId,
+        restaurantId,
+        checkout,
+        statement,
+        heldAtMillis,
+        endedAtMillis,
+        decision,
+        changed,
+        decidedFor);
+  }
+
+  Payment plus(Refund refund) {
+    return with(Stream.concat(refunds.stream(), Stream.of(refund)).toList());
+  }
+
+  Payment decided(Decision next, long orderState) {
+    return new Payment(
+        orderId,
+        restaurantId,
+        checkout,
+        statement,
+        heldAtMillis,
+        endedAtMillis,
+        next,
+        refunds,
+        orderState);
+  }
+
+  Payment told(Statement said, Long heldAt, Long endedAt) {
+    return new Payment(
+        orderId, restaurantId, checkout, said, heldAt, endedAt, decision, refunds, decidedFor);
+  }
+}

@@ -1,0 +1,147 @@
+package grapevine.ordering.payments;
+
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.Performer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Makes the provider do what the book of an order says, and reports what the provider says. It
+ * always reads before it writes, because the provider forgets keys after a day, and a restored book
+ * has forgotten what was done.
+ */
+public record PaymentPerformer(PaymentProvider provider) implements Performer {
+  private static final long SECOND = 1_000;
+  private static final long MINUTE = 60 * SECOND;
+
+  /** An unpaid order waits so much longer for a provider that does not answer. */
+  private static final long PATIENCE_MILLIS = 15 * MINUTE;
+
+  /** So long before an order for later appears in the kitchen, its hold is checked. */
+  private static final long CHECK_MILLIS = 5 * MINUTE;
+
+  @Override
+  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
+    String orderId = action.task().subject();
+    Payment book =
+        states.newest(state -> state.fact(Payment.key(orderId), Payment.class)).orElseThrow();
+    return new Try(provider, book, action, nowMillis).make();
+  }
+
+  /** One try. It keeps the provider's last word, so that a failure halfway loses nothing. */
+  private static final class Try {
+    private final PaymentProvider provider;
+    private final Payment book;
+    private final Checkout checkout;
+    private final Action action;
+    private final long nowMillis;
+    private final List<String> refused = new ArrayList<>();
+    private Statement said;
+
+    Try(PaymentProvider provider, Payment book, Action action, long nowMillis) {
+      this.provider = provider;
+      this.book = book;
+      this.checkout = book.checkout();
+      this.action = action;
+      this.nowMillis = nowMillis;
+    }
+
+    Attempt make() {
+      boolean isLate = nowMillis >= checkout.payByMillis();
+      if (book.statement() == null && (book.releases() || isLate)) {
+        // No customer has seen a page, so nobody can have paid.
+        return Attempt.done(null).finding(note(true));
+      }
+      try {
+        said =
+            book.statement() == null
+                ? provider.open(checkout, key("open"))
+                : provider.read(checkout, book.statement().checkoutId());
+        settle(isLate);
+        refund();
+        return next().finding(note(false));
+      } catch (PaymentProvider.Failure failure) {
+        long pause = Math.min(SECOND << Math.min(action.failures(), 10), 5 * MINUTE);
+        return Attempt.failed(failure.getMessage(), nowMillis + pause)
+            .finding(note(nowMillis >= checkout.payByMillis() + PATIENCE_MILLIS));
+      }
+    }
+
+    /**
+     * The provider can end a hold only once. So each try has a key of its own, and an error that
+     * the provider has stored under an earlier key does not block it for a day.
+     */
+    private void settle(boolean isLate) throws PaymentProvider.Failure {
+      boolean isOpen = said.stage() == Statement.Stage.OPEN;
+      boolean isHeld = said.stage() == Statement.Stage.HELD;
+      if ((isOpen && isLate) || ((isOpen || isHeld) && book.releases())) {
+        said = provider.release(checkout, said, key("release/" + action.turn()));
+      } else if (isHeld && book.decision() != null) {
+        said =
+            provider.take(
+                checkout, said, book.decision().takePence(), key("take/" + action.turn()));
+      }
+    }
+
+    private void refund() throws PaymentProvider.Failure {
+      for (Refund refund : book.refunds()) {
+        if (isToBeMade(refund)) {
+          make(refund);
+        }
+      }
+    }
+
+    private boolean isToBeMade(Refund refund) {
+      return refund.state() == Refund.State.WANTED
+          && said.stage() == Statement.Stage.TAKEN
+          && !said.has(refund)
+          && !book.lacksRefundOf(said);
+    }
+
+    private void make(Refund refund) throws PaymentProvider.Failure {
+      try {
+        said = provider.refund(checkout, said, refund, key("refund/" + refund.id()));
+      } catch (PaymentProvider.Failure failure) {
+        if (!failure.isRefusal()) {
+          throw failure;
+        }
+        // The reason may be that somebody else has just refunded it.
+        said = provider.read(checkout, said.checkoutId());
+        refused.add(refund.id());
+      }
+    }
+
+    /** Webhooks can be lost, so the provider is asked again while anything can still change. */
+    private Attempt next() {
+      return switch (said.stage()) {
+        case OPEN -> {
+          long age = nowMillis - (checkout.payByMillis() - Checkout.PAY_MILLIS_MAX);
+          yield Attempt.later(
+              Math.min(
+                  checkout.payByMillis(),
+                  nowMillis + Math.max(10 * SECOND, Math.min(age / 2, MINUTE))));
+        }
+        case HELD -> {
+          long checkAt = checkout.dueAtMillis() - CHECK_MILLIS;
+          yield Attempt.later(checkAt > nowMillis ? checkAt : nowMillis + 60 * MINUTE);
+        }
+        case TAKEN ->
+            said.refunds().stream().anyMatch(made -> made.state() == Refund.State.PENDING)
+                ? Attempt.later(nowMillis + 60 * MINUTE)
+                : Attempt.done(null);
+        case RELEASED -> Attempt.done(null);
+      };
+    }
+
+    private NoteStatement note(boolean isOverdue) {
+      return new NoteStatement(book.orderId(), said, refused, isOverdue, nowMillis);
+    }
+
+    /** An order's id is its call id, and so is the id of a person's refund. */
+    private String key(String step) {
+      return book.orderId() + "/" + step;
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package grapevine.ordering.payments;
+
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.outbox.Action;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The decisions about money. Each one that leaves work for the provider also wants its action. */
+public record PaymentRules(ForcedState state) {
+  /** Of one payment. It bounds what people ask for; automatic refunds are always made. */
+  public static final int REFUNDS_MAX = 20;
+
+  /** Opens the book of an order, or lets it follow the order. */
+  ForcedResult follow(FollowOrder order) {
+    Optional<Payment> known = find(order.checkout().orderId());
+    if (!known.map(Payment::decidedFor).equals(Optional.ofNullable(order.before()))) {
+      return ForcedResult.OVERTAKEN;
+    }
+    Payment payment =
+        known.orElse(
+            Payment.of(order.checkout().orderId(), order.restaurantId(), order.checkout()));
+    Payment.Decision decision =
+        order.duePence() == null ? payment.decision() : decide(payment, order.duePence());
+    keepAndAct(
+        refundingSurplus(payment.decided(decision, order.orderState()), order.atMillis()),
+        order.atMillis());
+    return ForcedResult.DONE;
+  }
+
+  /** The first decision stands: what was released is never taken, and nothing is taken twice. */
+  private static Payment.Decision decide(Payment payment, long duePence) {
+    if (payment.decision() != null) {
+      return new Payment.Decision(payment.decision().takePence(), duePence);
+    }
+    boolean canTake = payment.heldAtMillis() != null && duePence >= Checkout.PENCE_MIN;
+    return new Payment.Decision(
+        canTake ? Math.min(duePence, payment.checkout().pence()) : 0, duePence);
+  }
+
+  /**
+   * Gives back what we have decided to take beyond what the order is now worth. If the provider has
+   * taken money that this book has released, a restore has lost that decision: a person must look.
+   */
+  private static Payment refundingSurplus(Payment payment, long atMillis) {
+    if (payment.decision() == null || payment.releases()) {
+      return payment;
+    }
+    long surplus =
+        Math.min(payment.coveredPence() - payment.decision().duePence(), payment.refundablePence());
+    if (surplus <= 0) {
+      return payment;
+    }
+    int number = 1;
+    while (payment.refund(Refund.AUTOMATIC + number).isPresent()) {
+      number++;
+    }
+    String reason =
+        payment.decision().duePence() == 0
+            ? "Nothing is to be paid online for this order."
+            : "The order costs less.";
+    return payment.plus(
+        new Refund(Refund.AUTOMATIC + number, surplus, Refund.State.WANTED, reason, atMillis));
+  }
+
+  ForcedResult note(NoteStatement note) {
+    Payment before = find(note.orderId()).filter(found -> found.checkout() != null).orElse(null);
+    if (before == null) {
+      return ForcedResult.OVERTAKEN;
+    }
+    Payment told = told(before, note);
+    Payment after = refundingSurplus(told, note.atMillis());
+    if (!after.equals(told)) {
+      keepAndAct(after, note.atMillis());
+    } else if (!after.equals(before)) {
+      keep(after);
+    }
+    return ForcedResult.DONE;
+  }
+
+  private static Payment told(Payment payment, NoteStatement note) {
+    Statement said = note.statement() == null ? payment.statement() : note.statement();
+    Statement.Stage stage = said == null ? Statement.Stage.OPEN : said.stage();
+    Long heldAt = payment.heldAtMillis();
+    Long endedAt = payment.endedAtMillis();
+    // A hold that comes after the order's end opens nothing. It is released.
+    if (heldAt == null && endedAt == null && payment.decision() == null) {
+      if (stage == Statement.Stage.HELD || stage == Statement.Stage.TAKEN) {
+        heldAt = note.atMillis();
+      } else if (stage == Statement.Stage.RELEASED || note.isOverdue()) {
+        endedAt = note.atMillis();
+      }
+    }
+    Payment told = payment.told(said, heldAt, endedAt);
+    return note.statement() == null ? told : told.with(refunds(payment, said, note.refused()));
+  }
+
+  /** The book's refunds as the provider has them, and then those that only the provider has. */
+  private static List<Refund> refunds(Payment payment, Statement said, List<String> refused) {
+    // Whoever asked for a refund did not know of the others, and may have meant one of them.
+    boolean stops = payment.lacksRefundOf(said) || said.stage() == Statement.Stage.RELEASED;
+    Map<String, Refund> all = new LinkedHashMap<>();
+    for (Refund refund : payment.refunds()) {
+      boolean isWanted = refund.state() == Refund.State.WANTED;
+      Refund.State next =
+          stops
+              ? Refund.State.STOPPED
+              : refused.contains(refund.id()) ? Refund.State.FAILED : refund.state();
+      all.put(refund.id(), isWanted ? refund.in(next) : refund);
+    }
+    for (Statement.Refunded made : said.refunds()) {
+      Refund known = all.get(made.id());
+      if (known == null) {
+        all.put(
+            made.id(), new Refund(made.id(), made.pence(), made.state(), null, made.atMillis()));
+      } else if (known.state() != Refund.State.BY_HAND) {
+        all.put(
+            made.id(),
+            new Refund(made.id(), made.pence(), made.state(), known.reason(), known.atMillis()));
+      }
+    }
+    return List.copyOf(all.values());
+  }
+
+  /**
+   * A person's refund. It goes through the provider if money was taken there.
+   *
+   * @param atDoorPence what the customer has paid at the door. The restaurant gives that back
+   *     itself
+   */
+  public ForcedResult refund(String orderId, String restaurantId, Refund wanted, long atDoorPence) {
+    Payment payment = find(orderId).orElse(Payment.of(orderId, restaurantId, null));
+    boolean isOnline = payment.coveredPence() > 0 && payment.takePence() > 0;
+    long left =
+        isOnline
+            ? payment.refundablePence()
+            : atDoorPence - payment.refundedPence(refund -> !refund.isAutomatic());
+    if (payment.refunds().size() >= REFUNDS_MAX || wanted.pence() > left) {
+      return new ForcedResult.RefundTooLarge(
+          payment.refunds().size() >= REFUNDS_MAX ? 0 : Math.max(0, left));
+    }
+    if (isOnline) {
+      keepAndAct(payment.plus(wanted), wanted.atMillis());
+    } else {
+      keep(payment.plus(wanted.in(Refund.State.BY_HAND)));
+    }
+    return ForcedResult.DONE;
+  }
+
+  ForcedResult repaid(MarkRepaid mark) {
+    Optional<Payment> payment = find(mark.orderId());
+    Optional<Refund> failed =
+        payment
+            .flatMap(found -> found.refund(mark.refundId()))
+            .filter(refund -> refund.state() == Refund.State.FAILED);
+    if (failed.isEmpty()) {
+      return ForcedResult.OVERTAKEN;
+    }
+    keep(
+        payment
+            .get()
+            .with(
+                payment.get().refunds().stream()
+                    .map(
+                        refund ->
+                            refund.equals(failed.get()) ? refund.in(Refund.State.BY_HAND) : refund)
+                    .toList()));
+    return ForcedResult.DONE;
+  }
+
+  ForcedResult ask(AskProvider ask) {
+    find(ask.orderId())
+        .filter(payment -> payment.checkout() != null)
+        .ifPresent(payment -> Action.want(payment.task(), ask.atMillis(), state));
+    return ForcedResult.DONE;
+  }
+
+  private Optional<Payment> find(String orderId) {
+    return state.find(Payment.key(orderId), Payment.class);
+  }
+
+  private void keepAndAct(Payment payment, long atMillis) {
+    keep(payment);
+    Action.want(payment.task(), atMillis, state);
+  }
+
+  private void keep(Payment payment) {
+    state.keep(Payment.key(payment.orderId()), payment);
+  }
+}

@@ -37,4 +37,12 @@ public interface PaymentProvider {
   Statement take(Checkout checkout, Statement held, long pence, String key) throws Failure;
 
   Statement refund(Checkout checkout, Statement taken, Refund refund, String key) throws Failure;
+
+  /**
+   * Lists the payments, refunds or disputes that were made at this time or later, the newest first.
+   *
+   * @param account as in {@link Checkout}
+   * @param after {@link Extract#next} of the page before; null for the first page
+   */
+  Extract list(String account, Extract.Of what, long sinceMillis, String after) throws Failure;
 }

@@ -1,6 +1,7 @@
 package grapevine.simulator.history;
 
 import static grapevine.ordering.orders.OrderStatus.ACCEPTED;
+import static grapevine.ordering.orders.OrderStatus.AWAITING_PAYMENT;
 import static grapevine.ordering.orders.OrderStatus.CANCELLED_BY_CUSTOMER;
 import static grapevine.ordering.orders.OrderStatus.CANCELLED_BY_OPERATOR;
 import static grapevine.ordering.orders.OrderStatus.CANCELLED_BY_RESTAURANT;
@@ -20,6 +21,7 @@ import java.util.List;
 public final class StatusRank {
   private static final List<OrderStatus> ASCENDING =
       List.of(
+          AWAITING_PAYMENT,
           PLACED,
           ACCEPTED,
           EXPIRED,

@@ -17,6 +17,8 @@
     <module>menus</module>
     <module>ordering</module>
     <module>database</module>
+    <module>standin</module>
+    <module>stripe</module>
     <module>replica</module>
     <module>frontend</module>
     <module>simulator</module>
@@ -51,6 +53,9 @@
     <jboss-logging.version>3.6.1.Final</jboss-logging.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <stripe.version>31.1.0</stripe.version>
+    <gson.version>2.11.0</gson.version>
+    <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <jsoup.version>1.24.1</jsoup.version>
     <jedis.version>5.2.0</jedis.version>
     <postgresql.version>42.7.14</postgresql.version>
@@ -78,6 +83,8 @@
       <dependency><groupId>grapevine</groupId><artifactId>menus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>grapevine</groupId><artifactId>ordering</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>grapevine</groupId><artifactId>database</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>grapevine</groupId><artifactId>standin</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>grapevine</groupId><artifactId>stripe</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>grapevine</groupId><artifactId>replica</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>grapevine</groupId><artifactId>frontend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>grapevine</groupId><artifactId>simulator</artifactId><version>${project.version}</version></dependency>
@@ -112,6 +119,11 @@
       <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><version>${fastexcel.version}</version></dependency>
       <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>${fastexcel.version}</version></dependency>
       <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>${jsoup.version}</version></dependency>
+      <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>${stripe.version}</version></dependency>
+      <!-- Stripe's library and Jedis ask for two versions of it, and it differs with Selenium about its annotations. -->
+      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version>
+        <exclusions><exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>

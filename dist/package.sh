@@ -8,7 +8,7 @@ umask 022
 readonly version=$1 timestamp=$2
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 readonly root out=$root/dist/target
-readonly tree=$out/grapevine-$version parts="launcher replica frontend client simulator faults benchmark"
+readonly tree=$out/grapevine-$version parts="launcher replica frontend standin client simulator faults benchmark"
 
 main() {
   # Taken from the commit, so that packages of later commits are newer for apt too.

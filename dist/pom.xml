@@ -12,6 +12,7 @@
     <dependency><groupId>grapevine</groupId><artifactId>launcher</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>replica</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>frontend</artifactId></dependency>
+    <dependency><groupId>grapevine</groupId><artifactId>standin</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>simulator</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>faults</artifactId><version>${project.version}</version></dependency>

@@ -9,6 +9,7 @@
   <dependencies>
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>ordering</artifactId></dependency>
+    <dependency><groupId>grapevine</groupId><artifactId>standin</artifactId></dependency>
     <!-- Only for its judge of histories: what holds in seeds holds for real processes. -->
     <dependency><groupId>grapevine</groupId><artifactId>simulator</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -10,6 +10,7 @@
     <dependency><groupId>grapevine</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>ordering</artifactId></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>menus</artifactId></dependency>
+    <dependency><groupId>grapevine</groupId><artifactId>stripe</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-java-server</artifactId><scope>runtime</scope></dependency>

@@ -1,7 +1,10 @@
 package grapevine.database;
 
+import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.ListedFacts;
 import grapevine.ordering.state.OpenWork;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -15,11 +18,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps {@link OpenWorkTable} true. Usually it writes what has changed. It makes the lists again
- * from all orders if they belong to another state, as after an earlier release has run, or if
- * damage has made them wrong.
+ * from all orders and facts if they belong to another state, as after an earlier release has run,
+ * or if damage has made them wrong.
  */
 final class OpenWorkWriter {
-  private static final int ORDERS_AT_ONCE = 1_000;
+  private static final int ROWS_AT_ONCE = 1_000;
   private static final int ORDERS_A_LOG_LINE = 100_000;
   private static final Logger LOG = LoggerFactory.getLogger(OpenWorkWriter.class);
 
@@ -27,7 +30,7 @@ final class OpenWorkWriter {
   private final OpenWorkTable lists;
   private boolean hasOrphans;
 
-  // A row of an order could not be read. The lists may be wrong about it until it is repaired.
+  // A row could not be read. The lists may be wrong about it until it is repaired.
   private volatile boolean isIncomplete;
   private volatile boolean isRebuildDue;
   private boolean isRebuildUncommitted;
@@ -123,25 +126,63 @@ final class OpenWorkWriter {
   private void rebuild() {
     isIncomplete = false;
     lists.clear();
+    long changesOfOrders = listOrders();
+    long claims = listFacts();
+    hasOrphans |= changesOfOrders != operations.countEvents() + claims;
+  }
+
+  /** Returns how many events and claims the orders have. */
+  private long listOrders() {
     long orders = 0;
     long changes = 0;
-    TreeMap<Long, CallId> next = operations.orders(0, ORDERS_AT_ONCE);
-    for (; !next.isEmpty(); next = operations.orders(next.lastKey(), ORDERS_AT_ONCE)) {
+    TreeMap<Long, CallId> next = operations.calls(OperationKind.ORDER, 0, ROWS_AT_ONCE);
+    for (;
+        !next.isEmpty();
+        next = operations.calls(OperationKind.ORDER, next.lastKey(), ROWS_AT_ONCE)) {
       for (CallId order : next.values()) {
         List<OperationRow> rows = rowsOfOrder(operations, order, OpenWork.factsOf(order));
         OrderProgress.of(order, rows).ifPresent(found -> found.listings().forEach(lists::put));
-        changes += rows.stream().filter(row -> isEventOrClaim(row.indexEntry())).count();
+        changes += rows.stream().filter(OpenWorkWriter::isEventOrClaim).count();
         if (++orders % ORDERS_A_LOG_LINE == 0) {
           LOG.info("looking for open orders, which is needed once: {} orders were read", orders);
         }
       }
     }
-    hasOrphans |= changes != operations.countEventsAndClaims();
+    return changes;
   }
 
-  /** Of all facts, only claims are indexed for an audience: their courier. */
-  private static boolean isEventOrClaim(IndexEntry indexEntry) {
+  /** Returns how many of the facts are claims. */
+  private long listFacts() {
+    long claims = 0;
+    TreeMap<Long, CallId> next = operations.calls(OperationKind.FACT, 0, ROWS_AT_ONCE);
+    for (;
+        !next.isEmpty();
+        next = operations.calls(OperationKind.FACT, next.lastKey(), ROWS_AT_ONCE)) {
+      for (CallId fact : next.values()) {
+        Optional<OperationRow> row = intact(fact);
+        row.ifPresent(found -> ListedFacts.listingsOf(found).forEach(lists::put));
+        claims += row.filter(OpenWorkWriter::isEventOrClaim).isPresent() ? 1 : 0;
+      }
+    }
+    return claims;
+  }
+
+  private Optional<OperationRow> intact(CallId fact) {
+    try {
+      return operations.find(fact);
+    } catch (DamagedRecordException e) {
+      LOG.warn("a fact is listed anew when its row is repaired: {}", e.finding());
+      isIncomplete = true;
+      return Optional.empty();
+    }
+  }
+
+  /** A claim that was given back has no audience, and changes no list. */
+  private static boolean isEventOrClaim(OperationRow row) {
+    IndexEntry indexEntry = row.indexEntry();
     return indexEntry.kind() == OperationKind.ORDER_EVENT
-        || (indexEntry.kind() == OperationKind.FACT && indexEntry.audience() != null);
+        || (indexEntry.kind() == OperationKind.FACT
+            && indexEntry.audience() != null
+            && OrderFacts.orderOfClaim(Fact.keyIn(row)).isPresent());
   }
 }

@@ -136,9 +136,9 @@ final class OperationTable implements WrittenRows {
     return new OpenWorkTable(connection);
   }
 
-  /** The call ids of the next orders, by the sequence numbers of their rows. */
-  TreeMap<Long, CallId> orders(long after, long limit) {
-    TreeMap<Long, CallId> orders = new TreeMap<>();
+  /** The call ids of the next rows of a kind, by their sequence numbers. */
+  TreeMap<Long, CallId> calls(OperationKind kind, long after, long limit) {
+    TreeMap<Long, CallId> calls = new TreeMap<>();
     connection
         .all(
             row ->
@@ -147,19 +147,18 @@ final class OperationTable implements WrittenRows {
             "SELECT id, call_high, call_low FROM operation WHERE id > ? AND kind = ?"
                 + " ORDER BY id LIMIT ?",
             after,
-            OperationKind.ORDER.number(),
+            kind.number(),
             limit)
-        .forEach(order -> orders.put(order.getKey(), order.getValue()));
-    return orders;
+        .forEach(call -> calls.put(call.getKey(), call.getValue()));
+    return calls;
   }
 
-  long countEventsAndClaims() {
+  long countEvents() {
     return connection
         .first(
             row -> row.getLong(1),
-            "SELECT count(*) FROM operation WHERE kind = ? OR (kind = ? AND audience IS NOT NULL)",
-            OperationKind.ORDER_EVENT.number(),
-            OperationKind.FACT.number())
+            "SELECT count(*) FROM operation WHERE kind = ?",
+            OperationKind.ORDER_EVENT.number())
         .orElseThrow();
   }
 

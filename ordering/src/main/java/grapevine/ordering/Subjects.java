@@ -65,6 +65,16 @@ public final class Subjects {
     return of("books-behind");
   }
 
+  /** The key of the actions that wait for a member, by the time when they are due. */
+  public static long ofWantedActions() {
+    return of("wanted-actions");
+  }
+
+  /** The key of the actions that members have taken, by the end of their leases. */
+  public static long ofTakenActions() {
+    return of("taken-actions");
+  }
+
   /** The key of the orders whose reservations have to be adjusted. */
   public static long ofAdjustments() {
     return of("adjustments");

@@ -50,7 +50,7 @@ public record OrderChange(
   /** Empty for any other row, and for one that this release cannot read. */
   public static Optional<OrderChange> of(OperationRow row) {
     if (row.indexEntry().kind() == OperationKind.FACT) {
-      return ofFact(row, Json.readOwn(row.body().bytes(), Fact.class));
+      return ofFact(row, Fact.keyIn(row));
     }
     if (row.indexEntry().kind() != OperationKind.ORDER_EVENT) {
       return Optional.empty();
@@ -58,17 +58,17 @@ public record OrderChange(
     return row.as(Operation.class).flatMap(event -> ofEvent(row, event));
   }
 
-  private static Optional<OrderChange> ofFact(OperationRow row, Fact fact) {
-    Optional<String> reserving = OrderFacts.orderOfReservation(fact.key());
+  private static Optional<OrderChange> ofFact(OperationRow row, String key) {
+    Optional<String> reserving = OrderFacts.orderOfReservation(key);
     Reserved reserved =
         reserving.isEmpty()
             ? null
-            : Json.readOwn(Json.bytes(fact.value()), Reservation.class).reserved();
-    Optional<String> paid = Payment.orderOf(fact.key());
-    Payment book = paid.isEmpty() ? null : Json.readOwn(Json.bytes(fact.value()), Payment.class);
+            : Json.readOwn(Fact.valueIn(row, key), Reservation.class).reserved();
+    Optional<String> paid = Payment.orderOf(key);
+    Payment book = paid.isEmpty() ? null : Json.readOwn(Fact.valueIn(row, key), Payment.class);
     return reserving
         .or(() -> paid)
-        .or(() -> OrderFacts.orderOfClaim(fact.key()))
+        .or(() -> OrderFacts.orderOfClaim(key))
         .flatMap(CanonicalHash::callIdOf)
         .map(
             order ->

@@ -1,8 +1,15 @@
 package grapevine.ordering.outbox;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.state.ListedFact;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
+import java.util.List;
 
 /**
  * A fact: something that the cluster has to do outside itself, and how far it is. It is performed
@@ -16,6 +23,7 @@ import grapevine.ordering.ForcedState;
  * @param isWantedAgain whether it was wanted anew while it was taken
  * @param note how the last try went, in words for people; null if there is nothing to say
  */
+@JsonIgnoreProperties(value = "audience", allowGetters = true)
 public record Action(
     Task task,
     State state,
@@ -25,7 +33,8 @@ public record Action(
     long dueAtMillis,
     String takenBy,
     boolean isWantedAgain,
-    String note) {
+    String note)
+    implements ListedFact {
   public enum State {
     WANTED,
     TAKEN,
@@ -53,6 +62,18 @@ public record Action(
   @JsonIgnore
   public boolean isOpen() {
     return state == State.WANTED || state == State.TAKEN;
+  }
+
+  /** A webhook's row is indexed under its receiver, so that the last ones can be listed. */
+  @JsonProperty
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public String audience() {
+    return task.kind() == Task.Kind.WEBHOOK ? task.receiver() : null;
+  }
+
+  @Override
+  public List<Listing> listings(CallId row) {
+    return isOpen() ? List.of(ActionEntry.of(this, row).listing()) : List.of();
   }
 
   /** The running try may have begun before the new reason to act, so another one follows it. */

@@ -54,6 +54,12 @@ public final class CommittedState {
     return operation(Fact.callId(key)).map(row -> Json.readOwn(Fact.valueIn(row, key), type));
   }
 
+  /** The {@link ListedFact} that stands in a list of this state. */
+  public <T extends ListedFact> T fact(Listing entry, Class<T> type) throws Outdated {
+    OperationRow row = operation(entry.place().callId()).orElseThrow();
+    return Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), type);
+  }
+
   /** The operation of this call id, if it is there, and the events indexed under it. */
   public List<OperationRow> orderAndEvents(CallId order) throws Outdated {
     List<OperationRow> rows = new ArrayList<>();

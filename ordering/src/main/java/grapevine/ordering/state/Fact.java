@@ -1,5 +1,6 @@
 package grapevine.ordering.state;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
 import grapevine.ordering.Subjects;
@@ -7,6 +8,9 @@ import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
 
 /**
  * A fact that forced updates have left (R23), as the body of a row. The row's call id is derived
@@ -35,22 +39,48 @@ public record Fact(String op, String key, JsonNode value) {
     return new OperationRow(
         sequence,
         callId(key),
-        IndexEntry.ofFact(by.dot().n(), key, json.path("courier").textValue()),
+        IndexEntry.ofFact(
+            by.dot().n(), key, json.path("courier").textValue(), json.path("audience").textValue()),
         by.update().lamport(),
         by.update().requestHash(),
         Payload.of(Json.bytes(fact)),
         by.dot());
   }
 
+  /** The key in the row of a fact. The value is not read. */
+  public static String keyIn(OperationRow row) {
+    try (JsonParser parser = parserAt("key", row.body().bytes())) {
+      return parser.getText();
+    } catch (IOException e) {
+      throw new UncheckedIOException("operation " + row.callId() + " is no fact", e);
+    }
+  }
+
   /** The value in the row that was found under the key's call id. */
   public static byte[] valueIn(OperationRow row, String key) {
-    Fact fact =
-        row.indexEntry().kind() == OperationKind.FACT
-            ? Json.readOwn(row.body().bytes(), Fact.class)
-            : null;
-    if (fact == null || !fact.key.equals(key)) {
+    if (row.indexEntry().kind() != OperationKind.FACT || !keyIn(row).equals(key)) {
       throw new IllegalStateException("operation " + row.callId() + " is not the fact " + key);
     }
-    return Json.bytes(fact.value);
+    byte[] body = row.body().bytes();
+    try (JsonParser parser = parserAt("value", body)) {
+      // The value is the last field, so only the closing brace follows it.
+      int begin = (int) parser.currentTokenLocation().getByteOffset();
+      return Arrays.copyOfRange(body, begin, body.length - 1);
+    } catch (IOException e) {
+      throw new UncheckedIOException("operation " + row.callId() + " is no fact", e);
+    }
+  }
+
+  private static JsonParser parserAt(String field, byte[] body) throws IOException {
+    JsonParser parser = Json.mapper().createParser(body);
+    parser.nextToken();
+    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+      parser.nextToken();
+      if (name.equals(field)) {
+        return parser;
+      }
+      parser.skipChildren();
+    }
+    throw new IOException("it has no " + field);
   }
 }

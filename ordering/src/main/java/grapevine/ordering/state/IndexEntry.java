@@ -23,7 +23,8 @@ import java.io.IOException;
  *     order: the first half of the order's call id. Null if the row is found only by its call id
  * @param audience the second index. For an order: a fingerprint of its restaurant. For the event
  *     that accepts an order: the fingerprint of all deliveries. For a claim: that of the courier
- *     who has the delivery. Null if the row is not listed for anybody else
+ *     who has the delivery. For another fact: that of its field {@code audience}. Null if the row
+ *     is not listed for anybody else
  * @param atMillis when the operation was made. For an order for later, and for the event that
  *     accepts it early: when it has to be seen. For a fact: the number of its forced command. For
  *     messages and changes of a menu: the Lamport timestamp
@@ -40,7 +41,7 @@ public record IndexEntry(OperationKind kind, Long subject, Long audience, long a
       parser.disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
       IndexedFields fields = new IndexedFields(parser, record);
       if (isFact(record, fields)) {
-        return ofFact(record.dot().n(), fields.key(), fields.courier());
+        return ofFact(record.dot().n(), fields.key(), fields.courier(), fields.audience());
       }
       return OperationTypes.named(fields.op())
           .flatMap(type -> type.index().apply(fields))
@@ -56,12 +57,16 @@ public record IndexEntry(OperationKind kind, Long subject, Long audience, long a
    *
    * @param forced the number of the command that wrote it, which shows how new the row is
    * @param courier the courier in the fact's value, or null. Claims are listed for their courier
+   * @param audience the text of this name in the fact's value, or null
    */
-  static IndexEntry ofFact(long forced, String key, String courier) {
+  static IndexEntry ofFact(long forced, String key, String courier, String audience) {
     Long subject = AccountFacts.accountOf(key).isPresent() ? ACCOUNTS : null;
     boolean isClaim = courier != null && OrderFacts.orderOfClaim(key).isPresent();
+    if (isClaim) {
+      return new IndexEntry(OperationKind.FACT, subject, Subjects.ofCourier(courier), forced);
+    }
     return new IndexEntry(
-        OperationKind.FACT, subject, isClaim ? Subjects.ofCourier(courier) : null, forced);
+        OperationKind.FACT, subject, audience == null ? null : Subjects.of(audience), forced);
   }
 
   /** Whether the record is a fact that a peer has sent. Causal updates contain no facts. */

@@ -22,6 +22,7 @@ public final class IndexedFields {
   private String itemId;
   private String commandKind;
   private String courier;
+  private String audience;
   private String deliveredBy;
   private String thread;
   private String inbox;
@@ -88,6 +89,8 @@ public final class IndexedFields {
       boolean isText = parser.nextToken() == JsonToken.VALUE_STRING;
       if (isText && name.equals("courier")) {
         courier = parser.getText();
+      } else if (isText && name.equals("audience")) {
+        audience = parser.getText();
       }
       parser.skipChildren();
     }
@@ -146,6 +149,10 @@ public final class IndexedFields {
 
   String courier() {
     return courier;
+  }
+
+  String audience() {
+    return audience;
   }
 
   public String deliveredBy() {

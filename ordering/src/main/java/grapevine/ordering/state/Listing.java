@@ -6,7 +6,8 @@ import grapevine.ordering.places.Position;
 import grapevine.protocol.CallId;
 
 /**
- * An open order in one list of open work, such as its kitchen's or its courier's.
+ * An open order in one list of open work, such as its kitchen's or its courier's. A {@link
+ * ListedFact} stands there in the same way, under the call id of its row.
  *
  * @param list one of {@link grapevine.ordering.Subjects}
  * @param place what the list is sorted by: a time, and the call id of the order

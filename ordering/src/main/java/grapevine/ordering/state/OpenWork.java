@@ -61,6 +61,11 @@ public final class OpenWork {
    * @param replaced the row that had its call id before
    */
   public void executed(OperationRow row, Optional<OperationRow> replaced, RecentRows recent) {
+    relist(
+        replaced.map(ListedFacts::listingsOf).orElse(List.of()),
+        ListedFacts.listingsOf(row),
+        row.sequence(),
+        recent);
     boolean isVariant = replaced.isPresent() && row.indexEntry().kind() != OperationKind.FACT;
     if (isVariant) {
       // R10: the smaller variant takes back what the other one did, which may have been to finish
@@ -126,15 +131,22 @@ public final class OpenWork {
       Optional<OrderProgress> after,
       long sequence,
       RecentRows recent) {
-    List<Listing> now = after.map(OrderProgress::listings).orElse(List.of());
-    for (Listing old : before.map(OrderProgress::listings).orElse(List.of())) {
+    relist(
+        before.map(OrderProgress::listings).orElse(List.of()),
+        after.map(OrderProgress::listings).orElse(List.of()),
+        sequence,
+        recent);
+    // A finished order stands in no list of open work, but in the list of all of its restaurant.
+    after.map(progress -> progress.placed().indexEntry().audience()).ifPresent(listener::accept);
+  }
+
+  private void relist(List<Listing> before, List<Listing> now, long sequence, RecentRows recent) {
+    for (Listing old : before) {
       if (now.stream().noneMatch(old::hasPlaceOf)) {
         note(new RecentListings.Change(sequence, old, false), recent);
       }
     }
     now.forEach(listing -> note(new RecentListings.Change(sequence, listing, true), recent));
-    // A finished order stands in no list of open work, but in the list of all of its restaurant.
-    after.map(progress -> progress.placed().indexEntry().audience()).ifPresent(listener::accept);
   }
 
   private void note(RecentListings.Change change, RecentRows recent) {

@@ -1,0 +1,56 @@
+package grapevine.ordering.outbox;
+
+import grapevine.ordering.Subjects;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
+import java.util.List;
+
+/**
+ * An open {@link Action} as its list shows it. The version of the listing holds what a member needs
+ * to pass it over without reading its row. Names are hashed, so two can be taken for one. Then two
+ * receivers share a limit, or a take-over waits for the end of the lease.
+ */
+public record ActionEntry(Listing listing) {
+  private static final int KIND_BITS = 8;
+  private static final int TAKER_MASK = (1 << 24) - 1;
+  private static final List<Task.Kind> KINDS = List.of(Task.Kind.values());
+
+  static ActionEntry of(Action action, CallId row) {
+    boolean isTaken = action.state() == Action.State.TAKEN;
+    long taker = isTaken ? hashOf(action.takenBy()) & TAKER_MASK : 0;
+    long version =
+        ((long) hashOf(action.task().receiver()) << Integer.SIZE)
+            | (taker << KIND_BITS)
+            | KINDS.indexOf(action.task().kind());
+    long list = isTaken ? Subjects.ofTakenActions() : Subjects.ofWantedActions();
+    return new ActionEntry(
+        new Listing(list, new ListCursor(action.dueAtMillis(), row), version, null));
+  }
+
+  /** The call id of the action's row. */
+  CallId row() {
+    return listing.place().callId();
+  }
+
+  long dueAtMillis() {
+    return listing.atMillis();
+  }
+
+  Task.Kind kind() {
+    return KINDS.get((int) listing.version() & ((1 << KIND_BITS) - 1));
+  }
+
+  int receiver() {
+    return (int) (listing.version() >> Integer.SIZE);
+  }
+
+  boolean isTakenBy(String member) {
+    return ((listing.version() >> KIND_BITS) & TAKER_MASK) == (hashOf(member) & TAKER_MASK);
+  }
+
+  /** Java specifies this hash, so it is the same everywhere. */
+  private static int hashOf(String name) {
+    return name.hashCode();
+  }
+}

@@ -1,0 +1,28 @@
+package grapevine.ordering.state;
+
+import grapevine.common.Json;
+import grapevine.ordering.outbox.Action;
+import java.util.List;
+import java.util.Map;
+
+/** The types of {@link ListedFact}s, of all features. */
+public final class ListedFacts {
+  /** By the first part of their keys. */
+  private static final Map<String, Class<? extends ListedFact>> TYPES =
+      Map.ofEntries(Map.entry("action", Action.class));
+
+  private ListedFacts() {}
+
+  /** Empty for all rows but those of listed facts. */
+  public static List<Listing> listingsOf(OperationRow row) {
+    if (row.indexEntry().kind() != OperationKind.FACT) {
+      return List.of();
+    }
+    String key = Fact.keyIn(row);
+    int slash = key.indexOf('/');
+    Class<? extends ListedFact> type = TYPES.get(slash < 0 ? key : key.substring(0, slash));
+    return type == null
+        ? List.of()
+        : Json.readOwn(Fact.valueIn(row, key), type).listings(row.callId());
+  }
+}

@@ -68,6 +68,7 @@ tags:
   - {name: kitchen, description: 'Settings of a restaurant: dishes, hours, pauses and delivery terms'}
   - {name: orders, description: 'Placing and following orders'}
   - {name: commands, description: Commands that change the status of an order}
+  - {name: payments, description: 'Ways of payment, paying online, and refunds'}
   - {name: scarce, description: 'Names, claims, limited portions and vouchers, which need a majority of the replica managers'}
   - {name: talk, description: 'Messages, notices and reviews'}
   - {name: accounts, description: 'Accounts, sessions, staff and links'}
@@ -1578,6 +1579,236 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/payments':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [payments]
+      summary: How a restaurant can be paid
+      x-roles: [anybody]
+      description: >-
+        Only its staff and operators see `account`.
+      responses:
+        '200':
+          description: How the restaurant can be paid.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Payments'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      tags: [payments]
+      summary: State how customers can pay (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        At least one way is at the door. It counts for the orders that are placed from now on. It needs no majority.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PaymentsRequest'}
+            example: {methods: [CASH, CARD_AT_DOOR, ONLINE]}
+      responses:
+        '200':
+          description: How the restaurant can be paid.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Payments'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/stripe-account':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      tags: [payments]
+      summary: Name a restaurant's Stripe Connect account (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        A marketplace pays the restaurant's new orders to it. A single business uses the key's own account instead.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StripeAccountRequest'}
+            example: {account: acct_demo}
+      responses:
+        '200':
+          description: How the restaurant can be paid.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Payments'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/pay-at-door':
+    parameters: [{$ref: '#/components/parameters/OrderId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [payments]
+      summary: Pay a waiting order at the door instead (customer)
+      x-roles: [its-customer]
+      description: >-
+        The order goes to the kitchen at once. This needs neither Stripe nor a majority. If money is held all the same, it is released.
+        Repeating it returns 200 and changes nothing.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PayAtDoor'}
+            example: {method: CASH}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/NotAtDoor'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/payment/check':
+    parameters: [{$ref: '#/components/parameters/OrderId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [payments]
+      summary: Have the cluster ask Stripe about a waiting order (customer)
+      x-roles: [its-customer]
+      description: >-
+        Send it when the customer returns from Stripe's page. The answer is the order as it is now; its stream shows what Stripe says.
+        Stripe is asked at most three times in 15 seconds. The body is optional.
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadBody'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/refunds':
+    parameters: [{$ref: '#/components/parameters/OrderId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [payments]
+      summary: Give money back (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        Money that was taken online goes back through Stripe. For an order that was paid at the door, this records what the restaurant
+        gives back itself. A retry with the same key refunds once. It needs a majority.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RefundRequest'}
+            example: {pence: 250, reason: The rice was cold}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '409': {$ref: '#/components/responses/NotRefundable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/refunds/{refundId}/repaid':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/RefundId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [payments]
+      summary: Say that a failed refund was repaid in another way (owner, operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        Repeating it returns 200 and changes nothing. It needs a majority. The body is optional.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Order'}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRefund'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/stripe/events:
+    post:
+      tags: [payments]
+      summary: Take one of Stripe's events (Stripe)
+      x-roles: [stripe]
+      description: >-
+        The cluster takes only ids from the event, and then asks Stripe. So events may be repeated, late or lost. A front end without
+        `--stripe-webhook-secret-file` refuses all. Stripe sends an event again after any answer but 200.
+      security: [{}]
+      parameters: [{name: Stripe-Signature, in: header, description: The time and the signatures of the body, schema: {type: string}}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, description: 'An event of at most 512 KiB'}
+            example: {id: evt_1, object: event, type: customer.created, data: {object: {id: cus_1, object: customer}}}
+      responses:
+        '200':
+          description: The event was taken, or is of no interest.
+          content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
+        '400': {$ref: '#/components/responses/NotSigned'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/orders/{orderId}/take-back':
     parameters: [{$ref: '#/components/parameters/OrderId'},
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
@@ -2864,6 +3095,7 @@ components:
     RestaurantId: {name: restaurantId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: vine}
     ItemId: {name: itemId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: chana}
     OrderId: {name: orderId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
+    RefundId: {name: refundId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     ReplicaName: {name: name, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: rm1}
     AccountName: {name: name, in: path, required: true, description: 'Case and accents do not matter', schema: {$ref: '#/components/schemas/ShortText'}}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
@@ -3123,7 +3355,31 @@ components:
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
-        {properties: {code: {enum: [PRICE_CHANGED, SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP]}}}]}}}
+        {properties: {code: {enum: [PRICE_CHANGED, SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, PAYMENT_METHOD_REFUSED]}}}]}}}
+    NotAtDoor:
+      description: The order does not wait for its payment, or the restaurant does not take this.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ILLEGAL_MOVE, PAYMENT_METHOD_REFUSED]}}}]}}}
+    NotRefundable:
+      description: Nothing was refunded.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [REFUND_TOO_LARGE]}}}]}}}
+    NoSuchRefund:
+      description: There is no such order, or it has no such failed refund.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ORDER_UNKNOWN, REFUND_UNKNOWN]}}}]}}}
+    NotSigned:
+      description: The request is not an event that Stripe has signed.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [BAD_REQUEST, PARAMETER_INVALID, SIGNATURE_INVALID]}}}]}}}
     PastThat:
       description: The order's status does not allow this.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -3318,7 +3574,7 @@ components:
         tags: [commands]
         summary: Cancel an order (customer until the kitchen has started, restaurant)
         x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
-        description: Repeating the command returns 200 and changes nothing. The body is optional.
+        description: Repeating the command returns 200 and changes nothing. The body is optional. An operator gives a reason, and can also cancel a COMPLETED order.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:
           content:
@@ -3409,7 +3665,7 @@ components:
         x-roles: [its-owner, its-manager, its-cook]
         description: >-
           Fees and tip stay as agreed. The discount is at most the price of the dishes that are left. The customer can cancel the order until it is READY. If two people take dishes off at the same time,
-          the smallest quantity of each line counts.
+          the smallest quantity of each line counts. An operator corrects a COMPLETED order in this way, with a reason.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:
           required: true
@@ -3588,7 +3844,7 @@ components:
     NextCursor: {type: [string, 'null'], maxLength: 400, description: Null on the last page}
     Role: {enum: [CUSTOMER, RESTAURANT, COURIER, OPERATOR]}
     Service: {enum: [DELIVERY, COLLECTION]}
-    Status: {enum: [PLACED, ACCEPTED, EXPIRED, REJECTED, CANCELLED, PREPARING, READY, OUT_FOR_DELIVERY, DELIVERY_FAILED, COMPLETED]}
+    Status: {enum: [AWAITING_PAYMENT, PLACED, ACCEPTED, EXPIRED, REJECTED, CANCELLED, PREPARING, READY, OUT_FOR_DELIVERY, DELIVERY_FAILED, COMPLETED]}
     Timestamp:
       description: The number of updates from each replica manager. F is the number of forced updates.
       type: object
@@ -3616,6 +3872,7 @@ components:
         fetchedAt: {type: string, format: date-time, description: 'When a real restaurant was last found in the open data'}
         opensAt: {type: string, format: date-time, description: 'When a closed restaurant takes orders again; absent if that is not known'}
         services: {type: array, items: {enum: [DELIVERY, COLLECTION]}}
+        paymentMethods: {$ref: '#/components/schemas/PaymentMethods', description: 'Absent in lists, and if the restaurant has stated none'}
         opening:
           description: 'The opening hours, in London time. Absent in lists, and below feature level 6.'
           type: object
@@ -4202,6 +4459,7 @@ components:
         tipPence: {$ref: '#/components/schemas/Pence'}
         totalPence: {$ref: '#/components/schemas/Pence'}
         orderable: {type: boolean, description: 'True if there are no issues'}
+        paymentMethods: {$ref: '#/components/schemas/PaymentMethods', description: 'Those that can be used for it now. Absent if the restaurant has stated none'}
         issues: {type: array, items: {$ref: '#/components/schemas/QuoteIssue'}}
         arrival: {$ref: '#/components/schemas/Arrival', description: 'Absent if no orders are taken for this time'}
     TelephoneQuote:
@@ -4256,6 +4514,7 @@ components:
         note: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}], description: 'For the kitchen. Without `doorNote`, the courier gets it too'}
         doorNote: {anyOf: [{$ref: '#/components/schemas/Note'}, {type: 'null'}], description: 'For whoever delivers. Send "" to keep `note` from the courier'}
         expectedTotalPence: {$ref: '#/components/schemas/SmallPence', description: 'If set, another total is refused'}
+        paymentMethod: {anyOf: [{$ref: '#/components/schemas/PaymentMethod'}, {type: 'null'}], description: 'One that the quote names. Without it, the order is paid at the door'}
         wantedAt: {$ref: '#/components/schemas/WantedAt'}
       if: {properties: {service: {const: DELIVERY}}}
       then: {required: [deliverTo], properties: {deliverTo: {type: object, required: [line1], properties: {line1: {type: string, minLength: 1}}}}}
@@ -4272,7 +4531,8 @@ components:
       type: object
       additionalProperties: false
       required: [id, number, status, settled, durability, restaurantId, restaurantName, service, postcode, lines, subtotalPence, discountPence,
-        answerBy, mentionsAllergy, deliveryFeePence, serviceFeePence, tipPence, totalPence, deliverTo, note, placedAt, readyAt, events, courier]
+        answerBy, mentionsAllergy, deliveryFeePence, serviceFeePence, tipPence, totalPence, deliverTo, note, placedAt, readyAt, events, courier,
+        toCollectPence, paid]
       properties:
         id: {$ref: '#/components/schemas/Id'}
         number: {$ref: '#/components/schemas/OrderNumber'}
@@ -4290,6 +4550,11 @@ components:
         serviceFeePence: {$ref: '#/components/schemas/Pence'}
         tipPence: {$ref: '#/components/schemas/Pence'}
         totalPence: {$ref: '#/components/schemas/Pence'}
+        toCollectPence: {$ref: '#/components/schemas/Pence', description: 'What the customer pays at the door; for a completed order, what was collected there. 0 for a lost or a waiting order'}
+        paid: {type: boolean, description: 'Whether the customer has paid all: online, or at the door of a completed order'}
+        unpaidPence: {type: integer, minimum: 1, description: 'Present if the food was handed over as paid, but the money was released or refunded'}
+        owedPence: {type: integer, minimum: 1, description: 'Present if refunds have failed, so that the restaurant has to repay this'}
+        payment: {$ref: '#/components/schemas/OrderPayment', description: 'Absent if all that is known is that it is paid at the door'}
         deliverTo:
           description: Null for COLLECTION, and for couriers unless the delivery is theirs and is not over
           anyOf:
@@ -4349,13 +4614,75 @@ components:
               quantity: {type: integer}
               totalPence: {type: integer}
     OrderNumber: {type: string, pattern: '^[DFHKMRWX]{2} [0-9]{3}$', description: 'For people, who call it out. Two orders can have the same one'}
+    PaymentMethod: {enum: [CASH, CARD_AT_DOOR, ONLINE]}
+    PaymentMethods: {type: array, maxItems: 3, items: {$ref: '#/components/schemas/PaymentMethod'}}
+    PaymentsRequest:
+      type: object
+      additionalProperties: false
+      required: [methods]
+      properties:
+        methods: {$ref: '#/components/schemas/PaymentMethods', contains: {enum: [CASH, CARD_AT_DOOR]}}
+    StripeAccountRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        account: {type: [string, 'null'], maxLength: 100, description: 'Such as acct_1Nv0FGQ9RKHgCVdK. Null, absent or empty takes it away'}
+    Payments:
+      type: object
+      additionalProperties: false
+      required: [restaurantId, methods, onlinePossible]
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        methods: {$ref: '#/components/schemas/PaymentMethods', description: 'What the restaurant has stated; empty if it has not'}
+        onlinePossible: {type: boolean, description: 'Whether customers can pay online if `methods` has ONLINE'}
+        whyNotOnline: {type: string, description: 'For people; absent if it is possible'}
+        account: {type: string, description: 'The Stripe Connect account. Only for staff and operators, and only in a marketplace'}
+    PayAtDoor:
+      type: object
+      additionalProperties: false
+      required: [method]
+      properties:
+        method: {enum: [CASH, CARD_AT_DOOR]}
+    RefundRequest:
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties:
+        pence: {type: [integer, 'null'], minimum: 1, maximum: 10000000, description: 'Null or absent means all that is left'}
+        reason: {allOf: [{$ref: '#/components/schemas/Note'}, {pattern: '\S'}], description: 'The customer reads it'}
+    OrderPayment:
+      type: object
+      additionalProperties: false
+      required: [onlinePence, refunds]
+      properties:
+        method: {$ref: '#/components/schemas/PaymentMethod', description: 'Absent if nobody has said how it is paid at the door'}
+        online: {enum: [UNPAID, HELD, TAKEN, RELEASING, RELEASED], description: 'Where the money stands at Stripe. Absent if the order was never to be paid there'}
+        onlinePence: {$ref: '#/components/schemas/Pence', description: 'What is held or taken there, less automatic refunds'}
+        url: {type: string, description: 'The page to pay on. It comes a moment after the order, and goes when the order stops waiting'}
+        payBy: {$ref: '#/components/schemas/Time', description: 'When a waiting order ends'}
+        openedAt: {$ref: '#/components/schemas/Time', description: 'When an order that was to be paid online reached the kitchen'}
+        refunds: {type: array, items: {$ref: '#/components/schemas/Refund'}, description: 'Always empty for couriers'}
+        dispute: {type: string, description: 'The state of a dispute, in the words of Stripe. Couriers do not see it'}
+        handedOverAsPaid: {const: true, description: 'Present if the order was shown as paid online when it was completed'}
+        collectedPence: {$ref: '#/components/schemas/Pence', description: 'What was collected at the door. Present only after an operator has corrected the order'}
+    Refund:
+      type: object
+      additionalProperties: false
+      required: [id, pence, state, at, automatic]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        pence: {$ref: '#/components/schemas/Pence'}
+        state: {enum: [WANTED, STOPPED, PENDING, DONE, FAILED, BY_HAND], description: 'STOPPED was not made. FAILED is owed. BY_HAND was given back by the restaurant itself'}
+        reason: {type: string, description: 'Absent if the refund was made at Stripe'}
+        at: {$ref: '#/components/schemas/Time'}
+        automatic: {type: boolean, description: 'Whether it follows from a cancelled or shortened order'}
     OrderEvent:
       type: object
       additionalProperties: false
       required: [status, at, by]
       properties:
-        status: {enum: [PLACED, ACCEPTED, EXPIRED, REJECTED, CANCELLED, PREPARING, READY, OUT_FOR_DELIVERY, DELIVERY_FAILED, COMPLETED, DELAYED, SHORTENED,
-          HANDED_OVER, TAKEN_BACK]}
+        status: {enum: [AWAITING_PAYMENT, PLACED, ACCEPTED, EXPIRED, REJECTED, CANCELLED, PREPARING, READY, OUT_FOR_DELIVERY, DELIVERY_FAILED, COMPLETED, DELAYED, SHORTENED,
+          HANDED_OVER, TAKEN_BACK, REFUND]}
         at: {$ref: '#/components/schemas/Time'}
         by: {enum: [customer, restaurant, courier, system, operator]}
         reason: {type: string, description: 'Absent if none was given'}
@@ -4872,12 +5199,14 @@ components:
     Settings:
       type: object
       additionalProperties: false
-      required: [business, serviceFee, openToCouriers, postcodeLookups, demo, needsSetUp]
+      required: [business, serviceFee, openToCouriers, postcodeLookups, onlinePayments, demo, needsSetUp]
       properties:
         business: {$ref: '#/components/schemas/Business'}
         serviceFee: {$ref: '#/components/schemas/ServiceFee'}
         openToCouriers: {type: boolean, description: 'Whether couriers who have signed up work without an approval'}
         postcodeLookups: {type: boolean, description: 'Whether postcodes are sent to an outside provider'}
+        onlinePayments: {type: boolean, description: 'Whether customers can pay online. Off until an operator chooses, except on a playground'}
+        playground: {const: true, description: 'Present if this front end was started with --playground'}
         demo: {type: boolean, description: 'Whether the cluster has the invented restaurants'}
         needsSetUp: {type: boolean, description: 'Whether the cluster is new and has no operator yet'}
     SettingsEdit:
@@ -4887,6 +5216,7 @@ components:
         business: {anyOf: [{$ref: '#/components/schemas/Business'}, {type: 'null'}]}
         serviceFee: {anyOf: [{$ref: '#/components/schemas/ServiceFee'}, {type: 'null'}]}
         openToCouriers: {type: [boolean, 'null']}
+        onlinePayments: {type: [boolean, 'null']}
         postcodeLookups: {type: [boolean, 'null']}
     Cluster:
       type: object
@@ -5138,6 +5468,8 @@ components:
         issues: {type: array, minItems: 1, items: {$ref: '#/components/schemas/QuoteIssue'}}
         quote: {$ref: '#/components/schemas/Quote', description: 'The quote with the new price'}
         itemId: {$ref: '#/components/schemas/Id'}
+        paymentMethods: {$ref: '#/components/schemas/PaymentMethods', description: 'The ways of payment that are possible'}
+        leftPence: {$ref: '#/components/schemas/Pence', description: 'What can still be refunded'}
         portionsLeft: {type: integer, minimum: 0}
         slots: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/Slot'}, description: 'The next times for which orders are taken'}
         reason: {$ref: '#/components/schemas/FileRefusal', description: 'Why a file was refused'}
@@ -5157,6 +5489,7 @@ components:
         IDEMPOTENCY_KEY_INVALID, GUEST_INVALID, TOKEN_INVALID, TOKEN_EXPIRED, TOKEN_DATA_LOST, CREDENTIAL_REQUIRED, SESSION_INVALID, SESSION_EXPIRED,
         LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
+        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_UNKNOWN, SIGNATURE_INVALID,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, REVIEW_UNKNOWN,
         MENU_FULL, MENU_FILE_REFUSED, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,

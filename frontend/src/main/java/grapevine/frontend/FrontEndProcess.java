@@ -30,6 +30,7 @@ public final class FrontEndProcess {
   private final LiveStreams streams;
   private final ClusterFeed feed;
   private final ClusterKey key;
+  private final Access access;
   private final Scheduler scheduler;
   private final String url;
 
@@ -43,6 +44,7 @@ public final class FrontEndProcess {
       Function<ApiServer, Executor> replies)
       throws IOException {
     this.key = key;
+    this.access = access;
     this.scheduler = scheduler;
     process.links(cluster.counters());
     metrics = new FrontEndMetrics(process, settings);
@@ -109,7 +111,7 @@ public final class FrontEndProcess {
     metrics.admission(admission::limit, admission::underWay);
     metrics.streams(streams::count);
     server.start(
-        PublicApi.router(loop, metrics, requests, admission, streams, feed, key),
+        PublicApi.router(loop, metrics, requests, admission, streams, feed, key, access),
         admission,
         loop::isFrontEnd,
         scheduler.clock());

@@ -29,6 +29,7 @@ import grapevine.frontend.api.reviews.ReviewApi;
 import grapevine.frontend.api.takings.TakingsApi;
 import grapevine.frontend.api.vouchers.VoucherApi;
 import grapevine.frontend.cluster.FrontEndLoop;
+import grapevine.frontend.http.Access;
 import grapevine.frontend.http.Admission;
 import grapevine.frontend.http.RequestMetrics;
 import grapevine.frontend.http.Router;
@@ -57,14 +58,21 @@ final class PublicApi {
       Admission admission,
       LiveStreams streams,
       ClusterFeed feed,
-      ClusterKey key) {
+      ClusterKey key,
+      Access access) {
     LongSupplier nowMillis = loop.clock()::millis;
     SessionSigner signer = new SessionSigner(key);
     CausalTokens tokens = new CausalTokens(new TokenSigner(key), nowMillis);
     GuestSigner guests = new GuestSigner(key);
     Authenticator authenticator = new Authenticator(guests, signer, nowMillis);
     CallHandler calls =
-        new CallHandler(loop, authenticator, new SessionChecks(nowMillis), tokens, admission);
+        new CallHandler(
+            loop,
+            authenticator,
+            new SessionChecks(nowMillis),
+            tokens,
+            admission,
+            access.isPlayground());
     OperatorRights operators = new OperatorRights(key);
     Router router = new Router(requests);
     OpenDataQueries openData = new OpenDataQueries(loop.clock());

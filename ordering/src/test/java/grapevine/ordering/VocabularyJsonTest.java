@@ -36,9 +36,11 @@ import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.Reserved;
 import grapevine.ordering.orders.Slot;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.RestaurantPage;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
@@ -302,11 +304,14 @@ class VocabularyJsonTest {
         List.of(
             new RestaurantQuery.FoundRestaurants(new RestaurantPage(List.of(restaurant()), "next")),
             new RestaurantQuery.FoundRestaurant(
-                restaurant(), KitchenJsonTest.PROFILE, OpeningHours.always()),
+                restaurant(), KitchenJsonTest.PROFILE, OpeningHours.always(), PaymentTerms.NONE),
             new RestaurantQuery.FoundMenu(menu()),
-            new OrderQuery.Quoted(QUOTE),
-            new OrderQuery.Prepared(order(), HASH, QUOTE, "R", false, null, null, null, null, null),
-            new OrderQuery.Prepared(null, null, QUOTE, "R", false, null, null, null, null, null),
+            new OrderQuery.Quoted(
+                QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true)),
+            new OrderQuery.Prepared(
+                order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null),
+            new OrderQuery.Prepared(
+                null, null, QUOTE, "R", false, null, null, null, null, null, null, null),
             new OrderQuery.FoundOrder(
                 order(), OrderStatus.PLACED, "c", List.of(Actor.CUSTOMER, Actor.RESTAURANT)),
             new OrderQuery.FoundOrders(new OrderPage(List.of(order()), null)),
@@ -320,7 +325,9 @@ class VocabularyJsonTest {
                 "LUCKY-7",
                 new Position(54.77, -1.57),
                 null,
-                "DH1"),
+                "DH1",
+                PaymentTerms.NONE,
+                true),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
             new DeliveryQuery.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c", null),
             new OrderQuery.FoundAdjustment(

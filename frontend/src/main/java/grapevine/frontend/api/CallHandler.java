@@ -26,6 +26,7 @@ public final class CallHandler {
   private final SessionChecks sessions;
   private final CausalTokens tokens;
   private final Admission admission;
+  private final boolean isPlayground;
   private final LongAccumulator forcedSeen = new LongAccumulator(Math::max, 0);
 
   public CallHandler(
@@ -33,12 +34,19 @@ public final class CallHandler {
       Authenticator authenticator,
       SessionChecks sessions,
       CausalTokens tokens,
-      Admission admission) {
+      Admission admission,
+      boolean isPlayground) {
     this.loop = loop;
     this.authenticator = authenticator;
     this.sessions = sessions;
     this.tokens = tokens;
     this.admission = admission;
+    this.isPlayground = isPlayground;
+  }
+
+  /** Whether this front end is for teaching, and not for business. */
+  public boolean isPlayground() {
+    return isPlayground;
   }
 
   public HostClock clock() {

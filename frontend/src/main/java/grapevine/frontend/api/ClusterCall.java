@@ -267,6 +267,30 @@ public final class ClusterCall {
     return loop.view().thenApply(view -> view.replicas().stream().allMatch(ClusterView::isHeard));
   }
 
+  /** False if this front end knows that forced updates cannot be decided. */
+  public CompletableFuture<Boolean> isMajorityHeard() {
+    return loop.view()
+        .thenApply(
+            view ->
+                2 * view.replicas().stream().filter(ClusterView::isHeard).count()
+                    > view.replicas().size());
+  }
+
+  /**
+   * The address by which the sender has reached the cluster, for links that lead back to it. A
+   * sender can invent its headers, so only our own addresses count.
+   */
+  public String ownOrigin() {
+    return request
+        .header("Origin")
+        .filter(loop::isFrontEnd)
+        .or(
+            () ->
+                Optional.of(request.origin())
+                    .filter(origin -> request.namesNearHost() || loop.isFrontEnd(origin)))
+        .orElseGet(() -> loop.url().replaceAll("/+$", ""));
+  }
+
   /** Called when an answer shows that the cluster has agreed on this feature level. */
   public void learnLevel(int level) {
     loop.level().learn(level);

@@ -189,6 +189,11 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
     return cluster.level();
   }
 
+  /** This front end's URL for clients. */
+  public String url() {
+    return url;
+  }
+
   /** Whether this web origin belongs to a front end of this cluster. Safe on any thread. */
   public boolean isFrontEnd(String webOrigin) {
     return webOrigins.isKnown(webOrigin);

@@ -2,12 +2,14 @@ package grapevine.frontend.http;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.server.Request;
 
 /**
@@ -21,6 +23,8 @@ public final class ApiRequest {
   private final List<HttpCookie> cookies;
   private final QueryParameters parameters;
   private final String remoteAddress;
+  private final boolean isHttps;
+  private final HttpURI uri;
   private final byte[] body;
   private final Permit place;
 
@@ -32,6 +36,8 @@ public final class ApiRequest {
         headers.contains(HttpHeader.COOKIE) ? List.copyOf(Request.getCookies(request)) : List.of();
     this.parameters = QueryParameters.of(request);
     this.remoteAddress = Caller.of(request).network();
+    this.isHttps = Caller.of(request).isHttps();
+    this.uri = request.getHttpURI();
     this.body = body;
     this.place = place;
   }
@@ -65,6 +71,24 @@ public final class ApiRequest {
   /** The client's address; behind a proxy that is not trusted, the proxy's. */
   public String remoteAddress() {
     return remoteAddress;
+  }
+
+  /** The scheme, host and port that the client says it has called. */
+  public String origin() {
+    boolean isUsual = uri.getPort() <= 0 || uri.getPort() == (isHttps ? 443 : 80);
+    return (isHttps ? "https://" : "http://") + host() + (isUsual ? "" : ":" + uri.getPort());
+  }
+
+  /** Whether that host is this machine or in a private network, so that it is no foreign site. */
+  public boolean namesNearHost() {
+    return host().equals("localhost")
+        || AddressRange.address(host().replaceAll("^\\[|\\]$", ""))
+            .filter(Callers::isNear)
+            .isPresent();
+  }
+
+  private String host() {
+    return Objects.requireNonNullElse(uri.getHost(), "").toLowerCase(Locale.ROOT);
   }
 
   /** Not a copy: callers must not change it. */

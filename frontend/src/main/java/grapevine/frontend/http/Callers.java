@@ -133,7 +133,7 @@ final class Callers {
    * Whether the address is of this machine or a private network. Containers and proxies have such
    * addresses, and one of them can stand for all customers.
    */
-  private static boolean isNear(InetAddress address) {
+  static boolean isNear(InetAddress address) {
     boolean isUniqueLocal =
         address instanceof Inet6Address && (address.getAddress()[0] & 0xfe) == 0xfc;
     return address.isLoopbackAddress()

@@ -35,6 +35,10 @@ public enum ProblemCode {
       "Data that you saw earlier is lost",
       "The service was restored from an older backup. "
           + "Check what you did last, then repeat the request without Causal-Token."),
+  SIGNATURE_INVALID(
+      400,
+      "The event is not signed by Stripe",
+      "Give this front end the endpoint's secret with --stripe-webhook-secret-file, and check its clock."),
   CREDENTIAL_REQUIRED(
       401,
       "The cluster's credential is missing or wrong",
@@ -64,6 +68,8 @@ public enum ProblemCode {
   RESTAURANT_UNKNOWN(404, "No such restaurant", "Take an id from GET /v1/restaurants?postcode=..."),
   VOUCHER_UNKNOWN(404, "No such voucher", "Check the code. Built-in vouchers cannot be ended."),
   REVIEW_UNKNOWN(404, "No such review", "Take an id from the restaurant's reviews."),
+  REFUND_UNKNOWN(
+      404, "No such failed refund", "Take the id of a FAILED refund from the order's payment."),
   POSTCODE_UNKNOWN(404, "Unknown postcode", "Check the postcode, or try one nearby."),
   ORDER_UNKNOWN(
       404,
@@ -88,6 +94,14 @@ public enum ProblemCode {
       "Not possible at this stage of the order",
       "Read the order again: 'status' shows its current stage."),
   NOT_COMPLETED(409, "The order is not completed yet", "Review the order once it is completed."),
+  PAYMENT_METHOD_REFUSED(
+      409,
+      "This way of payment is not possible",
+      "Nothing was changed. Choose one of 'paymentMethods'."),
+  REFUND_TOO_LARGE(
+      409,
+      "Less can be refunded",
+      "Nothing was refunded. Ask for at most 'leftPence', with a new key."),
   NAME_TAKEN(409, "This name is taken", "Choose another name."),
   CLAIM_LOST(
       409, "Another courier has this delivery", "Nothing was changed. Choose another delivery."),

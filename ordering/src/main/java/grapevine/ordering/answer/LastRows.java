@@ -22,7 +22,7 @@ public final class LastRows {
    */
   private volatile AtomicLongArray last;
 
-  /** Events count for their order, postcodes and a restaurant's drivers for their register. */
+  /** Events count for their order, postcodes and a restaurant's choices for their register. */
   void executed(OperationRow row) {
     if (last == null) {
       last = new AtomicLongArray(SLOTS);
@@ -31,6 +31,8 @@ public final class LastRows {
     boolean isOfSubject =
         kind == OperationKind.ORDER_EVENT
             || kind == KitchenEdit.SetDrivers.KIND
+            || kind == KitchenEdit.SetPaymentMethods.KIND
+            || kind == KitchenEdit.SetStripeAccount.KIND
             || kind == ProviderFact.PostcodeResolved.KIND;
     last.set(slot(isOfSubject ? row.indexEntry().subject() : row.callId().high()), row.sequence());
   }

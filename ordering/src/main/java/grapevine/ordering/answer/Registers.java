@@ -38,6 +38,25 @@ public record Registers(CommittedState committed) {
     return newestRow(type, register, kind, isAsked).map(Written::value);
   }
 
+  /** A restaurant's choice that every order needs. {@link LastRows} must know its kind. */
+  public static <T extends KitchenEdit> Optional<T> remembered(
+      Class<T> type, OperationKind kind, String restaurantId, FactReader facts)
+      throws CommittedState.Outdated {
+    return facts
+        .memory()
+        .get(
+            kind.label() + "/" + restaurantId,
+            () -> kind.register(restaurantId),
+            facts.committed(),
+            () ->
+                new Registers(facts.committed())
+                    .newest(
+                        type,
+                        kind.register(restaurantId),
+                        kind,
+                        set -> set.restaurantId().equals(restaurantId)));
+  }
+
   /** A register's value and the row that has it. */
   public record Written<T>(T value, OperationRow row) {
     /** Whether this was written after another register. */

@@ -161,7 +161,7 @@ final class WatchAnswers {
    */
   private static boolean belongs(Order order, Watched list) {
     if (list instanceof Watched.Board board) {
-      return board.restaurantId().equals(order.restaurantId());
+      return board.restaurantId().equals(order.restaurantId()) && !order.isHidden();
     }
     return !(list instanceof Watched.Claimed claimed)
         || OrderRights.isCarriedBy(order, claimed.courier(), claimed.rights());

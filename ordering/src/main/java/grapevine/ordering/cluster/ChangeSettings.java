@@ -13,9 +13,19 @@ public record ChangeSettings(
     Settings.Business business,
     ServiceFee serviceFee,
     Boolean openToCouriers,
-    Boolean postcodeLookups)
+    Boolean postcodeLookups,
+    Boolean onlinePayments)
     implements ForcedOperation {
   static final OperationType TYPE = new OperationType("change-settings", ChangeSettings.class);
+
+  /** Leaves online payments as they are. */
+  public ChangeSettings(
+      Settings.Business business,
+      ServiceFee serviceFee,
+      Boolean openToCouriers,
+      Boolean postcodeLookups) {
+    this(business, serviceFee, openToCouriers, postcodeLookups, null);
+  }
 
   @Override
   public int level() {
@@ -31,7 +41,8 @@ public record ChangeSettings(
             business == null ? old.business : business,
             serviceFee == null ? old.serviceFee : serviceFee,
             openToCouriers == null ? old.openToCouriers : openToCouriers,
-            postcodeLookups == null ? old.postcodeLookups : postcodeLookups);
+            postcodeLookups == null ? old.postcodeLookups : postcodeLookups,
+            onlinePayments == null ? old.onlinePayments : onlinePayments);
     state.keep(SettingsFact.KEY, new SettingsFact(all, before.beganEmpty(), before.hasOperator()));
     return ForcedResult.DONE;
   }

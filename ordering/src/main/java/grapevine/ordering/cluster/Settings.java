@@ -1,5 +1,6 @@
 package grapevine.ordering.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import java.util.Objects;
@@ -10,6 +11,8 @@ import java.util.Objects;
  * @param openToCouriers whether couriers who have signed up work without an approval
  * @param postcodeLookups whether postcodes are sent to an outside provider
  * @param needsSetUp whether the cluster is new and has no operator yet
+ * @param onlinePayments whether customers can pay online; null, and then not written, while no
+ *     operator has chosen
  */
 public record Settings(
     Business business,
@@ -17,7 +20,8 @@ public record Settings(
     boolean openToCouriers,
     boolean postcodeLookups,
     boolean demo,
-    boolean needsSetUp) {
+    boolean needsSetUp,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments) {
 
   public enum Business {
     ONE_RESTAURANT,
@@ -38,6 +42,19 @@ public record Settings(
         Objects.requireNonNullElse(chosen.openToCouriers(), isDemo),
         Objects.requireNonNullElse(chosen.postcodeLookups(), false),
         isDemo,
-        fact.beganEmpty() && !fact.hasOperator());
+        fact.beganEmpty() && !fact.hasOperator(),
+        chosen.onlinePayments());
+  }
+
+  /** On a playground, online payments are on unless an operator has chosen. */
+  public Settings at(boolean isPlayground) {
+    return new Settings(
+        business,
+        serviceFee,
+        openToCouriers,
+        postcodeLookups,
+        demo,
+        needsSetUp,
+        Objects.requireNonNullElse(onlinePayments, isPlayground));
   }
 }

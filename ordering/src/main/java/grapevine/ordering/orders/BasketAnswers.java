@@ -15,6 +15,7 @@ import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.restaurants.KitchenReader;
 import grapevine.ordering.restaurants.KitchenReader.Run;
+import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.vouchers.VoucherReader;
@@ -41,7 +42,9 @@ public record BasketAnswers(
     Limits limits =
         facts.limits(request, vouchers.use(request.voucher()), get.customerId(), get.atMillis());
     Answer quoted =
-        new OrderQuery.Quoted(shownQuote(restaurant.get(), request, limits, get.atMillis()));
+        new OrderQuery.Quoted(
+            shownQuote(restaurant.get(), request, limits, get.atMillis()),
+            PaymentTerms.of(request.restaurantId(), facts));
     return awaiting(quoted, request, restaurant, get.atMillis());
   }
 
@@ -79,7 +82,9 @@ public record BasketAnswers(
             request.equals(prepare.request()) ? null : request.voucher(),
             pickedUpAt.isEmpty() ? null : position(pickedUpAt.get(), prepare.atMillis()),
             drivers(request),
-            pickedUpAt.flatMap(Restaurant::postcode).map(Postcode::outcode).orElse(null));
+            pickedUpAt.flatMap(Restaurant::postcode).map(Postcode::outcode).orElse(null),
+            PaymentTerms.of(request.restaurantId(), facts),
+            null);
     return awaiting(prepared, request, restaurant, prepare.atMillis());
   }
 

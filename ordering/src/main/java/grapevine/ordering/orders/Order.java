@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
@@ -8,11 +9,16 @@ import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
+import grapevine.ordering.payments.Refund;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Drivers;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * An order as API v1 shows it. {@code status} is the public name. {@code settled} and {@code
@@ -62,6 +68,12 @@ public record Order(
         OrderPayment payment) {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
+
+  private static final Set<String> NOTHING_DUE =
+      Arrays.stream(OrderStatus.values())
+          .filter(status -> status.isLost() || status == OrderStatus.AWAITING_PAYMENT)
+          .map(OrderStatus::publicName)
+          .collect(Collectors.toUnmodifiableSet());
 
   public Order {
     lines = List.copyOf(lines);
@@ -158,15 +170,20 @@ public record Order(
     List<Event> all = new ArrayList<>(events);
     all.add(event);
     return copy(
-        next.publicName(),
-        settled,
-        durability,
-        readyAt,
-        all,
-        courier,
-        courierName,
-        handedOver,
-        arrival);
+            next.publicName(),
+            settled,
+            durability,
+            readyAt,
+            all,
+            courier,
+            courierName,
+            handedOver,
+            arrival)
+        .with(
+            all,
+            payment == null || next == OrderStatus.AWAITING_PAYMENT
+                ? payment
+                : payment.notWaiting());
   }
 
   /** The same order with the time at which it will be ready, in RFC 3339. */
@@ -247,6 +264,92 @@ public record Order(
         payment);
   }
 
+  /** The same order when its food was handed over because it was shown as paid online. */
+  public Order completedAsPaid() {
+    return with(events, paymentOrAtDoor().completed(true, null));
+  }
+
+  /** The same order, ready for an operator's correction: what was collected stays what it was. */
+  public Order withCollectedFixed() {
+    OrderPayment known = paymentOrAtDoor();
+    return known.handedOverAsPaid() != null || known.collectedPence() != null
+        ? this
+        : with(events, known.completed(null, uncoveredPence()));
+  }
+
+  /** Whether only its customer sees it: it was to be paid online, and never was. */
+  @JsonIgnore
+  public boolean isHidden() {
+    return payment != null && payment.online() != null && payment.openedAt() == null;
+  }
+
+  /**
+   * What the customer pays at the door; for a completed order, what was collected there. It is 0
+   * for a lost order, and for one that waits for its payment.
+   */
+  public long toCollectPence() {
+    return NOTHING_DUE.contains(status) ? 0 : atDoorPence();
+  }
+
+  /** What was collected at the door, also if an operator has cancelled the order since. */
+  public long collectedPence() {
+    boolean wasCompleted =
+        status.equals(OrderStatus.COMPLETED.publicName())
+            || paymentOrAtDoor().collectedPence() != null;
+    return wasCompleted ? atDoorPence() : 0;
+  }
+
+  /** Whether the customer has paid all, online or at the door. A refund does not change that. */
+  @JsonIgnore
+  public boolean isPaid() {
+    return !NOTHING_DUE.contains(status)
+        && toCollectPence() == collectedPence()
+        && unpaidPence() == 0;
+  }
+
+  /** Whether nobody has to collect anything, because the money is held or taken online. */
+  @JsonIgnore
+  public boolean isPaidOnline() {
+    return paymentOrAtDoor().onlinePence() > 0 && uncoveredPence() == 0;
+  }
+
+  /** Food without money: it was handed over as paid, but the money is released or refunded. */
+  public long unpaidPence() {
+    return NOTHING_DUE.contains(status) || paymentOrAtDoor().handedOverAsPaid() == null
+        ? 0
+        : uncoveredPence();
+  }
+
+  /** What the restaurant owes the customer because refunds have failed. */
+  public long owedPence() {
+    return paymentOrAtDoor().refunds().stream()
+        .filter(refund -> refund.state() == Refund.State.FAILED)
+        .mapToLong(OrderPayment.Refunded::pence)
+        .sum();
+  }
+
+  /** What people can still refund, of money that was taken online or collected at the door. */
+  public long refundablePence() {
+    OrderPayment known = paymentOrAtDoor();
+    boolean isTaken = known.online() == OrderPayment.Online.TAKEN && known.onlinePence() > 0;
+    return Math.max(0, (isTaken ? known.onlinePence() : collectedPence()) - known.refundedPence());
+  }
+
+  private long atDoorPence() {
+    OrderPayment known = paymentOrAtDoor();
+    return known.handedOverAsPaid() != null
+        ? 0
+        : Objects.requireNonNullElse(known.collectedPence(), uncoveredPence());
+  }
+
+  private long uncoveredPence() {
+    return Math.max(0, totalPence - paymentOrAtDoor().onlinePence());
+  }
+
+  private OrderPayment paymentOrAtDoor() {
+    return payment == null ? OrderPayment.AT_DOOR : payment;
+  }
+
   public long placedAtMillis() {
     return Rfc3339.toMillis(placedAt);
   }
@@ -322,6 +425,47 @@ public record Order(
         drivers,
         handedOver,
         payment);
+  }
+
+  /** The same order without refunds and disputes; see {@link OrderView}. */
+  Order withoutRefunds() {
+    return payment == null
+        ? this
+        : with(
+            events.stream().filter(event -> !event.status().equals(RefundOrder.EVENT)).toList(),
+            payment.forCourier());
+  }
+
+  private Order with(List<Event> newEvents, OrderPayment newPayment) {
+    return new Order(
+        id,
+        status,
+        settled,
+        durability,
+        restaurantId,
+        restaurantName,
+        service,
+        postcode,
+        lines,
+        subtotalPence,
+        discountPence,
+        deliveryFeePence,
+        serviceFeePence,
+        tipPence,
+        totalPence,
+        deliverTo,
+        note,
+        placedAt,
+        readyAt,
+        newEvents,
+        courier,
+        wantedAt,
+        arrival,
+        courierName,
+        doorNote,
+        drivers,
+        handedOver,
+        newPayment);
   }
 
   private Order copy(

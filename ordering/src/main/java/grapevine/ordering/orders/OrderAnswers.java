@@ -35,13 +35,17 @@ public record OrderAnswers(
     }
   }
 
-  /** Finds an order of any customer, with its courier. */
+  /** Finds an order of any customer, with its courier. Empty if only its customer sees it. */
   public Optional<Found> find(String orderId) throws CommittedState.Outdated {
+    return findAny(orderId).filter(found -> !found.paying().isHidden());
+  }
+
+  private Optional<Found> findAny(String orderId) throws CommittedState.Outdated {
     Optional<Found> known = memory.findWatched(orderId, committed, orders.safety());
     return known.isPresent() ? known : read(orderId);
   }
 
-  /** The same, and remembers it. */
+  /** Finds any order, also an unpaid one, and remembers it. */
   public Optional<Found> findWatched(String orderId) throws CommittedState.Outdated {
     Optional<Found> known = memory.findWatched(orderId, committed, orders.safety());
     if (known.isPresent()) {
@@ -59,7 +63,7 @@ public record OrderAnswers(
 
   /** Empty if there is no such order, or the viewer may not see it. */
   public Optional<Part> part(String orderId, Viewer viewer) throws CommittedState.Outdated {
-    Optional<Found> found = find(orderId);
+    Optional<Found> found = findAny(orderId);
     if (found.isEmpty()) {
       return Optional.empty();
     }

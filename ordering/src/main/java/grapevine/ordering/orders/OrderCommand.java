@@ -19,6 +19,8 @@ import java.util.Locale;
  *     and then not written, for all others
  * @param deliveredBy the courier, if the command ends a delivery; null, and then not written, for
  *     all others and below feature level 6
+ * @param paidOnline true if the command completes an order that was shown as paid online, so that
+ *     nobody has collected anything; else null, and not written
  */
 public record OrderCommand(
     String orderId,
@@ -29,7 +31,8 @@ public record OrderCommand(
     long atMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long readyAtMillis,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long dueAtMillis,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String deliveredBy)
+    @JsonInclude(JsonInclude.Include.NON_NULL) String deliveredBy,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean paidOnline)
     implements OrderEvent {
   static final OperationType TYPE =
       new OperationType(
@@ -56,6 +59,30 @@ public record OrderCommand(
     this(orderId, customerId, by, kind, reason, atMillis, null, null);
   }
 
+  /** A command that says nothing about money. */
+  public OrderCommand(
+      String orderId,
+      String customerId,
+      Actor by,
+      OrderCommandKind kind,
+      String reason,
+      long atMillis,
+      Long readyAtMillis,
+      Long dueAtMillis,
+      String deliveredBy) {
+    this(
+        orderId,
+        customerId,
+        by,
+        kind,
+        reason,
+        atMillis,
+        readyAtMillis,
+        dueAtMillis,
+        deliveredBy,
+        null);
+  }
+
   /** A command that is not listed for a courier. */
   public OrderCommand(
       String orderId,
@@ -71,7 +98,7 @@ public record OrderCommand(
 
   @Override
   public int level() {
-    if (deliveredBy != null) {
+    if (deliveredBy != null || paidOnline != null) {
       return FeatureLevel.SIXTH;
     }
     boolean isNew = dueAtMillis != null || kind == OrderCommandKind.DECLINE || by == Actor.OPERATOR;

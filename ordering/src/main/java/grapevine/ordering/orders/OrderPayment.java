@@ -19,6 +19,9 @@ import java.util.List;
  * @param payBy when the order ends if it is still unpaid; null if it is not waiting for that
  * @param openedAt when an order that was to be paid online reached the kitchen
  * @param dispute as in {@link Statement}
+ * @param handedOverAsPaid true if all who completed the order saw it as paid online; else null
+ * @param collectedPence what was collected at the door before an operator corrected the order; null
+ *     without a correction
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderPayment(
@@ -29,7 +32,13 @@ public record OrderPayment(
     String payBy,
     String openedAt,
     List<Refunded> refunds,
-    String dispute) {
+    String dispute,
+    Boolean handedOverAsPaid,
+    Long collectedPence) {
+  /** Paid at the door, in a way that nobody has stated. */
+  static final OrderPayment AT_DOOR =
+      new OrderPayment(null, null, 0, null, null, null, List.of(), null, null, null);
+
   public enum Online {
     UNPAID,
     HELD,
@@ -65,7 +74,50 @@ public record OrderPayment(
         isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
         paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
         book == null ? List.of() : book.refunds().stream().map(OrderPayment::shown).toList(),
-        said == null ? null : said.dispute());
+        said == null ? null : said.dispute(),
+        null,
+        null);
+  }
+
+  /** What people have refunded. Automatic refunds are taken off {@code onlinePence} already. */
+  long refundedPence() {
+    return refunds.stream()
+        .filter(refund -> !refund.automatic && refund.state != Refund.State.STOPPED)
+        .mapToLong(Refunded::pence)
+        .sum();
+  }
+
+  OrderPayment notWaiting() {
+    return new OrderPayment(
+        method,
+        online,
+        onlinePence,
+        null,
+        null,
+        openedAt,
+        refunds,
+        dispute,
+        handedOverAsPaid,
+        collectedPence);
+  }
+
+  OrderPayment forCourier() {
+    return new OrderPayment(
+        method,
+        online,
+        onlinePence,
+        null,
+        payBy,
+        openedAt,
+        List.of(),
+        null,
+        handedOverAsPaid,
+        collectedPence);
+  }
+
+  OrderPayment completed(Boolean asPaid, Long collected) {
+    return new OrderPayment(
+        method, online, onlinePence, url, payBy, openedAt, refunds, dispute, asPaid, collected);
   }
 
   private static Online online(Payment book) {

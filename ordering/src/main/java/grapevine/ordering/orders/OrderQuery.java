@@ -10,6 +10,7 @@ import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.vouchers.VoucherUse;
 import java.util.List;
 
@@ -33,8 +34,12 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
     }
   }
 
+  /**
+   * @param payment null, and then not written, below feature level 6
+   */
   @JsonTypeName("quote")
-  record Quoted(Quote quote) implements Answer {}
+  record Quoted(Quote quote, @JsonInclude(JsonInclude.Include.NON_NULL) PaymentTerms payment)
+      implements Answer {}
 
   /**
    * Asked before an order is placed. The answer contains the quote whose prices the order will
@@ -74,6 +79,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param drivers who is offered the delivery; null, and then not written, below feature level 6
    * @param district where a courier picks the order up. Like {@code pickUp}, it is also null if it
    *     is not known
+   * @param payment as in {@link Quoted}
+   * @param announced as in {@link PlaceOrder}
    */
   record Prepared(
       Order existing,
@@ -85,7 +92,9 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       @JsonInclude(JsonInclude.Include.NON_NULL) String voucher,
       @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
       @JsonInclude(JsonInclude.Include.NON_NULL) Drivers drivers,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String district)
+      @JsonInclude(JsonInclude.Include.NON_NULL) String district,
+      @JsonInclude(JsonInclude.Include.NON_NULL) PaymentTerms payment,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced)
       implements Answer {}
 
   /** If the viewer may not see the order, the answer is the same as for an unknown order. */

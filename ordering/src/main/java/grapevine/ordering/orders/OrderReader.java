@@ -15,6 +15,7 @@ import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.VectorTimestamp;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -166,6 +167,8 @@ public record OrderReader(CommittedState committed, Safety safety) {
     List<Order.Event> shown = new ArrayList<>(placed.firstEvents());
     paying.event().ifPresent(shown::add);
     Map<Integer, Integer> left = new HashMap<>();
+    Map<Integer, Integer> corrected = new HashMap<>();
+    List<OrderCommand> completions = new ArrayList<>();
     Event handed = null;
     for (Event event : events) {
       dots.add(event.row.dot());
@@ -173,18 +176,25 @@ public record OrderReader(CommittedState committed, Safety safety) {
       status = status.join(event.operation.target());
       shown.add(event.operation.event());
       if (event.operation instanceof ShortenOrder shorten) {
-        shorten.lines().forEach(line -> left.merge(line.line(), line.quantity(), Math::min));
+        Map<Integer, Integer> into = shorten.byOperator() == null ? left : corrected;
+        shorten.lines().forEach(line -> into.merge(line.line(), line.quantity(), Math::min));
       } else if (event.operation instanceof HandOver) {
         handed =
             handed == null || HandOver.SEQUENCE.compare(event.row, handed.row) > 0 ? event : handed;
       } else if (event.operation instanceof OrderCommand command) {
         readyAt = command.readyAtMillis() == null ? readyAt : command.readyAtMillis();
         since = command.kind().isMilestone() ? command.atMillis() : since;
+        if (command.target() == OrderStatus.COMPLETED) {
+          completions.add(command);
+        }
       }
     }
     boolean isSettled = dots.stream().allMatch(safety::isSettled);
     Order order =
         Order.of(placed, paying, status, isSettled, safety.durability(), shown).withLeft(left);
+    if (!completions.isEmpty()) {
+      order = completed(order, status, completions, corrected);
+    }
     if (handed != null && handed.operation instanceof HandOver to && to.driver() != null) {
       order = order.withCourier(to.driver(), null, true);
     }
@@ -202,6 +212,31 @@ public record OrderReader(CommittedState committed, Safety safety) {
             dots,
             placed.privacyOrNone().byAccount(),
             paying));
+  }
+
+  /** If one of those who completed an order saw a sum to collect, it counts as collected. */
+  private static Order completed(
+      Order order,
+      OrderStatus status,
+      List<OrderCommand> completions,
+      Map<Integer, Integer> corrected) {
+    boolean wasShownPaid = completions.stream().allMatch(command -> command.paidOnline() != null);
+    Order completed = wasShownPaid ? order.completedAsPaid() : order;
+    return corrected.isEmpty() && status == OrderStatus.COMPLETED
+        ? completed
+        : completed.withCollectedFixed().withLeft(corrected);
+  }
+
+  /**
+   * As {@link Paying#isHidden}, for the row of an order. Most orders show it without being read.
+   */
+  public static boolean isHidden(OperationRow row, CommittedState committed)
+      throws CommittedState.Outdated {
+    return new String(row.body().bytes(), StandardCharsets.ISO_8859_1).contains("\"ONLINE\"")
+        && new OrderReader(committed, new Safety(VectorTimestamp.ZERO, 1))
+            .of(row, Optional.empty())
+            .filter(found -> found.paying().isHidden())
+            .isPresent();
   }
 
   /** Most orders have no book, and that shows without a look. */

@@ -7,6 +7,7 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Service;
+import grapevine.ordering.payments.PaymentMethod;
 import java.util.List;
 
 /**
@@ -15,6 +16,7 @@ import java.util.List;
  *
  * @param wantedAt as in {@link QuoteRequest}
  * @param doorNote as in {@link Privacy}
+ * @param paymentMethod null, and then not written, to pay at the door without saying how
  */
 public record OrderRequest(
     String restaurantId,
@@ -27,7 +29,8 @@ public record OrderRequest(
     String note,
     Long expectedTotalPence,
     @JsonInclude(JsonInclude.Include.NON_NULL) String wantedAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String doorNote) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String doorNote,
+    @JsonInclude(JsonInclude.Include.NON_NULL) PaymentMethod paymentMethod) {
   public OrderRequest {
     Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
     if (service == null) {
@@ -40,6 +43,34 @@ public record OrderRequest(
     Bounds.optional("note", note, Bounds.NOTE_CHARS);
     Bounds.time("wantedAt", wantedAt);
     Bounds.optional("doorNote", doorNote, Bounds.NOTE_CHARS);
+  }
+
+  /** To be paid at the door. */
+  public OrderRequest(
+      String restaurantId,
+      Service service,
+      String postcode,
+      List<BasketLine> lines,
+      String voucher,
+      long tipPence,
+      DeliverTo deliverTo,
+      String note,
+      Long expectedTotalPence,
+      String wantedAt,
+      String doorNote) {
+    this(
+        restaurantId,
+        service,
+        postcode,
+        lines,
+        voucher,
+        tipPence,
+        deliverTo,
+        note,
+        expectedTotalPence,
+        wantedAt,
+        doorNote,
+        null);
   }
 
   /** With one note for kitchen and courier. */
@@ -104,7 +135,8 @@ public record OrderRequest(
       @JsonProperty("note") String note,
       @JsonProperty("expectedTotalPence") Long expectedTotalPence,
       @JsonProperty("wantedAt") String wantedAt,
-      @JsonProperty("doorNote") String doorNote) {
+      @JsonProperty("doorNote") String doorNote,
+      @JsonProperty("paymentMethod") PaymentMethod paymentMethod) {
     long tip = tipPence == null ? 0 : tipPence;
     return new OrderRequest(
         restaurantId,
@@ -117,7 +149,8 @@ public record OrderRequest(
         note,
         expectedTotalPence,
         wantedAt,
-        doorNote);
+        doorNote,
+        paymentMethod);
   }
 
   /** {@code deliverTo} as it is sent: only a delivery needs an address. */

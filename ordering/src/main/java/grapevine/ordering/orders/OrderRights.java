@@ -16,6 +16,7 @@ import java.util.Set;
  * @param byAccount as in {@link Privacy}
  * @param courier the account that has the delivery, null while nobody has
  * @param inHouse as in {@link Order#staysInHouse}
+ * @param hidden as in {@link Order#isHidden}
  */
 public record OrderRights(
     String restaurantId,
@@ -23,16 +24,26 @@ public record OrderRights(
     String customerId,
     boolean byAccount,
     String courier,
-    boolean inHouse) {
+    boolean inHouse,
+    boolean hidden) {
   public static OrderRights of(Order order, String owner, String customerId, boolean byAccount) {
     return new OrderRights(
-        order.restaurantId(), owner, customerId, byAccount, order.courier(), order.staysInHouse());
+        order.restaurantId(),
+        owner,
+        customerId,
+        byAccount,
+        order.courier(),
+        order.staysInHouse(),
+        order.isHidden());
   }
 
   public Set<Actor> actors(Viewer viewer) {
     Set<Actor> actors = EnumSet.noneOf(Actor.class);
     if (viewer.customerId().equals(customerId) && (!byAccount || viewer.accountId() != null)) {
       actors.add(Actor.CUSTOMER);
+    }
+    if (hidden) {
+      return actors;
     }
     if (viewer.mayAsInsider(Permission.COOK, restaurantId, owner)) {
       actors.add(Actor.RESTAURANT);
@@ -57,10 +68,10 @@ public record OrderRights(
         && (viewer.drivesFor(restaurantId) || (viewer.deliversForAll() && !inHouse));
   }
 
-  /** Empty if the viewer may not see the order. Operators see every order. */
+  /** Empty if the viewer may not see the order. Operators see all but unpaid ones. */
   public Optional<OrderView> view(Viewer viewer) {
     Set<Actor> actors = actors(viewer);
-    return actors.isEmpty() && !viewer.is(Role.OPERATOR)
+    return actors.isEmpty() && (hidden || !viewer.is(Role.OPERATOR))
         ? Optional.empty()
         : Optional.of(OrderView.of(viewer, actors));
   }

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What somebody sees of the customer's name, address, phone and notes. Only this class decides
- * that.
+ * What somebody sees of the customer's name, address, phone and notes, and of refunds. Only this
+ * class decides that.
  */
 public enum OrderView {
   /** For the customer and for operators. */
@@ -52,8 +52,9 @@ public enum OrderView {
           order.doorNote() == null || order.staysInHouse() || AllergyWords.isIn(order.doorNote())
               ? order
               : order.showing(order.lines(), order.deliverTo(), order.note(), null);
-      case COURIER -> OVER.contains(order.status()) ? OFFER.show(order) : atTheDoor(order);
-      case OFFER -> order.showing(withoutNotes(order), null, null, null);
+      case COURIER ->
+          OVER.contains(order.status()) ? OFFER.show(order) : atTheDoor(order).withoutRefunds();
+      case OFFER -> order.showing(withoutNotes(order), null, null, null).withoutRefunds();
     };
   }
 

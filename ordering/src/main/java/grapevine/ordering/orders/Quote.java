@@ -3,6 +3,7 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.payments.PaymentMethod;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,6 +13,8 @@ import java.util.List;
  *
  * @param arrival null, and then not written, while the restaurant takes no orders for that time,
  *     and at feature level 1
+ * @param paymentMethods those that can be used for it, which only the front end knows; null, and
+ *     then not written, if the restaurant has stated none
  */
 public record Quote(
     List<QuotedLine> lines,
@@ -23,14 +26,55 @@ public record Quote(
     long totalPence,
     boolean orderable,
     List<QuoteIssue> issues,
-    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        Arrival arrival) {
+    @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Arrival arrival,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<PaymentMethod> paymentMethods) {
   public Quote {
     lines = List.copyOf(lines);
     issues = List.copyOf(issues);
     if (orderable != issues.isEmpty()) {
       throw new IllegalArgumentException("orderable means: no issues");
     }
+  }
+
+  /** A quote that does not say how to pay. */
+  public Quote(
+      List<QuotedLine> lines,
+      long subtotalPence,
+      long discountPence,
+      long deliveryFeePence,
+      long serviceFeePence,
+      long tipPence,
+      long totalPence,
+      boolean orderable,
+      List<QuoteIssue> issues,
+      Arrival arrival) {
+    this(
+        lines,
+        subtotalPence,
+        discountPence,
+        deliveryFeePence,
+        serviceFeePence,
+        tipPence,
+        totalPence,
+        orderable,
+        issues,
+        arrival,
+        null);
+  }
+
+  public Quote payableBy(List<PaymentMethod> methods) {
+    return new Quote(
+        lines,
+        subtotalPence,
+        discountPence,
+        deliveryFeePence,
+        serviceFeePence,
+        tipPence,
+        totalPence,
+        orderable,
+        issues,
+        arrival,
+        methods.isEmpty() ? null : List.copyOf(methods));
   }
 
   public boolean has(QuoteIssue.Code code) {
@@ -51,6 +95,7 @@ public record Quote(
         totalPence,
         false,
         all,
-        arrival);
+        arrival,
+        paymentMethods);
   }
 }

@@ -30,6 +30,8 @@ public record RefundOrder(
     String reason,
     long atMillis)
     implements ForcedOperation, OrderEvent {
+  static final String EVENT = "REFUND";
+
   static final OperationType TYPE =
       new OperationType(
           "refund-order", RefundOrder.class, OperationKind.ORDER_EVENT, OrderEvent::index);
@@ -61,6 +63,6 @@ public record RefundOrder(
   @Override
   public Order.Event event() {
     return new Order.Event(
-        "REFUND", Rfc3339.ofMillis(atMillis), by.name().toLowerCase(Locale.ROOT), reason);
+        EVENT, Rfc3339.ofMillis(atMillis), by.name().toLowerCase(Locale.ROOT), reason);
   }
 }

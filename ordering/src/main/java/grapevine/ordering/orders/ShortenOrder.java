@@ -14,12 +14,14 @@ import java.util.Locale;
  * smallest quantity of each line counts, so their sequence does not matter.
  *
  * @param reason null, and then not written, if none was given
+ * @param byOperator true if an operator corrects a completed order; else null, and not written
  */
 public record ShortenOrder(
     String orderId,
     List<Left> lines,
     @JsonInclude(JsonInclude.Include.NON_NULL) String reason,
-    long atMillis)
+    long atMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byOperator)
     implements OrderEvent {
   static final OperationType TYPE =
       new OperationType(
@@ -42,9 +44,14 @@ public record ShortenOrder(
     Bounds.optional("reason", reason, Bounds.NOTE_CHARS);
   }
 
+  /** By the kitchen. */
+  public ShortenOrder(String orderId, List<Left> lines, String reason, long atMillis) {
+    this(orderId, lines, reason, atMillis, null);
+  }
+
   @Override
   public int level() {
-    return FeatureLevel.ABOVE_FIRST;
+    return byOperator == null ? FeatureLevel.ABOVE_FIRST : FeatureLevel.SIXTH;
   }
 
   @Override
@@ -52,7 +59,7 @@ public record ShortenOrder(
     return new Order.Event(
         "SHORTENED",
         Rfc3339.ofMillis(atMillis),
-        Actor.RESTAURANT.name().toLowerCase(Locale.ROOT),
+        (byOperator == null ? Actor.RESTAURANT : Actor.OPERATOR).name().toLowerCase(Locale.ROOT),
         reason);
   }
 }

@@ -7,6 +7,7 @@ import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +19,9 @@ import java.util.concurrent.TimeUnit;
  */
 public record WorkLists(CommittedState committed) {
   public static final long OFFERED_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  /** The most unpaid orders that one page of all orders passes over. */
+  private static final int PASSED_MAX = 200;
 
   /** A restaurant's orders: the newest first, but of those for later the next one first. */
   public List<Listing> board(
@@ -64,11 +68,33 @@ public record WorkLists(CommittedState committed) {
         new ListRange(Subjects.forLater(list), from, Long.MAX_VALUE, false), limit);
   }
 
-  /** These come from the rows of the orders, so their versions are not known. */
+  /**
+   * These come from the rows of the orders, so their versions are not known. Unpaid orders beyond
+   * {@link #PASSED_MAX} are listed, and their readers leave them out. So the page is shorter, but
+   * its cursor is right.
+   */
   private List<Listing> all(long list, ListCursor after, int limit) throws CommittedState.Outdated {
-    return committed.newest(RowIndex.AUDIENCE, list, OperationKind.ORDER, after, limit).stream()
-        .map(row -> new Listing(list, ListCursor.at(row), 0, null))
-        .toList();
+    List<Listing> listed = new ArrayList<>();
+    ListCursor at = after;
+    int passed = 0;
+    while (true) {
+      List<OperationRow> rows =
+          committed.newest(RowIndex.AUDIENCE, list, OperationKind.ORDER, at, limit);
+      for (OperationRow row : rows) {
+        at = ListCursor.at(row);
+        if (passed < PASSED_MAX && OrderReader.isHidden(row, committed)) {
+          passed++;
+        } else {
+          listed.add(new Listing(list, at, 0, null));
+        }
+        if (listed.size() == limit) {
+          return listed;
+        }
+      }
+      if (rows.size() < limit) {
+        return listed;
+      }
+    }
   }
 
   /** An order for now shows even if its time is ahead, because the clocks of front ends differ. */

@@ -31,20 +31,8 @@ public enum Drivers {
 
   /** The choice of a restaurant. */
   public static Drivers of(String restaurantId, FactReader facts) throws CommittedState.Outdated {
-    long register = KitchenEdit.SetDrivers.KIND.register(restaurantId);
-    return facts
-        .memory()
-        .get(
-            "drivers/" + restaurantId,
-            () -> register,
-            facts.committed(),
-            () ->
-                new Registers(facts.committed())
-                    .newest(
-                        KitchenEdit.SetDrivers.class,
-                        register,
-                        KitchenEdit.SetDrivers.KIND,
-                        set -> set.restaurantId().equals(restaurantId)))
+    return Registers.remembered(
+            KitchenEdit.SetDrivers.class, KitchenEdit.SetDrivers.KIND, restaurantId, facts)
         .map(KitchenEdit.SetDrivers::drivers)
         .orElse(PUBLIC);
   }

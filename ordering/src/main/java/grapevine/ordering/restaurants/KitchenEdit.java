@@ -8,6 +8,7 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.IndexedFields;
 import grapevine.ordering.state.OperationKind;
@@ -263,6 +264,46 @@ public sealed interface KitchenEdit extends Operation {
     public SetDrivers {
       requireRestaurant(restaurantId);
       Bounds.present("drivers", drivers);
+    }
+
+    @Override
+    public int level() {
+      return FeatureLevel.SIXTH;
+    }
+  }
+
+  /** States how customers can pay. One way is at the door, for when the provider is away. */
+  record SetPaymentMethods(String restaurantId, List<PaymentMethod> methods, long atMillis)
+      implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(41, "payment_methods");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-payment-methods", SetPaymentMethods.class, KIND);
+
+    public SetPaymentMethods {
+      requireRestaurant(restaurantId);
+      methods = PaymentTerms.stated(methods);
+    }
+
+    @Override
+    public int level() {
+      return FeatureLevel.SIXTH;
+    }
+  }
+
+  /**
+   * An operator names the Stripe account to which a marketplace pays a restaurant's orders.
+   *
+   * @param account null to take it away
+   */
+  record SetStripeAccount(String restaurantId, String account, long atMillis)
+      implements KitchenEdit {
+    public static final OperationKind KIND = new OperationKind(42, "stripe_account");
+    static final OperationType TYPE =
+        RestaurantKeys.ofRestaurant("set-stripe-account", SetStripeAccount.class, KIND);
+
+    public SetStripeAccount {
+      requireRestaurant(restaurantId);
+      Bounds.optional("account", account, Bounds.ID_CHARS);
     }
 
     @Override

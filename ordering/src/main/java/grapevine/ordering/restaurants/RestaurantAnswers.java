@@ -150,7 +150,8 @@ public record RestaurantAnswers(
         : new RestaurantQuery.FoundRestaurant(
             summary(run.get(), get.atMillis()),
             run.get().restaurant().shownProfile(),
-            run.get().restaurant().hours());
+            run.get().restaurant().hours(),
+            PaymentTerms.of(get.restaurantId(), facts));
   }
 
   private RestaurantSummary summary(Run run, long atMillis) throws CommittedState.Outdated {

@@ -15,6 +15,8 @@ public final class RestaurantOperations {
           KitchenEdit.SetPause.TYPE,
           KitchenEdit.SetTerms.TYPE,
           KitchenEdit.SetDrivers.TYPE,
+          KitchenEdit.SetPaymentMethods.TYPE,
+          KitchenEdit.SetStripeAccount.TYPE,
           KitchenEdit.AddDish.TYPE,
           KitchenEdit.EditDish.TYPE,
           KitchenEdit.SwitchDish.TYPE,

@@ -46,13 +46,16 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
   /**
    * @param profile null from a replica manager of feature level 1
    * @param hours null below feature level 6
+   * @param payment the same
    */
   record FoundRestaurant(
       RestaurantSummary restaurant,
       @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           RestaurantProfile profile,
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          OpeningHours hours)
+          OpeningHours hours,
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          PaymentTerms payment)
       implements Answer {}
 
   record GetMenu(String restaurantId, long atMillis) implements RestaurantQuery<FoundMenu> {}

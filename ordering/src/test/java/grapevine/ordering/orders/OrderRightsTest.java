@@ -63,6 +63,6 @@ class OrderRightsTest {
   }
 
   private static OrderRights rights(String customerId, String owner, String courier) {
-    return new OrderRights("r", owner, customerId, false, courier, false);
+    return new OrderRights("r", owner, customerId, false, courier, false, false);
   }
 }

@@ -243,7 +243,8 @@ public final class OfficeModel implements Probe {
               new AccountQuery.FoundLink(link, isUsable(id, 0), name));
         });
     Settings settings =
-        new Settings(Settings.Business.MARKETPLACE, fee, isOpenToCouriers, false, true, false);
+        new Settings(
+            Settings.Business.MARKETPLACE, fee, isOpenToCouriers, false, true, false, null);
     now.put(new Settings.GetSettings(), new Settings.FoundSettings(settings));
     List<ListVouchers.Item> newestFirst = new ArrayList<>(vouchers.values());
     Collections.reverse(newestFirst);

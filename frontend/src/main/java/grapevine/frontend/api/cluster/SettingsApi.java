@@ -1,5 +1,7 @@
 package grapevine.frontend.api.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
@@ -18,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 record SettingsApi(CallHandler calls, OperatorRights operators) {
   void addTo(Router router) {
     router
-        .get("/v1/settings", calls.endpoint(SettingsApi::show))
+        .get("/v1/settings", calls.endpoint(this::show))
         .put("/v1/settings", calls.firstRepeatableWrite(this::change));
   }
 
@@ -27,12 +29,26 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
       Settings.Business business,
       ServiceFee serviceFee,
       Boolean openToCouriers,
-      Boolean postcodeLookups) {}
+      Boolean postcodeLookups,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments) {}
 
-  private static CompletableFuture<Reply> show(ClusterCall call) {
+  /**
+   * @param playground true if this front end is for teaching; else null, and not written
+   */
+  private record Shown(
+      @JsonUnwrapped Settings settings,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean playground) {
+    static Shown of(Settings.FoundSettings found, boolean isPlayground) {
+      return new Shown(found.settings().at(isPlayground), isPlayground ? true : null);
+    }
+  }
+
+  private CompletableFuture<Reply> show(ClusterCall call) {
     return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(
-            ready -> call.show(new Settings.GetSettings(), Settings.FoundSettings::settings));
+            ready ->
+                call.show(
+                    new Settings.GetSettings(), found -> Shown.of(found, calls.isPlayground())));
   }
 
   private CompletableFuture<Reply> change(ClusterCall call) {
@@ -42,8 +58,12 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
             call,
             body,
             new ChangeSettings(
-                body.business(), body.serviceFee(), body.openToCouriers(), body.postcodeLookups()))
+                body.business(),
+                body.serviceFee(),
+                body.openToCouriers(),
+                body.postcodeLookups(),
+                body.onlinePayments()))
         .thenCompose(done -> call.readBack(new Settings.GetSettings()))
-        .thenApply(seen -> Reply.json(200, seen.answer().settings()));
+        .thenApply(seen -> Reply.json(200, Shown.of(seen.answer(), calls.isPlayground())));
   }
 }

@@ -62,6 +62,9 @@ record CommandOrder(CallHandler calls) {
       Command decline = new Command(command.orderId, OrderCommandKind.DECLINE, command.body);
       return decide(call, decline, seen);
     }
+    if (command.kind == OrderCommandKind.CANCEL && isCorrection(call, found)) {
+      return make(call, command, found, Actor.OPERATOR);
+    }
     CommandRuling ruling = ruling(call, command.kind, found);
     return switch (ruling.verdict()) {
       case LEGAL ->
@@ -74,6 +77,13 @@ record CommandOrder(CallHandler calls) {
       case TOO_LATE_TO_CANCEL -> throw refusal(ProblemCode.TOO_LATE_TO_CANCEL, order);
       case NOT_ALLOWED -> throw refusal(ProblemCode.NOT_ALLOWED, order);
     };
+  }
+
+  /** Only an operator can change an order that is completed. */
+  static boolean isCorrection(ClusterCall call, OrderQuery.FoundOrder found) {
+    return found.exactStatus() == OrderStatus.COMPLETED
+        && call.viewer().is(Role.OPERATOR)
+        && call.level() >= FeatureLevel.SIXTH;
   }
 
   private static CommandRuling ruling(
@@ -122,6 +132,8 @@ record CommandOrder(CallHandler calls) {
     if (by == Actor.OPERATOR) {
       command.body.requireReason();
     }
+    boolean completes =
+        command.kind == OrderCommandKind.DELIVER || command.kind == OrderCommandKind.COLLECT;
     boolean endsDelivery =
         (command.kind == OrderCommandKind.DELIVER || command.kind == OrderCommandKind.FAIL)
             && call.level() >= FeatureLevel.SIXTH;
@@ -135,7 +147,8 @@ record CommandOrder(CallHandler calls) {
             now,
             command.body.readyAtMillis(),
             dueAt(command.kind, found.order(), now),
-            endsDelivery ? found.order().courier() : null);
+            endsDelivery ? found.order().courier() : null,
+            completes && found.order().isPaidOnline() ? true : null);
     return call.update(
             call.callId(),
             CanonicalHash.requestHash(
@@ -180,8 +193,13 @@ record CommandOrder(CallHandler calls) {
 
   private static Order after(OrderQuery.FoundOrder found, OrderCommand facts) {
     OrderStatus status = found.exactStatus().join(facts.target());
-    Order before = found.order();
-    Order after = before.after(status, facts.event());
+    Order before =
+        found.exactStatus() == OrderStatus.COMPLETED
+            ? found.order().withCollectedFixed()
+            : found.order();
+    Order after =
+        (facts.paidOnline() == null ? before : before.completedAsPaid())
+            .after(status, facts.event());
     Timing timing = Timing.placed(before.arrival(), before.wantedAt(), facts.atMillis());
     boolean isMoved =
         status.isFinal() || facts.kind().isMilestone() || facts.readyAtMillis() != null;

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /**
  * {@code POST /v1/orders/{id}/shorten}: the kitchen takes dishes off an accepted order because they
- * have run out.
+ * have run out. An operator corrects a completed order in the same way.
  */
 final class OrderShortening {
   private static final Set<OrderStatus> FROM =
@@ -62,16 +62,19 @@ final class OrderShortening {
       ClusterCall call, Body body, Seen<OrderQuery.FoundOrder> seen) {
     OrderQuery.FoundOrder found = seen.answer();
     Order order = found.order();
-    if (!found.actors().contains(Actor.RESTAURANT)) {
+    boolean isCorrection = CommandOrder.isCorrection(call, found);
+    if (!isCorrection && !found.actors().contains(Actor.RESTAURANT)) {
       throw CommandOrder.refusal(ProblemCode.NOT_ALLOWED, order);
     }
     requireLines(body, order);
-    Order after = order.withLeft(body.left());
+    Order after = (isCorrection ? order.withCollectedFixed() : order).withLeft(body.left());
     if (after.lines().equals(order.lines())) {
       return CompletableFuture.completedFuture(
           Reply.json(200, ShownOrder.of(order, seen.durability())));
     }
-    if (!FROM.contains(found.exactStatus())) {
+    if (isCorrection) {
+      new CommandBody(body, body.reason(), null).requireReason();
+    } else if (!FROM.contains(found.exactStatus())) {
       throw found.exactStatus() == OrderStatus.PLACED
           ? CommandOrder.tooEarly(order, OrderStatus.ACCEPTED)
           : CommandOrder.refusal(ProblemCode.ILLEGAL_MOVE, order);
@@ -80,7 +83,8 @@ final class OrderShortening {
       throw invalid("Nothing would be left of the order. Cancel it instead.");
     }
     ShortenOrder facts =
-        new ShortenOrder(order.id(), body.lines(), body.reason(), call.nowMillis());
+        new ShortenOrder(
+            order.id(), body.lines(), body.reason(), call.nowMillis(), isCorrection ? true : null);
     return call.update(
             call.callId(),
             CanonicalHash.requestHash(OrderApi.pathOf(order.id()) + "/shorten", Json.bytes(body)),

@@ -19,6 +19,7 @@ import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue.Code;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Optional;
@@ -47,7 +48,8 @@ public final class PlaceOrderApi {
   CompletableFuture<Reply> answer(ClusterCall call) {
     OrderRequest request = call.body(OrderRequest.class);
     OrderRules.require(request);
-    int level = request.doorNote() == null ? request.toQuoteRequest().level() : FeatureLevel.SIXTH;
+    boolean isNew = request.doorNote() != null || request.paymentMethod() != null;
+    int level = isNew ? FeatureLevel.SIXTH : request.toQuoteRequest().level();
     return level <= call.level()
         ? place(call, request)
         : call.whenOn(level).thenCompose(ready -> place(call, request));
@@ -68,7 +70,7 @@ public final class PlaceOrderApi {
     Optional<Priced> known =
         quotes
             .find(placement.basket(), token, calls.forcedSeen(), placement.atMillis())
-            .filter(priced -> isPriceAgreed(request, priced.prepared().quote()));
+            .filter(priced -> isAsAsked(placement, priced.prepared()));
     if (known.isPresent()) {
       return update(call, placement, known.get().prepared());
     }
@@ -85,8 +87,8 @@ public final class PlaceOrderApi {
       quotes.put(placement.basket(), new Priced(prepared, shown, placement.atMillis()));
     }
     boolean isNew = prepared.existing() == null && prepared.quote().orderable();
-    if (isNew && !isPriceAgreed(placement.request(), prepared.quote())) {
-      // An earlier try may have placed the order at the expected price: look for it first.
+    if (isNew && !isAsAsked(placement, prepared)) {
+      // An earlier try may have placed the order as it was asked for: look for it first.
       return call.ask(placement.toQuery(true))
           .thenCompose(thorough -> carryOut(call, placement, thorough));
     }
@@ -100,17 +102,30 @@ public final class PlaceOrderApi {
       requireSameRequest(placement, prepared);
       return CompletableFuture.completedFuture(replayed(prepared.existing(), seen.durability()));
     }
+    PaymentChoices choices = placement.choices(prepared, calls.isPlayground());
     // What is used up can come back before the order is decided, so the price must be agreed too.
     boolean isAgreed =
         isPriceAgreed(placement.request(), prepared.quote())
             || isCheaperByVoucher(placement.request(), prepared.quote());
     boolean isUsedUp = prepared.mustBeForced() && isOnlyUsedUp(prepared.quote()) && isAgreed;
     if (!isUsedUp) {
-      requireOrderable(placement.request(), prepared.quote());
+      requireOrderable(placement.request(), prepared.quote().payableBy(choices.possible()));
     }
+    if (placement.request().paymentMethod() != null && prepared.payment() == null) {
+      // R26: the replica manager that made the quote has not executed the rise yet.
+      throw ProblemCode.UPGRADE_UNDER_WAY.refused();
+    }
+    choices.require(placement.request().paymentMethod());
     return prepared.mustBeForced()
         ? force(call, placement, prepared)
         : update(call, placement, prepared);
+  }
+
+  /** Whether the order can have the price and the way of payment that its request names. */
+  private boolean isAsAsked(Placement placement, OrderQuery.Prepared prepared) {
+    PaymentMethod method = placement.request().paymentMethod();
+    return isPriceAgreed(placement.request(), prepared.quote())
+        && (method == null || placement.choices(prepared, calls.isPlayground()).allows(method));
   }
 
   /**

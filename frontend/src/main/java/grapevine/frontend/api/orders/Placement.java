@@ -7,18 +7,23 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
 import grapevine.ordering.Timing;
+import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Privacy;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.restaurants.PaymentTerms;
 
 /**
  * An order that is about to be placed. Its id is derived from the customer and the idempotency key,
  * so a retry through any front end is the same order.
+ *
+ * @param origin where the customer returns to after paying online; null for other orders
  */
 record Placement(
     String customerId,
@@ -28,7 +33,8 @@ record Placement(
     Hash128 callId,
     Hash128 requestHash,
     long atMillis,
-    Boolean byTelephone) {
+    Boolean byTelephone,
+    String origin) {
 
   static Placement of(ClusterCall call, OrderRequest request, long atMillis) {
     return new Placement(
@@ -39,7 +45,8 @@ record Placement(
         call.callId(),
         request.canonicalHash(),
         atMillis,
-        null);
+        null,
+        request.paymentMethod() == PaymentMethod.ONLINE ? call.ownOrigin() : null);
   }
 
   /** An order that the restaurant enters. It belongs to the caller, whom nobody can log in as. */
@@ -53,7 +60,8 @@ record Placement(
         call.callId(),
         call.requestHash(request),
         atMillis,
-        true);
+        true,
+        null);
   }
 
   String orderId() {
@@ -102,8 +110,23 @@ record Placement(
         prepared.district(),
         privacy(prepared.drivers()),
         byTelephone,
-        null,
-        null);
+        billing(prepared.payment()),
+        prepared.announced());
+  }
+
+  PaymentChoices choices(OrderQuery.Prepared prepared, boolean isPlayground) {
+    return byTelephone == null
+        ? PaymentChoices.of(
+            prepared.payment(), prepared.quote(), basket.wantedAtMillis(), atMillis, isPlayground)
+        : PaymentChoices.onTheTelephone(prepared.payment());
+  }
+
+  private Billing billing(PaymentTerms terms) {
+    PaymentMethod method = request.paymentMethod();
+    if (method == PaymentMethod.ONLINE) {
+      return new Billing(method, terms.account(), origin + "/#/order/" + orderId());
+    }
+    return method == null ? null : new Billing(method, null, null);
   }
 
   /**

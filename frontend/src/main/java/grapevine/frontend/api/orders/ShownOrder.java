@@ -21,13 +21,18 @@ import java.util.stream.IntStream;
  * @param answerBy until when the restaurant must answer; null if it has answered
  * @param mentionsAllergy whether a note, for the order or for a dish, may speak of an allergy
  * @param byTelephone true if the restaurant has entered it; else null, and not written
+ * @param toCollectPence this and the rest as in {@link Order}
  */
 public record ShownOrder(
     @JsonUnwrapped Order order,
     String number,
     String answerBy,
     boolean mentionsAllergy,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean byTelephone,
+    long toCollectPence,
+    boolean paid,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long unpaidPence,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long owedPence) {
   /** A page of a list. */
   public record Page(List<?> items, String nextCursor) {}
 
@@ -42,7 +47,11 @@ public record ShownOrder(
         AllergyWords.isIn(order.note())
             || AllergyWords.isIn(order.doorNote())
             || order.lines().stream().anyMatch(line -> AllergyWords.isIn(line.note())),
-        order.cameByTelephone() ? true : null);
+        order.cameByTelephone() ? true : null,
+        order.toCollectPence(),
+        order.isPaid(),
+        order.unpaidPence(),
+        order.owedPence());
   }
 
   /** An order right after an update that a concurrent one may still overrule. */

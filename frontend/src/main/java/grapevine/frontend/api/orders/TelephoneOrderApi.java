@@ -75,7 +75,11 @@ record TelephoneOrderApi(
   private CompletableFuture<Quote> ask(ClusterCall call, QuoteRequest basket, Boolean byTelephone) {
     return openData
         .ask(call, new OrderQuery.GetQuote(basket, calls.nowMillis(), null, byTelephone))
-        .thenApply(seen -> seen.answer().quote());
+        .thenApply(
+            seen ->
+                seen.answer()
+                    .quote()
+                    .payableBy(PaymentChoices.onTheTelephone(seen.answer().payment()).possible()));
   }
 
   private static CompletableFuture<Void> allowed(ClusterCall call, String restaurantId) {

@@ -15,6 +15,7 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.OpeningHours;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.RestaurantSummary;
@@ -64,16 +65,20 @@ record RestaurantApi(CallHandler calls, OpenDataQueries openData) {
   private CompletableFuture<Reply> restaurant(ApiRequest request) {
     RestaurantQuery.GetRestaurant query =
         new RestaurantQuery.GetRestaurant(PathIds.restaurant(request), calls.nowMillis());
-    return calls.answer(request, call -> call.show(query, Shown::of));
+    return calls.answer(
+        request, call -> call.show(query, found -> Shown.of(found, calls.isPlayground())));
   }
 
-  /** A restaurant with its hours, which lists leave out. */
+  /** A restaurant with its hours and its ways of payment, which lists leave out. */
   record Shown(
       @JsonUnwrapped RestaurantSummary restaurant,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Opening opening) {
-    static Shown of(RestaurantQuery.FoundRestaurant found) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) Opening opening,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PaymentMethod> paymentMethods) {
+    static Shown of(RestaurantQuery.FoundRestaurant found, boolean isPlayground) {
       return new Shown(
-          found.restaurant(), found.hours() == null ? null : Opening.of(found.hours()));
+          found.restaurant(),
+          found.hours() == null ? null : Opening.of(found.hours()),
+          found.payment() == null ? List.of() : found.payment().usable(isPlayground));
     }
   }
 

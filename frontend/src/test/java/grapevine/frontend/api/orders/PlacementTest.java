@@ -54,10 +54,12 @@ class PlacementTest {
         new Hash128(1, 2),
         new Hash128(3, 4),
         NOW,
+        null,
         null);
   }
 
   private static OrderQuery.Prepared prepared(Quote quote) {
-    return new OrderQuery.Prepared(null, null, quote, "R", false, null, null, null, null, null);
+    return new OrderQuery.Prepared(
+        null, null, quote, "R", false, null, null, null, null, null, null, null);
   }
 }

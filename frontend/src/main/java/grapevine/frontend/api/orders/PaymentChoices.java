@@ -1,0 +1,85 @@
+package grapevine.frontend.api.orders;
+
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.orders.Quote;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.restaurants.PaymentTerms;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The ways in which one basket can be paid.
+ *
+ * @param possible empty if the restaurant has stated none
+ * @param whyNotOnline what keeps this basket from being paid online; null if nothing does
+ */
+public record PaymentChoices(List<PaymentMethod> possible, String whyNotOnline) {
+  /**
+   * @param terms null below feature level 6
+   * @param wantedAtMillis null for as soon as possible
+   */
+  static PaymentChoices of(
+      PaymentTerms terms, Quote quote, Long wantedAtMillis, long nowMillis, boolean isPlayground) {
+    PaymentTerms known = Objects.requireNonNullElse(terms, PaymentTerms.NONE);
+    Optional<String> obstacle = known.obstacle(isPlayground);
+    if (!known.methods().contains(PaymentMethod.ONLINE) || obstacle.isPresent()) {
+      return atDoor(known, "This restaurant cannot be paid online.");
+    }
+    if (quote.totalPence() < Checkout.PENCE_MIN) {
+      return atDoor(known, "Less than " + Checkout.PENCE_MIN + "p cannot be paid online.");
+    }
+    if (wantedAtMillis != null && wantedAtMillis - nowMillis > Checkout.AHEAD_MILLIS_MAX) {
+      return atDoor(known, "An order more than six days ahead cannot be paid online.");
+    }
+    return new PaymentChoices(known.methods(), null);
+  }
+
+  static PaymentChoices onTheTelephone(PaymentTerms terms) {
+    return atDoor(
+        Objects.requireNonNullElse(terms, PaymentTerms.NONE),
+        "A telephone order cannot be paid online.");
+  }
+
+  public static PaymentChoices atDoor(PaymentTerms terms, String whyNotOnline) {
+    return new PaymentChoices(terms.atDoor(), whyNotOnline);
+  }
+
+  /** An order that names no way is always taken, and is paid at the door. */
+  boolean allows(PaymentMethod method) {
+    return method == null || possible.contains(method);
+  }
+
+  public void require(PaymentMethod method) {
+    if (!allows(method)) {
+      throw Problem.of(ProblemCode.PAYMENT_METHOD_REFUSED, refusal(method))
+          .with("paymentMethods", possible)
+          .refused();
+    }
+  }
+
+  private String refusal(PaymentMethod method) {
+    if (possible.isEmpty()) {
+      return "This restaurant has not said how it can be paid. Order without paymentMethod, and pay at the door.";
+    }
+    String cause =
+        method == PaymentMethod.ONLINE
+            ? whyNotOnline
+            : "This restaurant cannot be paid " + words(method) + ".";
+    return cause
+        + " You can pay "
+        + possible.stream().map(PaymentChoices::words).collect(Collectors.joining(" or "))
+        + ".";
+  }
+
+  private static String words(PaymentMethod method) {
+    return switch (method) {
+      case CASH -> "in cash";
+      case CARD_AT_DOOR -> "by card at the door";
+      case ONLINE -> "online";
+    };
+  }
+}

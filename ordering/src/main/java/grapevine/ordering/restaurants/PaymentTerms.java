@@ -1,0 +1,103 @@
+package grapevine.ordering.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.answer.Registers;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.places.ProviderFact;
+import grapevine.ordering.state.CommittedState;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * How a restaurant can be paid. Needs feature level 6.
+ *
+ * @param methods those that it has stated; empty if it has not
+ * @param account as in {@link Checkout}; null if it has none
+ * @param onlinePayments as in {@link Settings}
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean onlinePayments) {
+  public static final PaymentTerms NONE = new PaymentTerms(List.of(), null, null);
+
+  private static final String DEMO_ACCOUNT = "acct_demo";
+
+  public PaymentTerms {
+    methods = List.copyOf(methods);
+  }
+
+  /** Null below feature level 6. */
+  public static PaymentTerms of(String restaurantId, FactReader facts)
+      throws CommittedState.Outdated {
+    if (facts.committed().level() < FeatureLevel.SIXTH) {
+      return null;
+    }
+    boolean isInvented =
+        !CanonicalHash.isOwnRestaurant(restaurantId)
+            && !ProviderFact.RestaurantFound.isId(restaurantId);
+    List<PaymentMethod> methods =
+        Registers.remembered(
+                KitchenEdit.SetPaymentMethods.class,
+                KitchenEdit.SetPaymentMethods.KIND,
+                restaurantId,
+                facts)
+            .map(KitchenEdit.SetPaymentMethods::methods)
+            .orElse(isInvented ? List.of(PaymentMethod.values()) : List.of());
+    Settings settings = facts.settings();
+    if (settings.business() == Settings.Business.ONE_RESTAURANT) {
+      return new PaymentTerms(methods, "", settings.onlinePayments());
+    }
+    Optional<KitchenEdit.SetStripeAccount> given =
+        Registers.remembered(
+            KitchenEdit.SetStripeAccount.class,
+            KitchenEdit.SetStripeAccount.KIND,
+            restaurantId,
+            facts);
+    String usual = isInvented ? DEMO_ACCOUNT : null;
+    return new PaymentTerms(
+        methods, given.isPresent() ? given.get().account() : usual, settings.onlinePayments());
+  }
+
+  /** What a restaurant may state, each way once and in one sequence. */
+  public static List<PaymentMethod> stated(List<PaymentMethod> methods) {
+    List<PaymentMethod> stated =
+        Bounds.list("methods", methods, PaymentMethod.values().length).stream()
+            .distinct()
+            .sorted()
+            .toList();
+    if (stated.stream().allMatch(method -> method == PaymentMethod.ONLINE)) {
+      throw new IllegalArgumentException(
+          "methods needs CASH or CARD_AT_DOOR, so that customers can pay while Stripe is away");
+    }
+    return stated;
+  }
+
+  public List<PaymentMethod> atDoor() {
+    return methods.stream().filter(method -> method != PaymentMethod.ONLINE).toList();
+  }
+
+  /**
+   * What keeps the restaurant from taking money online, if it wants to. Empty if nothing does.
+   *
+   * @param isPlayground whether online payments are on unless an operator has chosen
+   */
+  public Optional<String> obstacle(boolean isPlayground) {
+    if (!Objects.requireNonNullElse(onlinePayments, isPlayground)) {
+      return Optional.of("Online payments are switched off. An operator can switch them on.");
+    }
+    return account == null
+        ? Optional.of("The restaurant has no Stripe account yet. An operator can enter it.")
+        : Optional.empty();
+  }
+
+  /** The ways that customers can use, as far as that does not depend on their order. */
+  public List<PaymentMethod> usable(boolean isPlayground) {
+    return obstacle(isPlayground).isEmpty() ? methods : atDoor();
+  }
+}

@@ -18,6 +18,7 @@ import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
+import grapevine.ordering.webhooks.WebhookOperations;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,7 @@ public final class OperationTypes extends TypeIdResolverBase {
               ProviderOperations.TYPES,
               OutboxOperations.TYPES,
               PaymentOperations.TYPES,
+              WebhookOperations.TYPES,
               OrderOperations.TYPES,
               DeliveryOperations.TYPES,
               MessageOperations.TYPES,

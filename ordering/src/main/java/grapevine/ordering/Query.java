@@ -15,6 +15,7 @@ import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.ListVouchers;
+import grapevine.ordering.webhooks.WebhookQuery;
 
 /**
  * A question about the replicated state. If the answer depends on the time, the query contains the
@@ -38,6 +39,7 @@ import grapevine.ordering.vouchers.ListVouchers;
   ListVouchers.class,
   GetTakings.class,
   Settings.class,
+  WebhookQuery.class,
   OfficeQuery.class,
   ReadWatched.class
 })

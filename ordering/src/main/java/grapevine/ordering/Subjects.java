@@ -75,6 +75,11 @@ public final class Subjects {
     return of("taken-actions");
   }
 
+  /** The key of the orders with events of which webhooks have not been told. */
+  public static long ofUnannounced() {
+    return of("unannounced");
+  }
+
   /** The key of the orders whose reservations have to be adjusted. */
   public static long ofAdjustments() {
     return of("adjustments");

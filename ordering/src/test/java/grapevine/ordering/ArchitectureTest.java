@@ -28,7 +28,7 @@ class ArchitectureTest {
       List.of(
           List.of("cluster", "outbox"),
           List.of("accounts", "places"),
-          List.of("payments", "reviews", "vouchers"),
+          List.of("payments", "reviews", "vouchers", "webhooks"),
           List.of("restaurants"),
           List.of("orders"),
           List.of("deliveries", "messages", "office", "takings"));

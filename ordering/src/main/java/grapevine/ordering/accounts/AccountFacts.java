@@ -17,7 +17,7 @@ public final class AccountFacts {
   private AccountFacts() {}
 
   /** Reads facts: in a decision, or for a query. */
-  interface Source<E extends Exception> {
+  public interface Source<E extends Exception> {
     <T> Optional<T> find(String key, Class<T> type) throws E;
   }
 
@@ -143,8 +143,8 @@ public final class AccountFacts {
   }
 
   /** Empty also if the account was deleted. */
-  static <E extends Exception> Optional<AccountFact> living(Source<E> facts, String accountId)
-      throws E {
+  public static <E extends Exception> Optional<AccountFact> living(
+      Source<E> facts, String accountId) throws E {
     return facts
         .find(accountKey(accountId), AccountFact.class)
         .filter(account -> !account.deleted());

@@ -16,7 +16,7 @@ public enum Permission {
   /** Change the menu, prices, hours and terms; see the takings; speak for the restaurant. */
   MANAGE("Only a restaurant's owner and managers can do this.", Job.MANAGER),
 
-  /** Invite and remove staff. */
+  /** Decide who else learns about orders: invite and remove staff, and register webhooks. */
   HIRE("Only a restaurant's owner can do this.");
 
   private final String rule;

@@ -100,7 +100,8 @@ public record FactReader(CommittedState committed, FactMemory memory, boolean is
         remembered(SettingsFact.KEY, SettingsFact.class).orElse(SettingsFact.NONE), isDemo);
   }
 
-  private <T> Optional<T> remembered(String key, Class<T> type) throws CommittedState.Outdated {
+  /** For facts that many queries need, and that hardly ever change. */
+  public <T> Optional<T> remembered(String key, Class<T> type) throws CommittedState.Outdated {
     return memory.get(key, () -> Fact.callId(key).high(), committed, () -> find(key, type));
   }
 

@@ -41,6 +41,8 @@ import grapevine.ordering.takings.TakingsReader;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.ListVouchers;
 import grapevine.ordering.vouchers.VoucherReader;
+import grapevine.ordering.webhooks.WebhookQuery;
+import grapevine.ordering.webhooks.WebhookReader;
 import grapevine.protocol.Payload;
 
 /**
@@ -127,6 +129,9 @@ record QueryAnswers(
     }
     if (query instanceof GetVoucher asked) {
       return vouchers.answer(asked);
+    }
+    if (query instanceof WebhookQuery<?> asked) {
+      return new WebhookReader(committed).answer(asked);
     }
     if (query instanceof Settings.GetSettings) {
       return new Settings.FoundSettings(facts.settings());

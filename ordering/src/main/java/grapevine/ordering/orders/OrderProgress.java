@@ -11,6 +11,7 @@ import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.protocol.CallId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,10 +42,12 @@ public record OrderProgress(
     OrderChange.Cooking cooking,
     Reserved reserved,
     Paying paying,
+    Announcing announcing,
     long rowsHash) {
   private static final long DELIVERIES = Subjects.ofDeliveries();
   private static final long UNANSWERED = Subjects.ofUnanswered();
   private static final long BOOKS_BEHIND = Subjects.ofBooksBehind();
+  private static final long UNANNOUNCED = Subjects.ofUnannounced();
   private static final long TO_ADJUST = Subjects.ofAdjustments();
   private static final Set<OrderStatus> OFFERED =
       EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
@@ -99,12 +102,16 @@ public record OrderProgress(
 
   /**
    * An order without events, only for its {@link #listings}. Most are offered to nobody yet, so its
-   * body is parsed only if it may be for later, or accepted already.
+   * body is parsed only if it may be for later, accepted already, unpaid, or to be announced.
    */
   public static OrderProgress ofNew(OperationRow row) {
     String body = new String(row.body().bytes(), StandardCharsets.ISO_8859_1);
     boolean mayBeForLater = body.contains("dueAtMillis");
-    boolean isParsed = mayBeForLater || body.contains("byTelephone") || body.contains("\"ONLINE\"");
+    boolean isParsed =
+        mayBeForLater
+            || body.contains("announced")
+            || body.contains("byTelephone")
+            || body.contains("\"ONLINE\"");
     return placed(row, isParsed ? row.as(PlaceOrder.class) : Optional.empty());
   }
 
@@ -133,6 +140,7 @@ public record OrderProgress(
         OrderChange.Cooking.NOT_BEGUN,
         null,
         Paying.of(facts.filter(PlaceOrder::paysOnline).isPresent()),
+        facts.map(Announcing::of).orElse(Announcing.NOTHING),
         row.contentHash());
   }
 
@@ -140,44 +148,21 @@ public record OrderProgress(
     return ofEvents.join(paying.status());
   }
 
-  /** With one more event, or with the newest claim, reservation or book. */
+  /** With one more event, or with the newest of one of its facts. */
   public OrderProgress after(OrderChange change) {
     IndexEntry indexEntry = change.row().indexEntry();
-    if (change.reserved() != null) {
-      return new OrderProgress(
-          placed,
-          ofEvents,
-          acceptedAtMillis,
-          claim,
-          handed,
-          cooking,
-          change.reserved(),
-          paying,
-          rowsHash);
-    }
-    if (change.book() != null) {
-      return new OrderProgress(
-          placed,
-          ofEvents,
-          acceptedAtMillis,
-          claim,
-          handed,
-          cooking,
-          reserved,
-          paying.with(change.book(), change.row()),
-          rowsHash);
-    }
     if (indexEntry.kind() == OperationKind.FACT) {
       IndexEntry newClaim = indexEntry.audience() == null ? null : indexEntry;
       return new OrderProgress(
           placed,
           ofEvents,
           acceptedAtMillis,
-          newClaim,
+          change.isClaim() ? newClaim : claim,
           handed,
           cooking,
-          reserved,
-          paying,
+          change.reserved() == null ? reserved : change.reserved(),
+          change.book() == null ? paying : paying.with(change.book(), change.row()),
+          announcing.after(change),
           rowsHash);
     }
     boolean isFirstAcceptance =
@@ -192,12 +177,18 @@ public record OrderProgress(
         Collections.max(List.of(cooking, change.cooking())),
         reserved,
         paying.after(change.event(), change.row()),
+        announcing.after(change),
         rowsHash + change.row().contentHash());
   }
 
   private boolean isNewer(Handed other) {
     return other != null
         && (handed == null || HandOver.SEQUENCE.compare(other.row, handed.row) > 0);
+  }
+
+  /** What webhooks have yet to be told. */
+  public List<WebhookEvent> news() {
+    return announcing.news(paying, status());
   }
 
   /** What the order should have of its reservation (invariant 31). */
@@ -208,7 +199,7 @@ public record OrderProgress(
     return cooking == OrderChange.Cooking.BEGUN ? Reserved.PORTIONS : Reserved.NOTHING;
   }
 
-  /** Where the order stands now: nowhere, once it is finished and its reservation is right. */
+  /** Where the order stands now: nowhere, once it is finished and nothing has to follow it. */
   public List<Listing> listings() {
     List<Listing> listings = new ArrayList<>();
     long dueAtMillis = placed.indexEntry.atMillis();
@@ -218,6 +209,12 @@ public record OrderProgress(
     OrderStatus status = status();
     if (paying.isBehind(status)) {
       listings.add(listing(BOOKS_BEHIND, dueAtMillis, null));
+    }
+    List<WebhookEvent> news = news();
+    if (!news.isEmpty()) {
+      long version = news.stream().mapToLong(WebhookEvent::mark).sum();
+      listings.add(
+          new Listing(UNANNOUNCED, new ListCursor(dueAtMillis, placed.order), version, null));
     }
     if (status.isFinal() || paying.isHidden()) {
       return listings;

@@ -8,6 +8,7 @@ import grapevine.ordering.orders.OrderChange;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.payments.Payment;
+import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Map;
@@ -47,13 +48,14 @@ public final class OpenWork {
     return hasOrphans;
   }
 
-  /** The call ids of the facts about an order: its claim, its reservation and its book. */
+  /** The call ids of the facts about an order: claim, reservation, book and announcements. */
   public static List<CallId> factsOf(CallId order) {
     String orderId = CanonicalHash.orderId(Hash128.of(order));
     return List.of(
         Fact.callId(OrderFacts.claimKey(orderId)),
         Fact.callId(OrderFacts.reservationKey(orderId)),
-        Fact.callId(Payment.key(orderId)));
+        Fact.callId(Payment.key(orderId)),
+        Fact.callId(WebhookFacts.announcedKey(orderId)));
   }
 
   /**
@@ -97,7 +99,11 @@ public final class OpenWork {
     after
         .filter(progress -> !progress.status().isFinal())
         .ifPresent(progress -> remembered.put(change.order(), progress));
-    relist(before, after, sequence, recent);
+    if (change.announced() == null) {
+      relist(before, after, sequence, recent);
+    } else {
+      relistUnannounced(before, after, sequence, recent);
+    }
   }
 
   private void readAgain(CallId order, long sequence, RecentRows recent) {
@@ -147,6 +153,21 @@ public final class OpenWork {
       }
     }
     now.forEach(listing -> note(new RecentListings.Change(sequence, listing, true), recent));
+  }
+
+  /** People see nothing of an announcement, so their lists are neither written nor read again. */
+  private void relistUnannounced(
+      Optional<OrderProgress> before,
+      Optional<OrderProgress> after,
+      long sequence,
+      RecentRows recent) {
+    List<Listing> now = after.map(OrderProgress::listings).orElse(List.of());
+    for (Listing old : before.map(OrderProgress::listings).orElse(List.of())) {
+      if (!now.contains(old)) {
+        Optional<Listing> next = now.stream().filter(old::hasPlaceOf).findFirst();
+        note(new RecentListings.Change(sequence, next.orElse(old), next.isPresent()), recent);
+      }
+    }
   }
 
   private void note(RecentListings.Change change, RecentRows recent) {

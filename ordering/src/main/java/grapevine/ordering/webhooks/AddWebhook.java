@@ -1,0 +1,59 @@
+package grapevine.ordering.webhooks;
+
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.protocol.CallId;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Forced: registers a webhook. It is overtaken if there are too many.
+ *
+ * @param restaurantId null for all restaurants
+ * @param by the owner who registers it; null for an operator
+ * @param types as in {@link Webhook}
+ */
+public record AddWebhook(
+    String id, String restaurantId, String by, String url, List<EventType> types, long atMillis)
+    implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("add-webhook", AddWebhook.class);
+
+  public AddWebhook {
+    Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
+    Bounds.required("url", url, Webhook.URL_CHARS_MAX);
+    types = Bounds.list("types", types, EventType.values().length);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  // The secret follows from the id, so nobody may choose it.
+  @Override
+  public boolean isPossible(CallId callId) {
+    return Webhook.idOf(Hash128.of(callId)).equals(id);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    WebhookFacts<RuntimeException> facts = WebhookFacts.in(state);
+    List<String> ids = new ArrayList<>(facts.ids(restaurantId));
+    if (ids.size() >= Webhook.COUNT_MAX) {
+      return ForcedResult.OVERTAKEN;
+    }
+    // If the restaurant has changed hands since the front end has checked, the webhook stays still.
+    String owner = by != null || restaurantId == null ? by : facts.owner(restaurantId);
+    ids.add(id);
+    state.keep(
+        WebhookFacts.key(id),
+        new Webhook(id, restaurantId, owner, url, types, Webhook.State.ON, atMillis));
+    state.keep(WebhookFacts.registeredKey(restaurantId), new WebhookFacts.Registered(ids));
+    return ForcedResult.DONE;
+  }
+}

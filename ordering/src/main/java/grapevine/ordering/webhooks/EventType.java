@@ -1,0 +1,46 @@
+package grapevine.ordering.webhooks;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** What a webhook can be told. Receivers and facts hold the names, so they must never change. */
+public enum EventType {
+  PLACED("order.placed"),
+  ACCEPTED("order.accepted"),
+  EXPIRED("order.expired"),
+  REJECTED("order.rejected"),
+  CANCELLED("order.cancelled"),
+  PREPARING("order.preparing"),
+  READY("order.ready"),
+  OUT_FOR_DELIVERY("order.out_for_delivery"),
+  DELIVERY_FAILED("order.delivery_failed"),
+  COMPLETED("order.completed"),
+  DELAYED("order.delayed"),
+  SHORTENED("order.shortened"),
+  HANDED_OVER("order.handed_over"),
+  TAKEN_BACK("order.taken_back"),
+  CLAIMED("order.claimed"),
+  UNCLAIMED("order.unclaimed"),
+  REFUND("order.refund"),
+  REFUND_FAILED("order.refund_failed"),
+  /** The held money is gone although the order has not come to nothing. */
+  PAYMENT_RELEASED("order.payment_released"),
+  TEST("webhook.test");
+
+  private final String text;
+
+  EventType(String text) {
+    this.text = text;
+  }
+
+  @JsonValue
+  public String text() {
+    return text;
+  }
+
+  /** The type of an entry in an order's history. Its status is the constant's name. */
+  public static Optional<EventType> ofHistory(String status) {
+    return Arrays.stream(values()).filter(type -> type.name().equals(status)).findFirst();
+  }
+}

@@ -1,0 +1,37 @@
+package grapevine.ordering.webhooks;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import java.util.List;
+
+/**
+ * Forced: names the places that the cluster may call although they are not public, or by plain
+ * HTTP. They are no part of the settings, because everybody can read those.
+ *
+ * @param addresses each a host and a port, such as {@code till.lan:8080}
+ */
+public record SetAddressExceptions(List<String> addresses) implements ForcedOperation {
+  public static final int COUNT_MAX = 100;
+
+  static final OperationType TYPE =
+      new OperationType("set-address-exceptions", SetAddressExceptions.class);
+
+  public SetAddressExceptions {
+    addresses = Bounds.list("addresses", addresses, COUNT_MAX);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    state.keep(WebhookFacts.EXCEPTIONS_KEY, new WebhookFacts.Exceptions(addresses));
+    return ForcedResult.DONE;
+  }
+}

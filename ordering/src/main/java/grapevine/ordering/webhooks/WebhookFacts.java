@@ -1,0 +1,121 @@
+package grapevine.ordering.webhooks;
+
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.state.CommittedState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The forced facts about webhooks, and their keys. They are on disks, so they must never change.
+ *
+ * @param facts those of a decision, or of a committed state
+ */
+public record WebhookFacts<E extends Exception>(AccountFacts.Source<E> facts) {
+  static final String EXCEPTIONS_KEY = "address-exceptions";
+
+  /** The webhooks of one restaurant, or those for all, the oldest first. */
+  record Registered(List<String> ids) {
+    static final Registered NONE = new Registered(List.of());
+  }
+
+  /** The marks of the events of one order for which deliveries were wanted. */
+  public record Announced(List<Long> marks) {
+    public static final Announced NONE = new Announced(List.of());
+
+    public Announced {
+      marks = List.copyOf(marks);
+    }
+  }
+
+  public static WebhookFacts<RuntimeException> in(ForcedState state) {
+    return new WebhookFacts<RuntimeException>(state::find);
+  }
+
+  public static WebhookFacts<CommittedState.Outdated> in(CommittedState state) {
+    return new WebhookFacts<CommittedState.Outdated>(state::fact);
+  }
+
+  /** Whether an order that is placed now has to be announced. Every order asks this. */
+  public static boolean isAnyFor(String restaurantId, FactReader facts)
+      throws CommittedState.Outdated {
+    WebhookFacts<CommittedState.Outdated> remembered =
+        new WebhookFacts<CommittedState.Outdated>(facts::remembered);
+    return !remembered.ids(restaurantId).isEmpty() || !remembered.ids(null).isEmpty();
+  }
+
+  static String key(String webhookId) {
+    return ForcedFacts.key("webhook", webhookId);
+  }
+
+  /**
+   * @param restaurantId null for the webhooks of all restaurants
+   */
+  static String registeredKey(String restaurantId) {
+    return restaurantId == null ? "webhooks" : ForcedFacts.key("webhooks", restaurantId);
+  }
+
+  public static String announcedKey(String orderId) {
+    return ForcedFacts.key("announced", orderId);
+  }
+
+  /** The order id in the key of an {@link Announced}. Empty for any other key. */
+  public static Optional<String> orderOfAnnounced(String key) {
+    return ForcedFacts.orderOf("announced", key);
+  }
+
+  /** Empty also if it was removed. Every reader comes here, so none can miss a new owner. */
+  public Optional<Webhook> find(String id) throws E {
+    Webhook webhook = facts.find(key(id), Webhook.class).orElse(null);
+    if (webhook == null || webhook.state() == Webhook.State.REMOVED) {
+      return Optional.empty();
+    }
+    boolean hasSameOwner =
+        webhook.restaurantId() == null
+            || Objects.equals(webhook.owner(), owner(webhook.restaurantId()));
+    return Optional.of(hasSameOwner ? webhook : webhook.in(Webhook.State.OWNER_CHANGED));
+  }
+
+  boolean isOn(String id) throws E {
+    return find(id).filter(webhook -> webhook.state() == Webhook.State.ON).isPresent();
+  }
+
+  /**
+   * @param restaurantId null for the webhooks of all restaurants
+   */
+  List<Webhook> of(String restaurantId) throws E {
+    List<Webhook> webhooks = new ArrayList<>();
+    for (String id : ids(restaurantId)) {
+      find(id).ifPresent(webhooks::add);
+    }
+    return webhooks;
+  }
+
+  List<String> ids(String restaurantId) throws E {
+    return facts.find(registeredKey(restaurantId), Registered.class).orElse(Registered.NONE).ids();
+  }
+
+  /** As in {@link SetAddressExceptions}. */
+  public List<String> exceptions() throws E {
+    return facts
+        .find(EXCEPTIONS_KEY, Exceptions.class)
+        .map(Exceptions::addresses)
+        .orElse(List.of());
+  }
+
+  record Exceptions(List<String> addresses) {}
+
+  /** Null if nobody owns it, or the owner's account is deleted. */
+  String owner(String restaurantId) throws E {
+    String owner =
+        facts
+            .find(AccountFacts.ownerKey(restaurantId), AccountFacts.OwnerFact.class)
+            .map(AccountFacts.OwnerFact::accountId)
+            .orElse(null);
+    return owner == null || AccountFacts.living(facts, owner).isEmpty() ? null : owner;
+  }
+}

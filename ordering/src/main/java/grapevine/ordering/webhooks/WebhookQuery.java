@@ -1,0 +1,50 @@
+package grapevine.ordering.webhooks;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+import grapevine.ordering.outbox.Action;
+import java.util.List;
+
+/** Queries about webhooks. They need feature level 6. The front end checks who may ask. */
+public sealed interface WebhookQuery<A extends Answer> extends Query<A> {
+  /**
+   * @param restaurantId null for the webhooks of all restaurants
+   */
+  record ListWebhooks(String restaurantId) implements WebhookQuery<FoundWebhooks> {}
+
+  record FoundWebhooks(List<Webhook> webhooks) implements Answer {
+    public FoundWebhooks {
+      webhooks = List.copyOf(webhooks);
+    }
+  }
+
+  record GetWebhook(String id) implements WebhookQuery<FoundWebhook> {
+    public GetWebhook {
+      Bounds.required("id", id, Bounds.ID_CHARS);
+    }
+  }
+
+  record FoundWebhook(Webhook webhook) implements Answer {}
+
+  /** The hundred that have changed last, the newest event first. */
+  record ListWebhookDeliveries(String id) implements WebhookQuery<FoundWebhookDeliveries> {
+    public ListWebhookDeliveries {
+      Bounds.required("id", id, Bounds.ID_CHARS);
+    }
+  }
+
+  record FoundWebhookDeliveries(List<Action> deliveries) implements Answer {
+    public FoundWebhookDeliveries {
+      deliveries = List.copyOf(deliveries);
+    }
+  }
+
+  record GetAddressExceptions() implements WebhookQuery<FoundAddressExceptions> {}
+
+  record FoundAddressExceptions(List<String> addresses) implements Answer {
+    public FoundAddressExceptions {
+      addresses = List.copyOf(addresses);
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package grapevine.ordering.webhooks;
+
+import grapevine.common.Json;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.RowIndex;
+import java.util.Comparator;
+import java.util.List;
+
+/** Answers each {@link WebhookQuery} from one committed state. */
+public record WebhookReader(CommittedState committed) {
+  private static final int DELIVERIES_MAX = 100;
+  private static final Comparator<Action> OLDEST_FIRST =
+      Comparator.comparingLong((Action action) -> WebhookEvent.in(action.task()).atMillis())
+          .thenComparing(action -> WebhookEvent.in(action.task()).type())
+          .thenComparing(action -> action.task().id());
+
+  public Answer answer(WebhookQuery<?> query) throws CommittedState.Outdated {
+    WebhookFacts<CommittedState.Outdated> facts = WebhookFacts.in(committed);
+    if (query instanceof WebhookQuery.ListWebhooks list) {
+      return new WebhookQuery.FoundWebhooks(facts.of(list.restaurantId()));
+    }
+    if (query instanceof WebhookQuery.GetWebhook get) {
+      return facts
+          .find(get.id())
+          .<Answer>map(WebhookQuery.FoundWebhook::new)
+          .orElse(new Answer.NotFound("WEBHOOK_UNKNOWN", "No webhook has this id."));
+    }
+    if (query instanceof WebhookQuery.ListWebhookDeliveries list) {
+      return new WebhookQuery.FoundWebhookDeliveries(deliveries(list.id()));
+    }
+    return new WebhookQuery.FoundAddressExceptions(facts.exceptions());
+  }
+
+  private List<Action> deliveries(String webhookId) throws CommittedState.Outdated {
+    return committed
+        .newest(
+            RowIndex.AUDIENCE,
+            Subjects.of(webhookId),
+            OperationKind.FACT,
+            ListCursor.START,
+            DELIVERIES_MAX)
+        .stream()
+        .map(row -> Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Action.class))
+        // Two webhooks can have the same fingerprint.
+        .filter(action -> action.task().receiver().equals(webhookId))
+        .sorted(OLDEST_FIRST.reversed())
+        .toList();
+  }
+}

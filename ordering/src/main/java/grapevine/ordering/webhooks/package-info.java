@@ -1,0 +1,2 @@
+/** The webhooks of tills and fleets: who has registered which, and what each is to be told. */
+package grapevine.ordering.webhooks;

@@ -10,11 +10,13 @@ import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
+import grapevine.ordering.payments.PaymentProvider;
 import grapevine.replica.forced.ForcedLogFactory;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.AddressBook;
 import grapevine.replica.link.LinkConnector;
 import grapevine.replica.opendata.LiveProviders;
+import grapevine.replica.outbox.LivePerformers;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.Problem;
 import grapevine.replica.process.ReplicaConfiguration;
@@ -26,6 +28,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -66,6 +69,7 @@ public final class Replica implements AutoCloseable {
   private final Scheduler scheduler;
   private final Duration callWaitMax;
   private final long startedNanos;
+  private Optional<PaymentProvider> payments = Optional.empty();
   private volatile ReplicaDatabase database;
   private volatile ReplicaParts parts;
 
@@ -167,6 +171,11 @@ public final class Replica implements AutoCloseable {
     }
   }
 
+  /** Lets this replica manager move money. Call this before {@link #start}. */
+  public void payThrough(PaymentProvider provider) {
+    payments = Optional.of(provider);
+  }
+
   public int port() {
     return connector.getLocalPort();
   }
@@ -194,6 +203,7 @@ public final class Replica implements AutoCloseable {
             advertised(),
             forcedLogs,
             providers,
+            LivePerformers.of(payments),
             scheduler,
             callWaitMax,
             peerTargets,

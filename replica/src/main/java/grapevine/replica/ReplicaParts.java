@@ -9,6 +9,7 @@ import grapevine.common.tls.CertificateRenewal;
 import grapevine.common.tls.ClusterTls;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.cluster.RetiredProcesses;
+import grapevine.ordering.outbox.Performers;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.Input;
 import grapevine.protocol.MemberId;
@@ -52,6 +53,9 @@ import grapevine.replica.member.Retirement;
 import grapevine.replica.opendata.LiveProviders;
 import grapevine.replica.opendata.ProviderSource;
 import grapevine.replica.opendata.ProviderWorker;
+import grapevine.replica.outbox.OutboxJob;
+import grapevine.replica.outbox.OutboxMetrics;
+import grapevine.replica.outbox.PerformerThreads;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.repair.OperationSource;
@@ -68,6 +72,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -111,6 +116,7 @@ final class ReplicaParts {
   private final FenceWatch fenceWatch;
   private final Expiry expiry;
   private final Adjuster adjuster;
+  private final OutboxJob outbox;
   private final Map<String, ProviderWorker> workers = new TreeMap<>();
   private final Chaos chaos;
   private final CallTracer tracer;
@@ -126,6 +132,7 @@ final class ReplicaParts {
       HostPort advertised,
       ForcedLogFactory forcedLogs,
       LiveProviders providers,
+      Performers performers,
       Scheduler scheduler,
       Duration callWaitMax,
       Map<String, HostPort> peerTargets,
@@ -260,6 +267,7 @@ final class ReplicaParts {
             () -> configuration.isExpiring() && !resubmission.isPending() && !space.isShort(),
             clock);
     adjuster = new Adjuster(view, queue, owned(database.adjustments()));
+    outbox = outbox(performers);
     providers.sources().forEach(source -> workers.put(source.provider(), worker(source)));
     gauges();
   }
@@ -267,6 +275,20 @@ final class ReplicaParts {
   private <T extends AutoCloseable> T owned(T part) {
     opened.push(part);
     return part;
+  }
+
+  private OutboxJob outbox(Performers performers) {
+    return new OutboxJob(
+        me,
+        () ->
+            view.report().isStarting() || resubmission.isPending()
+                ? List.of()
+                : peers.there(view.report()),
+        queue,
+        owned(database.newReader()),
+        owned(new PerformerThreads(configuration.name(), performers, database.newReader(), clock)),
+        new OutboxMetrics(process),
+        clock);
   }
 
   private ProviderWorker worker(ProviderSource source) {
@@ -389,6 +411,7 @@ final class ReplicaParts {
     scheduler.repeat("status", StatusBroadcast.PAUSE, StatusBroadcast.PAUSE, status::tick);
     scheduler.repeat("scrub", Scrubber.PAUSE, Scrubber.PAUSE, scrubber::look);
     scheduler.repeat("reservations", Duration.ZERO, Adjuster.PAUSE, adjuster::look);
+    scheduler.pace("outbox", Duration.ZERO, outbox::look);
     scheduler.pace("expiry", Duration.ZERO, expiry::look);
     scheduler.pace("releases", Duration.ZERO, releases::look);
     scheduler.pace("resubmission", Duration.ZERO, resubmission::look);

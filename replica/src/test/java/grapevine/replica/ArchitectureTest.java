@@ -76,7 +76,8 @@ class ArchitectureTest {
   }
 
   @Test
-  void only_the_loop_the_readers_the_links_and_the_forced_log_have_threads_of_their_own() {
+  void
+      only_the_loop_the_readers_the_performers_the_links_and_the_forced_log_have_threads_of_their_own() {
     noClasses()
         .that(
             areNoneOf(
@@ -84,6 +85,7 @@ class ArchitectureTest {
                 "ReplicaMain",
                 "EventLoop",
                 "QueryReaders",
+                "PerformerThreads",
                 "LinkClient",
                 "LinkThreads",
                 "RatisForcedLog",

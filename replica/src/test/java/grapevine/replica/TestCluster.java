@@ -13,6 +13,7 @@ import grapevine.common.time.HostClock;
 import grapevine.common.time.Scheduler;
 import grapevine.common.time.ThreadScheduler;
 import grapevine.common.time.VirtualTime;
+import grapevine.ordering.payments.PaymentProvider;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.replica.forced.ForcedLog;
@@ -69,6 +70,7 @@ public final class TestCluster implements AutoCloseable {
   private Function<String, LiveProviders> providers =
       name -> LiveProviders.of(ProviderSettings.OFFLINE, HostClock.SYSTEM);
   private Function<String, Scheduler> schedulers = ThreadScheduler::new;
+  private Function<String, Optional<PaymentProvider>> payments = name -> Optional.empty();
   private boolean isChaosAllowed;
   private long diskReserveBytes = (long) ReplicaConfiguration.DISK_RESERVE_MEBIBYTES << 20;
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
@@ -90,6 +92,14 @@ public final class TestCluster implements AutoCloseable {
    */
   public TestCluster withProviders(Function<String, LiveProviders> asked) {
     providers = asked;
+    return this;
+  }
+
+  /**
+   * @param provider of each one that starts from now on, by its name
+   */
+  public TestCluster withPayments(Function<String, Optional<PaymentProvider>> provider) {
+    payments = provider;
     return this;
   }
 
@@ -377,6 +387,7 @@ public final class TestCluster implements AutoCloseable {
             providers.apply(name),
             schedulers.apply(name),
             TestFrontEnd.PATIENCE);
+    payments.apply(name).ifPresent(replica::payThrough);
     running.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));
   }

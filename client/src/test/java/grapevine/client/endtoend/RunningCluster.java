@@ -13,6 +13,7 @@ import grapevine.frontend.FrontEndProcess;
 import grapevine.frontend.cluster.LinkedReplicas;
 import grapevine.frontend.http.Access;
 import grapevine.frontend.http.AddressRange;
+import grapevine.ordering.payments.PaymentProvider;
 import grapevine.protocol.FrontEndSettings;
 import grapevine.protocol.MemberId;
 import grapevine.replica.Replica;
@@ -78,6 +79,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
   private final Map<String, RatisForcedLog> forcedLogs = new ConcurrentHashMap<>();
   private volatile Duration frontEndsLead = Duration.ZERO;
+  private Optional<PaymentProvider> payments = Optional.empty();
   private boolean isPlayground;
   private boolean showsDemo = true;
   private boolean checksStreams = true;
@@ -160,6 +162,12 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   /** Trusts the proxy at this address. Call it before the cluster starts. */
   public RunningCluster behindProxy(String address) {
     proxies = List.of(AddressRange.parse(address));
+    return this;
+  }
+
+  /** Replica managers that start from now on move money through this provider. */
+  public RunningCluster withPayments(PaymentProvider provider) {
+    payments = Optional.of(provider);
     return this;
   }
 
@@ -335,12 +343,15 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   }
 
   private Replica listen(ReplicaConfiguration configuration) {
-    return Replica.listen(
-        configuration,
-        this::openForcedLog,
-        LiveProviders.of(configuration.providers(), HostClock.SYSTEM),
-        new ThreadScheduler(configuration.name()),
-        Patient.CALL_MAX);
+    Replica replica =
+        Replica.listen(
+            configuration,
+            this::openForcedLog,
+            LiveProviders.of(configuration.providers(), HostClock.SYSTEM),
+            new ThreadScheduler(configuration.name()),
+            Patient.CALL_MAX);
+    payments.ifPresent(replica::payThrough);
+    return replica;
   }
 
   private ForcedLog openForcedLog(

@@ -35,6 +35,9 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.Performers;
+import grapevine.ordering.outbox.Task;
 import grapevine.ordering.places.Attribution;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.places.ProviderFact;
@@ -411,6 +414,11 @@ public final class FakeCluster implements ReplicaCluster {
     if (!(result instanceof ForcedResult.Done)) {
       throw new IllegalStateException(operation + " was refused: " + result);
     }
+  }
+
+  /** An outbox with these performers. It works only when the test runs it. */
+  public FakeOutbox outbox(Map<Task.Kind, Performer> performers) {
+    return new FakeOutbox(state, new Performers(performers), nowMillis);
   }
 
   /** Connects a provider that knows only this postcode, and takes some time to tell it. */

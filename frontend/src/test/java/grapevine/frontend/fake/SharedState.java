@@ -2,9 +2,11 @@ package grapevine.frontend.fake;
 
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.menus.Reading;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
+import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.answer.QueryAnswering;
 import grapevine.ordering.answer.RestaurantMemory;
 import grapevine.ordering.catalogue.CatalogueQueries;
@@ -38,7 +40,7 @@ import java.util.function.Consumer;
  * The real ordering state, in memory. All fake replica managers share it, as if gossip took no
  * time.
  */
-final class SharedState {
+final class SharedState implements CommittedStates {
   /** The origin of operations that no fake replica manager has stamped. */
   private static final MemberId ELSEWHERE = new MemberId("elsewhere", 1);
 
@@ -208,17 +210,24 @@ final class SharedState {
   synchronized Payload answer(Payload query) {
     hearProvider();
     hearNews();
+    ProviderMode providers = told == null ? ProviderMode.OFFLINE : ProviderMode.AUTO;
+    QueryAnswering answering = new QueryAnswering(ELSEWHERE, catalogue, memory, providers);
+    return newest(state -> answering.answer(query, state)).answer();
+  }
+
+  @Override
+  public synchronized <T> T newest(Reading<T> reading) {
     // Everything is settled at once, because all replica managers have the same data.
     Timestamps timestamps =
         new Timestamps(executed, VectorTimestamp.ZERO, executed, made, made, lamport);
     ReadView view = new ReadView(timestamps, value.sequence(), 0, level, value.recent());
-    ProviderMode providers = told == null ? ProviderMode.OFFLINE : ProviderMode.AUTO;
     try {
-      return new QueryAnswering(ELSEWHERE, catalogue, memory, providers)
-          .answer(query, new CommittedState(WrittenRows.NONE, view))
-          .answer();
+      return reading.of(new CommittedState(WrittenRows.NONE, view));
     } catch (CommittedState.Outdated impossible) {
       throw new IllegalStateException("no table can be newer", impossible);
     }
   }
+
+  @Override
+  public void close() {}
 }

@@ -1,6 +1,7 @@
 package grapevine.ordering.outbox;
 
 import grapevine.ordering.Subjects;
+import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
 import grapevine.protocol.CallId;
@@ -15,6 +16,10 @@ public record ActionEntry(Listing listing) {
   private static final int KIND_BITS = 8;
   private static final int TAKER_MASK = (1 << 24) - 1;
   private static final List<Task.Kind> KINDS = List.of(Task.Kind.values());
+
+  static ActionEntry of(Action action) {
+    return of(action, Fact.callId(Action.key(action.task().id())));
+  }
 
   static ActionEntry of(Action action, CallId row) {
     boolean isTaken = action.state() == Action.State.TAKEN;

@@ -1,5 +1,6 @@
 package grapevine.ordering.outbox;
 
+import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -7,6 +8,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
 import grapevine.protocol.CallId;
+import grapevine.protocol.Payload;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +20,12 @@ import java.util.List;
  */
 public record Batch(List<Operation> steps) implements ForcedOperation {
   static final OperationType TYPE = new OperationType("batch", Batch.class);
+
+  /** The forced log takes commands of up to 256 KiB, which also hold a token. */
+  static final int BYTES_MAX = 200 << 10;
+
+  /** A batch as JSON, and how many steps it has. */
+  record Packed(Payload payload, int steps) {}
 
   public Batch {
     steps = List.copyOf(steps);
@@ -31,6 +39,28 @@ public record Batch(List<Operation> steps) implements ForcedOperation {
   @Override
   public boolean isPossible(CallId callId) {
     return areSteps(steps, callId);
+  }
+
+  /** Packs the first of these steps, and leaves out the rest if they do not fit. */
+  static Packed pack(List<Operation> steps) {
+    byte[] json = Json.bytes(new Batch(steps));
+    return json.length > BYTES_MAX && steps.size() > 1
+        ? pack(steps.subList(0, steps.size() / 2))
+        : new Packed(Payload.of(json), steps.size());
+  }
+
+  /** Throws for an operation that would spoil every batch that has it. */
+  static void requireStep(Operation step) {
+    if (!areSteps(List.of(step), new CallId(0, 0)) || Json.bytes(step).length > BYTES_MAX) {
+      throw new IllegalArgumentException(
+          "no batch can hold this " + step.getClass().getSimpleName());
+    }
+  }
+
+  static boolean isWon(int place, ForcedResult result) {
+    return result instanceof ForcedResult.StepsLost lost
+        ? !lost.places().contains(place)
+        : result instanceof ForcedResult.Done;
   }
 
   static boolean areSteps(List<Operation> operations, CallId callId) {

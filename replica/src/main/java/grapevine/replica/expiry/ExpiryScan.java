@@ -1,6 +1,6 @@
 package grapevine.replica.expiry;
 
-import grapevine.common.Rendezvous;
+import grapevine.common.Turns;
 import grapevine.database.DamagedRecordException;
 import grapevine.ordering.orders.UnansweredOrders;
 import grapevine.ordering.orders.UnansweredOrders.Unanswered;
@@ -33,6 +33,8 @@ public final class ExpiryScan {
   static final long LOOK_BACK_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   static final int ROWS_AT_ONCE = 500;
+
+  private static final Turns TURNS = new Turns("grapevine/expiry/1", GRACE_MILLIS);
 
   private static final Logger LOG = LoggerFactory.getLogger(ExpiryScan.class);
 
@@ -105,8 +107,6 @@ public final class ExpiryScan {
             .filter(member -> member.state() == Member.State.ACTIVE)
             .map(Member::id)
             .toList();
-    Optional<MemberId> chosen =
-        Rendezvous.ranked("grapevine/expiry/1", orderId, active).stream().findFirst();
-    return chosen.isEmpty() || chosen.get().equals(report.member());
+    return active.isEmpty() || TURNS.isFirst(report.member(), orderId, active);
   }
 }

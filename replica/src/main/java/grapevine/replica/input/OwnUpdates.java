@@ -1,6 +1,8 @@
 package grapevine.replica.input;
 
+import grapevine.common.Json;
 import grapevine.common.link.LinkMessage;
+import grapevine.ordering.ForcedResult;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;
@@ -40,11 +42,14 @@ public final class OwnUpdates implements Caller {
         .map(UpdateReply.class::cast);
   }
 
-  /** Waits until the forced update is decided. False if it was not, or if that is unknown. */
-  public boolean force(Update update) throws InterruptedException {
+  /** Waits until the forced update is decided. Empty if it was not, or if that is unknown. */
+  public Optional<ForcedResult> force(Update update) throws InterruptedException {
     return call(new ReplicaCall.ForcedCall(++calls, update, DEADLINE_TICKS))
         .filter(OwnUpdates::isDone)
-        .isPresent();
+        .map(
+            reply ->
+                Json.readOwn(
+                    ((ReplicaReply.ForcedReply) reply).result().bytes(), ForcedResult.class));
   }
 
   private static boolean isDone(ReplicaReply reply) {

@@ -1,6 +1,6 @@
 package grapevine.replica.opendata;
 
-import grapevine.common.Rendezvous;
+import grapevine.common.Turns;
 import grapevine.ordering.places.ProviderFact.Want;
 import grapevine.protocol.MemberId;
 import java.util.Iterator;
@@ -24,6 +24,8 @@ final class FetchSchedule {
 
   /** Older wants are forgotten. They are added again if somebody still wants the data. */
   static final long AGE_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
+
+  static final Turns TURNS = new Turns("grapevine/provider/1", GRACE_MILLIS);
 
   static final int TRIES_MAX = 3;
   static final int WANTS_MAX = 1_000;
@@ -59,10 +61,8 @@ final class FetchSchedule {
 
   private static boolean isDue(
       Want want, Pending pending, MemberId me, List<MemberId> there, long nowMillis) {
-    int rank = Rendezvous.ranked("grapevine/provider/1", want.key(), there).indexOf(me);
-    return rank >= 0
-        && nowMillis >= pending.notBeforeMillis
-        && nowMillis >= pending.sinceMillis + rank * GRACE_MILLIS;
+    return nowMillis >= pending.notBeforeMillis
+        && TURNS.hasCome(me, want.key(), there, nowMillis - pending.sinceMillis);
   }
 
   /** Notes a failed request. The other members have their turn before this one tries again. */

@@ -35,7 +35,7 @@ public final class Adjuster {
     }
     try {
       for (AdjustReservation adjustment : adjustments.next()) {
-        if (!updates.force(adjustment.toUpdate())) {
+        if (updates.force(adjustment.toUpdate()).isEmpty()) {
           return;
         }
       }

@@ -2,7 +2,7 @@ package grapevine.replica.opendata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import grapevine.common.Rendezvous;
+import grapevine.common.Turns;
 import grapevine.ordering.places.ProviderFact.AreaWanted;
 import grapevine.ordering.places.ProviderFact.Want;
 import grapevine.ordering.places.Tile;
@@ -16,10 +16,10 @@ class FetchScheduleTest {
   private static final long GRACE = FetchSchedule.GRACE_MILLIS;
   private static final Want WANT = new AreaWanted(Tile.at(54.767, -1.573), NOW);
   private static final List<MemberId> THERE =
-      Rendezvous.ranked(
-          "grapevine/provider/1",
-          WANT.key(),
-          List.of(new MemberId("rm1", 1), new MemberId("rm2", 2), new MemberId("rm3", 3)));
+      new Turns("grapevine/provider/1", FetchSchedule.GRACE_MILLIS)
+          .ranked(
+              WANT.key(),
+              List.of(new MemberId("rm1", 1), new MemberId("rm2", 2), new MemberId("rm3", 3)));
   private static final MemberId FIRST = THERE.get(0);
   private static final MemberId SECOND = THERE.get(1);
   private static final MemberId THIRD = THERE.get(2);

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class RendezvousTest {
+class TurnsTest {
+  private static final Turns TURNS = new Turns("test", 100);
   private static final List<MemberId> MEMBERS =
       List.of(new MemberId("rm1", 1), new MemberId("rm2", 2), new MemberId("rm3", 3));
 
@@ -44,7 +45,21 @@ class RendezvousTest {
     }
   }
 
+  @Test
+  void a_turn_comes_when_each_member_before_has_had_its_grace() {
+    List<MemberId> members =
+        List.of(new MemberId("a", 1), new MemberId("b", 1), new MemberId("c", 1));
+    List<MemberId> ranked = TURNS.ranked("key", members);
+
+    assertThat(ranked.stream().filter(me -> TURNS.isFirst(me, "key", members)))
+        .containsExactly(ranked.get(0));
+    assertThat(ranked.stream().filter(me -> TURNS.hasCome(me, "key", members, 199)))
+        .isEqualTo(ranked.subList(0, 2));
+    assertThat(ranked).allMatch(me -> TURNS.hasCome(me, "key", members, 200));
+    assertThat(TURNS.hasCome(new MemberId("d", 1), "key", members, 1_000)).isFalse();
+  }
+
   private static List<MemberId> ranked(int key, List<MemberId> members) {
-    return Rendezvous.ranked("test", "key-" + key, members);
+    return TURNS.ranked("key-" + key, members);
   }
 }

@@ -1,0 +1,47 @@
+package grapevine.ordering.outbox;
+
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reads a list of open work at a bounded cost, however long it is. Each look gets the newest
+ * entries, so a backlog does not hide new work. If there are more, it also gets the next page of a
+ * round through the whole list.
+ */
+final class ListScan {
+  static final int PAGE = 500;
+  private static final ListCursor BEGINNING = ListCursor.endOf(Long.MIN_VALUE);
+
+  private final long list;
+  private ListCursor position = BEGINNING;
+
+  ListScan(long list) {
+    this.list = list;
+  }
+
+  /** Entries up to this time, the oldest first. */
+  List<Listing> next(CommittedState state, long untilMillis) throws CommittedState.Outdated {
+    List<Listing> newest =
+        state.listed(
+            new ListRange(list, ListCursor.endOf(untilMillis), Long.MIN_VALUE, true), PAGE);
+    List<Listing> page =
+        newest.size() < PAGE
+            ? List.of()
+            : state.listed(new ListRange(list, position, untilMillis, false), PAGE);
+    position = page.size() < PAGE ? BEGINNING : page.get(PAGE - 1).place();
+    return Stream.concat(page.stream(), newest.stream())
+        .sorted(Comparator.comparing(Listing::place, ListCursor.OLDEST_FIRST))
+        .distinct()
+        .toList();
+  }
+
+  Optional<Listing> oldest(CommittedState state, long untilMillis) throws CommittedState.Outdated {
+    return state.listed(new ListRange(list, BEGINNING, untilMillis, false), 1).stream().findFirst();
+  }
+}

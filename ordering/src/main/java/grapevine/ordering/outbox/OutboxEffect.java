@@ -1,0 +1,17 @@
+package grapevine.ordering.outbox;
+
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.Update;
+import java.util.List;
+
+/** What an {@link Outbox} wants done. Each effect must be answered with one input. */
+public sealed interface OutboxEffect {
+  /** Read these entries from the state that was listed, and answer before any other input. */
+  record Read(List<Listing> causes, List<ActionEntry> actions) implements OutboxEffect {}
+
+  /** Submit this forced update at this member. Only one is under way at a time. */
+  record Propose(Update update) implements OutboxEffect {}
+
+  /** A majority of the disks says that this member has taken the action. So perform it. */
+  record Perform(Action action) implements OutboxEffect {}
+}

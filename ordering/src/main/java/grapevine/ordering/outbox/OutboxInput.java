@@ -1,0 +1,41 @@
+package grapevine.ordering.outbox;
+
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
+import grapevine.protocol.MemberId;
+import java.util.List;
+
+/** What an {@link Outbox} is told. Times are those of the member's clock. */
+public sealed interface OutboxInput {
+  /**
+   * Begins a look. The lists may be incomplete, and the oldest entries come first.
+   *
+   * @param there the active members that were heard recently, including this one
+   * @param wanted only actions that are due
+   */
+  record Listed(
+      long nowMillis,
+      List<MemberId> there,
+      List<Listing> causes,
+      List<ActionEntry> wanted,
+      List<ActionEntry> taken)
+      implements OutboxInput {}
+
+  /**
+   * Answers {@link OutboxEffect.Read}.
+   *
+   * @param actions those that were asked for, and then those that the steps are going to want
+   */
+  record Found(long nowMillis, List<Cause.Step> steps, List<Action> actions)
+      implements OutboxInput {}
+
+  /** A batch was decided, and the member's committed state shows that. */
+  record Decided(long nowMillis, CallId batch, ForcedResult result) implements OutboxInput {}
+
+  /** A batch was refused, or no answer has come. The next look proposes it again. */
+  record Undecided(CallId batch) implements OutboxInput {}
+
+  /** Answers {@link OutboxEffect.Perform}. The next look proposes the end. */
+  record Performed(long nowMillis, Action action, Attempt attempt) implements OutboxInput {}
+}

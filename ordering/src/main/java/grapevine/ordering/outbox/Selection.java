@@ -1,0 +1,106 @@
+package grapevine.ordering.outbox;
+
+import grapevine.common.Hash128;
+import grapevine.common.LastUsed;
+import grapevine.common.Turns;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.MemberId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The part of an {@link Outbox} that picks the listed entries whose turn is this member's. */
+final class Selection {
+  static final int CAUSES_MAX = 128;
+  private static final int REMEMBERED = 8_192;
+
+  private final MemberId me;
+  private final OutboxSettings settings;
+  private final Turns turns;
+
+  /** Since when an entry of a cause is listed here, or since when an action's taker is gone. */
+  private final Map<Listing, Long> sinceMillis = LastUsed.map(REMEMBERED);
+
+  private final Map<Listing, Long> askedAtMillis = LastUsed.map(REMEMBERED);
+
+  Selection(MemberId me, OutboxSettings settings) {
+    this.me = me;
+    this.settings = settings;
+    this.turns = new Turns("grapevine/outbox/1", settings.graceMillis());
+  }
+
+  List<Listing> causes(OutboxInput.Listed listed) {
+    long now = listed.nowMillis();
+    List<Listing> mine = new ArrayList<>();
+    for (Listing entry : listed.causes()) {
+      long waited = waited(entry, now);
+      Long asked = askedAtMillis.get(entry);
+      boolean isFresh = asked != null && asked <= now && now < asked + settings.askAgainMillis();
+      if (!isFresh && mine.size() < CAUSES_MAX && hasCome(entry, listed, waited)) {
+        askedAtMillis.put(entry, now);
+        mine.add(entry);
+      }
+    }
+    return mine;
+  }
+
+  /**
+   * @param mayTake false for kinds without a performer, and for actions that this member is at
+   * @param room gets the picked ones
+   */
+  List<ActionEntry> actions(OutboxInput.Listed listed, Predicate<ActionEntry> mayTake, Room room) {
+    List<ActionEntry> mine = new ArrayList<>();
+    List<ActionEntry> ofOthers = new ArrayList<>();
+    for (ActionEntry entry : listed.taken()) {
+      if (mayTake.test(entry) && isToBeTakenOver(entry, listed) && room.isFreeFor(entry)) {
+        room.add(entry);
+        mine.add(entry);
+      }
+    }
+    // Its own come first. Otherwise all members would want the same actions of an old backlog.
+    for (ActionEntry entry : listed.wanted()) {
+      if (mayTake.test(entry) && room.isFreeFor(entry)) {
+        if (hasCome(entry.listing(), listed, 0)) {
+          room.add(entry);
+          mine.add(entry);
+        } else {
+          ofOthers.add(entry);
+        }
+      }
+    }
+    for (ActionEntry entry : ofOthers) {
+      long waited = listed.nowMillis() - entry.dueAtMillis();
+      if (room.isFreeFor(entry) && hasCome(entry.listing(), listed, waited)) {
+        room.add(entry);
+        mine.add(entry);
+      }
+    }
+    return mine;
+  }
+
+  private boolean isToBeTakenOver(ActionEntry entry, OutboxInput.Listed listed) {
+    long now = listed.nowMillis();
+    long overdue = now - entry.dueAtMillis();
+    if (entry.isTakenBy(me.name())) {
+      // This member is not at it, so it has restarted, or has heard of its win too late.
+      return waited(entry.listing(), now) >= settings.takeOverMillis();
+    }
+    if (listed.there().stream().anyMatch(member -> entry.isTakenBy(member.name()))) {
+      sinceMillis.remove(entry.listing());
+    } else {
+      overdue = Math.max(overdue, waited(entry.listing(), now) - settings.takeOverMillis());
+    }
+    return overdue >= 0 && hasCome(entry.listing(), listed, overdue);
+  }
+
+  /** A clock that is set back begins the wait again. */
+  private long waited(Listing entry, long nowMillis) {
+    return nowMillis - sinceMillis.merge(entry, nowMillis, Math::min);
+  }
+
+  private boolean hasCome(Listing entry, OutboxInput.Listed listed, long waitedMillis) {
+    return turns.hasCome(
+        me, Hash128.of(entry.place().callId()).hex(), listed.there(), waitedMillis);
+  }
+}

@@ -1,0 +1,27 @@
+package grapevine.replica.outbox;
+
+import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.Performers;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.payments.PaymentPerformer;
+import grapevine.ordering.payments.PaymentProvider;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Says who performs each kind of action in a real process. {@link grapevine.ordering.Causes} lists
+ * the causes.
+ */
+public final class LivePerformers {
+  private LivePerformers() {}
+
+  /**
+   * @param payments empty if this replica manager has no key. Those that have one take its turns
+   */
+  public static Performers of(Optional<PaymentProvider> payments) {
+    Map<Task.Kind, Performer> all = new EnumMap<>(Task.Kind.class);
+    payments.ifPresent(provider -> all.put(Task.Kind.PAYMENT, new PaymentPerformer(provider)));
+    return new Performers(all);
+  }
+}

@@ -1,0 +1,50 @@
+package grapevine.replica.outbox;
+
+import grapevine.common.metrics.ProcessMetrics;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.OutboxInput;
+import grapevine.ordering.outbox.Task;
+import io.micrometer.core.instrument.Counter;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+
+/** What the outbox of this replica manager reports. {@code docs/metrics.md} explains each. */
+public final class OutboxMetrics {
+  private final Map<Task.Kind, Map<Attempt.Ending, Counter>> tries = new EnumMap<>(Task.Kind.class);
+  private volatile long overdueMillis;
+
+  public OutboxMetrics(ProcessMetrics metrics) {
+    for (Task.Kind kind : Task.Kind.values()) {
+      Map<Attempt.Ending, Counter> ofKind = new EnumMap<>(Attempt.Ending.class);
+      for (Attempt.Ending ending : Attempt.Ending.values()) {
+        ofKind.put(
+            ending,
+            metrics.counter(
+                "grapevine.actions",
+                "tries of actions that this member has made",
+                "kind",
+                label(kind),
+                "ending",
+                label(ending)));
+      }
+      tries.put(kind, ofKind);
+    }
+    metrics.gauge(
+        "grapevine.actions.overdue.seconds",
+        "for how long the oldest action that nobody has taken is due",
+        () -> overdueMillis / 1e3);
+  }
+
+  void count(OutboxInput.Performed performed) {
+    tries.get(performed.action().task().kind()).get(performed.attempt().ending()).increment();
+  }
+
+  void overdue(long millis) {
+    overdueMillis = millis;
+  }
+
+  private static String label(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+}

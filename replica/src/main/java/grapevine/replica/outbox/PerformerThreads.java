@@ -1,0 +1,103 @@
+package grapevine.replica.outbox;
+
+import grapevine.common.time.HostClock;
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.OutboxInput;
+import grapevine.ordering.outbox.OutboxSettings;
+import grapevine.ordering.outbox.Performers;
+import grapevine.ordering.outbox.Task;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs each action on a thread of its own, so that a slow receiver holds up no other. The outbox
+ * bounds their number. They share one connection to the database.
+ */
+public final class PerformerThreads implements AutoCloseable {
+  private static final long IDLE_SECONDS = 30;
+  private static final long CLOSE_SECONDS_MAX = 2;
+
+  private final Performers performers;
+  private final CommittedStates states;
+  private final HostClock clock;
+  private final ExecutorService threads;
+  private final Queue<OutboxInput.Performed> performed = new ConcurrentLinkedQueue<>();
+
+  /**
+   * @param reader is closed with this
+   */
+  public PerformerThreads(
+      String process, Performers performers, CommittedStates reader, HostClock clock) {
+    this.performers = performers;
+    this.states = new Shared(reader);
+    this.clock = clock;
+    // Twice the bound, because a thread is still busy for a moment after it has reported.
+    int threadsMax = 2 * OutboxSettings.STANDARD.ofKindMax() * Task.Kind.values().length;
+    this.threads =
+        new ThreadPoolExecutor(
+            0,
+            threadsMax,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            task -> {
+              Thread thread = new Thread(task, process + "-performer");
+              thread.setDaemon(true);
+              return thread;
+            });
+  }
+
+  Set<Task.Kind> kinds() {
+    return performers.kinds();
+  }
+
+  void begin(Action action) {
+    threads.execute(() -> perform(action));
+  }
+
+  /** The next try that has ended; null if there is none. */
+  OutboxInput.Performed poll() {
+    return performed.poll();
+  }
+
+  private void perform(Action action) {
+    // It reports even after an Error. Otherwise the action would keep its place for ever.
+    Attempt attempt = Performers.broken(action, clock.millis());
+    try {
+      attempt = performers.perform(action, states, clock.millis());
+    } finally {
+      performed.add(new OutboxInput.Performed(clock.millis(), action, attempt));
+    }
+  }
+
+  /** What is still running is taken over, as after a crash. */
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    try {
+      threads.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    states.close();
+  }
+
+  private record Shared(CommittedStates reader) implements CommittedStates {
+    @Override
+    public synchronized <T> T newest(Reading<T> reading) {
+      return reader.newest(reading);
+    }
+
+    @Override
+    public synchronized void close() {
+      reader.close();
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Runs the outbox of this replica manager: its job, and the threads of its performers. */
+package grapevine.replica.outbox;

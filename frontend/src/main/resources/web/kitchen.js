@@ -12,6 +12,7 @@ import {driversChoice} from './restaurants/kitchen-drivers.js';
 import {hoursView, pauseView} from './restaurants/kitchen-hours.js';
 import {fileView} from './restaurants/kitchen-menu-file.js';
 import {menuView} from './restaurants/kitchen-menu.js';
+import {paymentsView} from './restaurants/kitchen-payments.js';
 import {openingForm, openView, profileView} from './restaurants/kitchen-profile.js';
 import {reviewsView} from './restaurants/kitchen-reviews.js';
 import {staffView} from './restaurants/kitchen-staff.js';
@@ -37,6 +38,7 @@ const VIEWS = new Map([
   ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
   ['hours', {tab: 'Hours', needs: 'COOK', show: allHours}],
   ['terms', {tab: 'Delivery', needs: 'MANAGE', show: allTerms}],
+  ['payments', {tab: 'Payments', needs: 'MANAGE', show: paymentsView}],
   ['vouchers', {tab: 'Vouchers', needs: 'MANAGE', show: vouchersView}],
   ['reviews', {tab: 'Reviews', needs: 'COOK', show: reviewsView}],
   ['profile', {tab: 'Profile', needs: 'MANAGE', show: profileView}],
@@ -173,7 +175,8 @@ async function allHours(context) {
   }
   const [[title, ...week], dates] = await Promise.all([hoursView(context), datesView(context)]);
   return [title, context.query.get('next') && notice('info', h('p', {}, 'Your restaurant is closed until you say when it opens. Then ',
-    h('a', {href: address('menu', context.argument), id: 'next'}, 'add your dishes'), '.')), week, dates];
+    h('a', {href: address('menu', context.argument), id: 'next'}, 'add your dishes'), ', and say ',
+    h('a', {href: address('payments', context.argument)}, 'how customers pay'), '.')), week, dates];
 }
 
 async function allTerms(context) {

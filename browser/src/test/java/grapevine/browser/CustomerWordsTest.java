@@ -128,7 +128,7 @@ class CustomerWordsTest {
       assertThat(browser.text("#hours")).contains("Mon-Sun all day").endsWith("closed");
       browser.awaitText("#terms", "minimum order");
       Customer.toCheckout(browser);
-      browser.awaitText("#how-to-pay", "Nothing is paid online");
+      browser.awaitText("#how-to-pay", "You pay at the door");
       browser.awaitText("#day option[value='" + closed + "']:disabled", "closed");
       assertThat(browser.count("#day option:disabled")).isOne();
       // A day that is open can have no times either.

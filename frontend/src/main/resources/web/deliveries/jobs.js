@@ -3,10 +3,11 @@
 import {whoIsIn} from '../accounts/login.js';
 import {profileOf} from '../orders/basket-lines.js';
 import {cards, commander, contact, deliverTo, linesOf, liveLine, withReason} from '../orders/cards.js';
+import {dueMark} from '../payments/due.js';
 import {mapLink} from '../places/map.js';
 import {account} from '../shared/api.js';
 import {button, fill, h, notice} from '../shared/dom.js';
-import {distance, isOver, money, plural, statusText, typed, when} from '../shared/format.js';
+import {distance, isOver, plural, statusText, typed, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {deliversForAll, drivesFor, recheckRights} from '../shared/rights.js';
 import {address, failure} from '../shared/router.js';
@@ -162,7 +163,7 @@ function offer(order, said) {
     element,
     show: now => fill(state, Number.isFinite(now.distanceMetres) && [h('strong', {class: 'away'}, pickUp(now.distanceMetres)), ' · '],
       now.postcode && `To ${now.postcode} · `,
-      `${dishes(now)}, ${money(now.totalPence)}, ${statusText(now.status).toLowerCase()}`, readyAt(now)),
+      `${dishes(now)}, ${statusText(now.status).toLowerCase()}`, readyAt(now), ' · ', dueMark(now)),
   };
 }
 
@@ -189,8 +190,8 @@ function ownCard(first) {
     const waits = pressed(first.id);
     const status = waits.length ? LATER[lastOf(waits)] : now.status;
     fill(state, statusText(now.status), readyAt(now));
-    // The kitchen can take dishes off.
-    fill(summary, h('strong', {}, `Collect ${money(now.totalPence)}`), ` · ${dishes(now)}`);
+    // The kitchen can take dishes off, and a hold can lapse.
+    fill(summary, dueMark(now), ` · ${dishes(now)}`);
     fill(lines, linesOf(now));
     fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be, as soon as there is a connection.`);
     if (shown !== status) {

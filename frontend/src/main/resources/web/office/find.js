@@ -7,6 +7,7 @@ import {address, go} from '../shared/router.js';
 import {accountCard} from './accounts.js';
 import {orderCard} from './orders.js';
 import {action, issued, ringing, saying, sought} from './parts.js';
+import {stripeAccountForm} from './stripe-account.js';
 
 const PERIODS = new Map([['1', '24 hours'], ['7', '7 days'], ['31', '31 days'], ['366', 'year']]);
 
@@ -56,7 +57,8 @@ function restaurantCard({id, name, address: street, postcode, phone, listed, own
   return [
     h('h3', {}, h('bdi', {}, name), !listed && h('span', {class: 'tag warn'}, 'Off the lists')),
     h('p', {class: 'soft'}, parts(street, postcode)), phone && h('p', {}, ringing(phone)),
-    h('p', {class: 'actions'}, h('a', {href: address('find', id), 'data-do': 'orders'}, 'Search its orders'), h('a', {href: `/kitchen${address('inbox', id)}`}, 'Its kitchen')),
+    h('p', {class: 'actions'}, h('a', {href: address('find', id), 'data-do': 'orders'}, 'Search its orders'), h('a', {href: `/kitchen${address('inbox', id)}`}, 'Its kitchen'),
+      action('Its Stripe account', 'stripe-account', said, () => stripeAccountForm(id))),
     show(firstOwner), said,
   ];
 }

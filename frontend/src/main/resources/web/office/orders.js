@@ -1,9 +1,12 @@
 // Orders as operators see them, and the ones that are stuck.
 
 import {commander, courierOf, linesOf, withReason} from '../orders/cards.js';
+import {corrections} from '../orders/corrections.js';
+import {dueMark, moneyTrouble} from '../payments/due.js';
+import {receiptLink, refundPanel} from '../payments/refunds.js';
 import {get} from '../shared/api.js';
 import {fill, h, parts} from '../shared/dom.js';
-import {addressLines, clock, isOver, money, statusText, when} from '../shared/format.js';
+import {addressLines, clock, isOver, money, statusOf, when} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {ringing, saying, sought} from './parts.js';
 
@@ -28,7 +31,12 @@ export function orderCard(leaving) {
   return first => {
     const card = h('div');
     const said = saying();
-    const show = order => fill(card, facts(order), isOver(order.status) ? actions(order) : help(order, command, phoneOf), said);
+    const show = order => {
+      refunds.show(order);
+      return fill(card, facts(order), isOver(order.status) ? actions(order, receiptLink(order)) : help(order, command, phoneOf),
+        order.status === 'COMPLETED' && corrections(order, command), said, refunds);
+    };
+    const refunds = refundPanel(first.id, show);
     const command = commander(first.id, said, show);
     return show(first);
   };
@@ -37,12 +45,13 @@ export function orderCard(leaving) {
 function facts(order) {
   const to = order.deliverTo;
   const isDelivery = order.service === 'DELIVERY';
-  const reason = isOver(order.status) && order.events.filter(event => event.reason).pop()?.reason;
+  const reason = isOver(order.status) && order.events.filter(event => event.reason && event.status === order.status).pop()?.reason;
   return [
     h('h3', {}, order.number, h('bdi', {}, order.restaurantName)),
-    h('p', {class: 'stands'}, statusText(order.status), reason && [': ', h('bdi', {}, reason)]),
+    h('p', {class: 'stands'}, statusOf(order), reason && [': ', h('bdi', {}, reason)]),
     h('p', {class: 'soft'}, [`Placed ${when(order.placedAt)}`, order.answerBy && `expires ${when(order.answerBy)}`,
       expected(order), money(order.totalPence), courierOf(order)].filter(Boolean).join(' · ')),
+    h('p', {}, dueMark(order)), moneyTrouble(order),
     h('p', {}, parts(to?.name, ...(isDelivery ? [...addressLines(to ?? {}), order.postcode] : ['collects']))),
     to?.phone && h('p', {}, 'Customer: ', ringing(to.phone)),
     h('details', {}, h('summary', {}, 'Dishes'), linesOf(order)),

@@ -3,6 +3,7 @@
 import {hoursLine} from '../restaurants/hours-line.js';
 import {driversField} from '../restaurants/kitchen-drivers.js';
 import {saving} from '../restaurants/kitchen-form.js';
+import {waysField} from '../restaurants/kitchen-payments.js';
 import {openingForm} from '../restaurants/kitchen-profile.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {account, get, put} from '../shared/api.js';
@@ -94,7 +95,8 @@ function restaurant({known}) {
 
 async function hours({id}, signal) {
   const path = pathOf(id);
-  const [{delivery}, terms] = await Promise.all([get(`${path}/profile`, {signal}), get(`${path}/terms`, {signal})]);
+  const [{delivery}, terms, payments] = await Promise.all(['profile', 'terms', 'payments'].map(part => get(`${path}/${part}`, {signal})));
+  const ways = waysField(payments, true);
   const line = hoursLine();
   line.input.required = true;
   const drivers = driversField('OWN');
@@ -103,8 +105,11 @@ async function hours({id}, signal) {
   const [first, ...others] = terms.bands;
   return [h('h1', {}, delivery ? 'Hours and delivery' : 'Opening hours'), saving({
     id: 'hours', label: 'Go on', fields: () => ({'/hours': line, '/minimumOrderPence': minimum}),
-    read: () => ({line: line.input.value, who: drivers.read(), feePence: penceOf(fee), minimumOrderPence: penceOf(minimum)}),
-    save: async ({line: week, who, feePence, minimumOrderPence}) => {
+    read: () => ways.read() && {...ways.read(), line: line.input.value, who: drivers.read(), feePence: penceOf(fee), minimumOrderPence: penceOf(minimum)},
+    save: async ({methods, line: week, who, feePence, minimumOrderPence}) => {
+      if (methods.length > 0) {
+        await put(`${path}/payments`, {methods});
+      }
       if (delivery) {
         await put(`${path}/drivers`, who);
         await put(`${path}/terms`, {minimumOrderPence, bands: [{...first, feePence}, ...others], zones: terms.zones ?? []});
@@ -113,7 +118,7 @@ async function hours({id}, signal) {
       await put(`${path}/hours`, {hours: week});
       onward();
     },
-  }, line, delivery && [h('h2', {}, 'Delivery'), drivers, h('div', {class: 'pair'}, fee, minimum)])];
+  }, line, delivery && [h('h2', {}, 'Delivery'), drivers, h('div', {class: 'pair'}, fee, minimum)], h('h2', {}, 'How customers pay'), ways)];
 }
 
 function dishes({id}) {

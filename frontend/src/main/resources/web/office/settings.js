@@ -1,5 +1,6 @@
 // How the cluster does business.
 
+import {playgroundNotice} from '../payments/ways.js';
 import {saving, tick} from '../restaurants/kitchen-form.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
@@ -13,7 +14,8 @@ const FEE_PENCE_MAX = 2_000;
 
 export async function settingsView({leaving}) {
   let saved = await get('/v1/settings', {signal: leaving});
-  const all = [businessChoice(saved.business), lookupsChoice(saved.postcodeLookups), couriersChoice(saved.openToCouriers), feeChoice(saved.serviceFee)];
+  const all = [businessChoice(saved.business), lookupsChoice(saved.postcodeLookups), couriersChoice(saved.openToCouriers), feeChoice(saved.serviceFee),
+    onlineChoice(saved.onlinePayments)];
   return [
     h('h1', {}, 'Settings'),
     saving({
@@ -56,6 +58,13 @@ function couriersChoice(isOpen) {
   const open = tick('Everybody who signs up can deliver at once', {id: 'open-to-couriers', checked: isOpen});
   return group('Couriers', () => ({openToCouriers: open.input.checked}), open,
     h('p', {class: 'hint'}, 'Then a stranger can take a delivery, and read the customer’s name, address and phone. Without it, you approve each courier.'));
+}
+
+function onlineChoice(isOn) {
+  const on = tick('Customers can pay online, with Stripe', {id: 'online-payments', checked: isOn});
+  return group('Online payments', () => ({onlinePayments: on.input.checked}), on, playgroundNotice(),
+    h('p', {class: 'hint'}, 'Start every replica manager with ', h('code', {}, '--stripe-key-file'), ' first. Each restaurant then ticks “Card online” in its kitchen, under Payments. ',
+      'In a marketplace it also needs its Stripe account: enter that under Find.'));
 }
 
 function feeChoice(fee) {

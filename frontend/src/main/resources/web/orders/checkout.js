@@ -1,8 +1,9 @@
 // The checkout: address, price, and the button that places the order.
 
+import {wayChoice} from '../payments/ways.js';
 import {suggested} from '../places/postcode.js';
 import {penceOf, pounds} from '../shared/amounts.js';
-import {ask} from '../shared/api.js';
+import {ask, get} from '../shared/api.js';
 import {button, field, fill, h, notice} from '../shared/dom.js';
 import {clock, dishName, money, typed, when} from '../shared/format.js';
 import {address, go, progress} from '../shared/router.js';
@@ -12,6 +13,7 @@ import {basketNow, linesOf, onBasket} from './basket.js';
 import {deliveryForm} from './checkout-details.js';
 import {timeForm} from './checkout-time.js';
 import {giveUp, isOpenOrder, placeOnce, placing} from './placing.js';
+import {followUnpaid, unpaidId} from './unpaid-basket.js';
 
 const TIP_PENCE_MAX = 10_000;
 
@@ -19,11 +21,25 @@ export async function checkoutView({leaving, again}) {
   if (isOpenOrder()) {
     return openOrder(leaving, again);
   }
+  const unpaid = await unpaidNotice(leaving);
   if (!basketNow()) {
-    return [h('h1', {}, 'Basket'), h('p', {}, 'It is empty.'), h('p', {}, h('a', {href: '#/', class: 'button'}, 'Find a restaurant'))];
+    return [h('h1', {}, 'Basket'), unpaid, h('p', {}, 'It is empty.'), h('p', {}, h('a', {href: '#/', class: 'button'}, 'Find a restaurant'))];
   }
   placing();
-  return new Checkout(leaving, again).view();
+  const [title, ...rest] = new Checkout(leaving, again).view();
+  return [title, unpaid, rest];
+}
+
+/** Customers who have closed the payment page look for their dishes here. */
+async function unpaidNotice(signal) {
+  const id = unpaidId();
+  // Without an answer, the list of orders still has it.
+  const order = id && await get(`/v1/orders/${encodeURIComponent(id)}`, {signal, patience: 0}).catch(() => null);
+  if (order && followUnpaid(order)) {
+    return notice('info', h('p', {}, 'Your last order ended unpaid, so its dishes are back in the basket.'));
+  }
+  return order?.status === 'AWAITING_PAYMENT'
+    && notice('warn', h('p', {}, `Your order ${order.number} is not paid yet. `, h('a', {href: address('order', id), id: 'to-unpaid'}, 'Pay or cancel it')));
 }
 
 class Checkout {
@@ -47,6 +63,10 @@ class Checkout {
       {postcode: () => this.postcode(), lacksPostcode: () => this.choice.service === 'DELIVERY' && !this.postcode(), mayBeNow: () => this.mayBeNow(),
         shown: () => this.showTime()},
       wantedAt => this.choose({wantedAt}), leaving);
+    this.way = wayChoice(this.choice.paymentMethod, paymentMethod => {
+      this.keep({paymentMethod});
+      this.showButton();
+    });
     this.eta = h('span', {id: 'eta', class: 'small'});
     onBasket(() => this.changed(), leaving);
     // Another tab may choose too, and both show what would be ordered.
@@ -79,7 +99,7 @@ class Checkout {
         h('section', {class: 'panel'}, this.lines),
         h('fieldset', {class: 'panel how'}, h('legend', {}, 'How'), service('DELIVERY', 'Deliver it'), service('COLLECTION', 'I collect it'), this.time.element),
         this.details.element),
-      h('div', {}, this.price, this.extras(), this.said), h('div', {class: 'pay'},
+      h('div', {}, this.price, this.way, this.extras(), this.said), h('div', {class: 'pay'},
         h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
     ];
   }
@@ -120,9 +140,13 @@ class Checkout {
     return h('div', {class: 'fields'}, voucher, tip);
   }
 
-  choose(change) {
+  keep(change) {
     this.choice = {...this.choice, ...change};
     write('checkout', this.choice);
+  }
+
+  choose(change) {
+    this.keep(change);
     this.details.service(this.choice.service);
     if (change.service) {
       this.time.refresh();
@@ -187,9 +211,17 @@ class Checkout {
       // Nobody has made a mistake by not having typed yet.
       quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
         ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, named(issue, read('checkout', {}).voucher)))),
-      isPriced && [sums(quote), howToPay(this.choice.service)]);
-    this.placeButton.disabled = !quote.orderable;
-    this.placeButton.textContent = isPriced ? `Place order for ${money(quote.totalPence)}` : 'Place order';
+      isPriced && sums(quote));
+    if (isPriced) {
+      this.way.offer(quote.paymentMethods ?? [], this.choice.service);
+    }
+    this.showButton();
+  }
+
+  showButton() {
+    const price = this.quote && hasPrice(this.quote) && money(this.quote.totalPence);
+    this.placeButton.disabled = !this.quote?.orderable;
+    this.placeButton.textContent = !price ? 'Place order' : this.way.method() === 'ONLINE' ? `Order and pay ${price}` : `Place order for ${price}`;
   }
 
   async place() {
@@ -204,7 +236,7 @@ class Checkout {
     this.placeButton.textContent = 'Placing …';
     fill(this.said);
     try {
-      const body = {...this.request(), ...details, expectedTotalPence: this.quote.totalPence};
+      const body = {...this.request(), ...details, paymentMethod: this.way.method(), expectedTotalPence: this.quote.totalPence};
       const order = await placeOnce(body, problem => this.open(problem), this.leaving);
       go(address('order', order.id));
     } catch (problem) {
@@ -276,9 +308,6 @@ export function sums(priced) {
     priced.tipPence > 0 && row('Tip', priced.tipPence),
     h('dt', {class: 'total'}, 'Total'), h('dd', {class: 'total', id: 'total'}, money(priced.totalPence)));
 }
-
-export const howToPay = service =>
-  h('p', {class: 'small', id: 'how-to-pay'}, `Nothing is paid online. You pay ${service === 'DELIVERY' ? 'at the door' : 'when you collect it'}.`);
 
 /** The view for an order that was sent but not answered. */
 function openOrder(leaving, again) {

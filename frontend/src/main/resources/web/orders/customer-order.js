@@ -1,18 +1,21 @@
 // One order, followed live, with its commands and messages.
 
 import {customerTalk} from '../messages/talk.js';
+import {awaitingPanel} from '../payments/awaiting.js';
+import {standing} from '../payments/standing.js';
 import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post} from '../shared/api.js';
 import {askBy, call, facts} from '../shared/dish-facts.js';
 import {button, confirmed, fill, h, notice, parts} from '../shared/dom.js';
-import {addressLines, clock, dishName, isOver, money, statusText, when} from '../shared/format.js';
+import {addressLines, clock, dishName, endedUnpaid, isOver, money, statusOf, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
-import {failure} from '../shared/router.js';
+import {address, failure} from '../shared/router.js';
 import {follow} from '../shared/stream-lists.js';
 import {profileOf} from './basket-lines.js';
-import {howToPay, sums} from './checkout.js';
+import {sums} from './checkout.js';
 import {reorder} from './customer-orders.js';
 import {justPlaced} from './placing.js';
+import {followUnpaid} from './unpaid-basket.js';
 
 const STEPS = ['PLACED', 'ACCEPTED', 'PREPARING', 'READY', 'OUT_FOR_DELIVERY', 'COMPLETED'];
 const SHORT = {PLACED: 'Placed', ACCEPTED: 'Accepted', PREPARING: 'Preparing', READY: 'Ready', OUT_FOR_DELIVERY: 'On its way', COMPLETED: 'Completed'};
@@ -23,26 +26,35 @@ const LIVE = {live: 'Live: this page updates by itself.', waiting: 'No updates a
 
 export async function orderView({argument: id, leaving, again}) {
   const path = `/v1/orders/${encodeURIComponent(id)}`;
-  const first = justPlaced(id) ?? await get(path, {signal: leaving});
+  const placed = justPlaced(id);
+  const first = placed ?? await get(path, {signal: leaving});
   const {phone} = await profileOf({id: first.restaurantId, services: true});
   const live = h('p', {class: 'soft small', id: 'live', role: 'status'});
   const status = h('p', {role: 'status', id: 'status', class: 'stands'});
   const state = h('div');
+  const awaiting = awaitingPanel(first, {isNew: placed !== null, changed: order => show(order), leaving});
+  const basket = h('div');
   // Created once, so that it stays open while the order changes.
   const events = h('ul');
   const history = h('details', {}, h('summary', {}, 'Order history'), events);
   const actions = h('div');
   const review = h('div');
+  const talk = h('div', {}, customerTalk(path, leaving));
   const what = h('aside', {class: 'panel', 'aria-label': 'What was ordered'});
   let shown = '';
   let lines = '';
   const show = now => {
-    const text = statusText(now.status);
+    const text = statusOf(now);
     if (status.textContent !== text) {
       status.textContent = text;
     }
-    fill(state, progressOf(now), trouble(now), !isOver(now.status) && howToPay(now.service));
-    fill(events, now.events.map(happened));
+    fill(state, now.status !== 'AWAITING_PAYMENT' && [!endedUnpaid(now) && progressOf(now), trouble(now), standing(now)]);
+    awaiting.show(now);
+    if (followUnpaid(now)) {
+      fill(basket, notice('info', h('p', {}, 'The dishes are back in your basket. ', h('a', {href: address('checkout'), id: 'to-basket'}, 'Go to the checkout'))));
+    }
+    talk.hidden = now.status === 'AWAITING_PAYMENT' || endedUnpaid(now);
+    fill(events, now.events.map(event => happened(now, event)));
     const ordered = JSON.stringify(now.lines);
     if (lines !== ordered) {
       lines = ordered;
@@ -58,7 +70,7 @@ export async function orderView({argument: id, leaving, again}) {
     }
   };
   show(first);
-  if (!isOver(first.status) || !first.settled) {
+  if (mayChange(first)) {
     const close = follow(`order:${first.id}`, {
       first: [first],
       list: ([now]) => {
@@ -66,7 +78,7 @@ export async function orderView({argument: id, leaving, again}) {
           return;
         }
         show(now);
-        if (isOver(now.status) && now.settled) {
+        if (!mayChange(now)) {
           close();
           live.textContent = '';
         }
@@ -83,13 +95,15 @@ export async function orderView({argument: id, leaving, again}) {
     h('h1', {}, `Order ${first.number} at ${first.restaurantName}`),
     h('div', {class: 'order'},
       h('div', {},
-        h('section', {class: 'panel', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, state,
+        h('section', {class: 'panel', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, awaiting, state, basket,
           phone && h('p', {class: 'small', id: 'contact'}, 'Call the restaurant: ', call(phone)), history, live, actions),
-        review,
-        customerTalk(path, leaving)),
+        review, talk),
       what),
   ];
 }
+
+/** Money that has moved online can still go back after the order is over. */
+const mayChange = order => !isOver(order.status) || !order.settled || ['HELD', 'RELEASING', 'TAKEN'].includes(order.payment?.online);
 
 function progressOf(order) {
   const steps = order.service === 'COLLECTION' ? STEPS.filter(step => step !== 'OUT_FOR_DELIVERY') : STEPS;
@@ -122,20 +136,23 @@ function expected({status, arrival, readyAt, service}) {
 }
 
 function trouble(order) {
-  const last = lastOf(order.events.filter(event => !OF_DRIVERS.includes(event.status)));
+  const last = lastOf(order.events.filter(event => !OF_DRIVERS.includes(event.status) && event.status !== 'REFUND'));
+  if (endedUnpaid(order) && order.status === 'EXPIRED') {
+    return null;
+  }
   if (isOver(order.status) && order.status !== 'COMPLETED') {
     const reason = lastOf(order.events.filter(event => event.status === order.status))?.reason;
     return reason ? notice('bad', h('p', {class: 'typed'}, `Reason: ${reason}`)) : null;
   }
   if (last.status === 'SHORTENED') {
-    return notice('warn', h('p', {class: 'typed'}, 'The restaurant has taken dishes off your order', last.reason ? `: ${last.reason}` : '.'),
+    return notice('warn', h('p', {class: 'typed'}, `The ${last.by} has taken dishes off your order`, last.reason ? `: ${last.reason}` : '.'),
       mayCancel(order) && h('p', {}, 'You can still cancel it.'));
   }
   return last.status === 'DELAYED' ? notice('warn', h('p', {class: 'typed'}, 'It will take longer', last.reason ? `: ${last.reason}` : '.')) : null;
 }
 
-const happened = event => h('li', {class: 'typed'}, h('time', {datetime: event.at}, when(event.at)),
-  ` ${statusText(event.status)}`, event.by !== 'system' && !OF_DRIVERS.includes(event.status) && ` (by the ${event.by})`, event.reason && `: ${event.reason}`);
+const happened = (order, event) => h('li', {class: 'typed'}, h('time', {datetime: event.at}, when(event.at)),
+  ` ${statusOf(order, event.status)}`, event.by !== 'system' && !OF_DRIVERS.includes(event.status) && ` (by the ${event.by})`, event.reason && !(event.by === 'system' && endedUnpaid(order)) && `: ${event.reason}`);
 
 function commands(path, order, actions, leaving) {
   const said = h('div', {'aria-live': 'assertive'});
@@ -154,14 +171,14 @@ function commands(path, order, actions, leaving) {
   return [
     h('p', {class: 'actions'},
       mayCancel(order) && cancel,
-      button('Order the same again', () => reorder(order.id, said, leaving), {class: 'quiet', id: 'reorder'})),
+      order.status !== 'AWAITING_PAYMENT' && button('Order the same again', () => reorder(order.id, said, leaving), {class: 'quiet', id: 'reorder'})),
     said,
   ];
 }
 
 /** After dishes were taken off, also while the kitchen is cooking. */
 const mayCancel = ({status, events}) =>
-  status === 'PLACED' || status === 'ACCEPTED' || (status === 'PREPARING' && events.some(event => event.status === 'SHORTENED'));
+  ['AWAITING_PAYMENT', 'PLACED', 'ACCEPTED'].includes(status) || (status === 'PREPARING' && events.some(event => event.status === 'SHORTENED'));
 
 function receipt(order, phone) {
   const to = order.deliverTo;

@@ -1,8 +1,10 @@
 // The customer's orders, and ordering the same again.
 
+import {receiptLink} from '../payments/refunds.js';
+import {standingInBrief} from '../payments/standing.js';
 import {account, get, withQuery} from '../shared/api.js';
 import {button, fill, h, notice} from '../shared/dom.js';
-import {dishName, isOver, money, statusText, when} from '../shared/format.js';
+import {dishName, isOver, money, statusOf, when} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
 import {write} from '../shared/store.js';
 import {headingOf, keep, mayFill} from './basket.js';
@@ -30,15 +32,18 @@ export async function ordersView({query, leaving}) {
 
 function card(order, leaving) {
   const said = h('div', {'aria-live': 'assertive'});
+  const isUnpaid = order.status === 'AWAITING_PAYMENT';
   return h('li', {class: 'panel'},
     h('div', {class: 'row'},
       h('h2', {}, h('a', {href: address('order', order.id)}, order.restaurantName)),
-      h('span', {class: `tag ${isOver(order.status) ? '' : 'good'}`}, statusText(order.status))),
+      h('span', {class: `tag ${isOver(order.status) ? '' : isUnpaid ? 'warn' : 'good'}`}, statusOf(order))),
     h('p', {class: 'soft small'}, `${order.number} · ${when(order.placedAt)} · ${money(order.totalPence)} · `,
       order.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')),
+    standingInBrief(order) && h('p', {class: 'small standing'}, standingInBrief(order)),
     said,
-    h('p', {class: 'actions'}, button('Order again', () => reorder(order.id, said, leaving),
-      {class: 'quiet', 'aria-label': `Order again from ${order.restaurantName}`})));
+    h('p', {class: 'actions'}, isUnpaid ? h('a', {href: address('order', order.id), class: 'button main'}, 'Pay or cancel')
+      : button('Order again', () => reorder(order.id, said, leaving), {class: 'quiet', 'aria-label': `Order again from ${order.restaurantName}`}),
+    receiptLink(order)));
 }
 
 /** Fills the basket with those dishes of an order that are still available, and opens the checkout with its address and notes. */

@@ -1,5 +1,6 @@
 // The form for what a caller says besides the dishes. It is kept, because a new order may call the cook away.
 
+import {atTheDoor, WAYS} from '../payments/ways.js';
 import {field, h, select} from '../shared/dom.js';
 import {clock} from '../shared/format.js';
 import {read, write} from '../shared/store.js';
@@ -17,7 +18,8 @@ function inLondon(date, time) {
 /**
  * @param services those that the restaurant offers
  * @param changed called when the price may have changed
- * @return {element, priced(): the fields of a quote, rest(): the other fields of an order, fieldOf(pointer): the one that a refusal means}
+ * @return {element, priced(): the fields of a quote, rest(): the other fields of an order, fieldOf(pointer): the one that a refusal means,
+ *   offerWays(methods): those of a quote}
  */
 export function callerForm(services, changed) {
   const kept = read('caller', {});
@@ -38,6 +40,7 @@ export function callerForm(services, changed) {
     line1: text('Address', 'line1', {required: true}),
     line2: text('Flat (optional)', 'line2'),
     voucher: text('Voucher (optional)', 'voucher'),
+    paymentMethod: select('Pays', [], '', null, attributes('paymentMethod')),
     note: note('Note for the kitchen (optional)', 'note'),
     doorNote: note('Note for the door (optional)', 'doorNote'),
   };
@@ -62,12 +65,24 @@ export function callerForm(services, changed) {
       }
     });
   }
+  const offerWays = methods => {
+    const ways = atTheDoor(methods);
+    const {input} = fields.paymentMethod;
+    // The cook may not have asked, so no way is chosen for the caller.
+    const choices = ['', ...ways];
+    if ([...input.options].map(option => option.value).join() !== choices.join()) {
+      input.replaceChildren(...choices.map(way => h('option', {value: way, selected: way === read('caller', {}).paymentMethod}, WAYS[way] ?? 'Not asked')));
+    }
+    showIf(ways.length > 0, 'paymentMethod');
+  };
   arrange();
+  offerWays([]);
   const {note: forKitchen, doorNote, ...short} = fields;
   return {
     element: h('fieldset', {class: 'panel'}, h('legend', {}, 'The caller'), h('div', {class: 'pair'}, Object.values(short)), forKitchen, doorNote),
     priced: () => ({...given('service', 'postcode', 'voucher'), ...(value('time') && {wantedAt: inLondon(value('day'), value('time'))})}),
-    rest: () => ({deliverTo: given('name', 'phone', 'line1', 'line2'), ...given('note'), ...(isDelivery() && {doorNote: value('doorNote')})}),
+    rest: () => ({deliverTo: given('name', 'phone', 'line1', 'line2'), ...given('note', 'paymentMethod'), ...(isDelivery() && {doorNote: value('doorNote')})}),
+    offerWays,
     fieldOf: pointer => fields[pointer?.split('/').pop()],
   };
 }

@@ -1,6 +1,7 @@
 // The kitchen's board: new orders first, and below them what is being cooked.
 
 import {listen} from '../messages/unread.js';
+import {isNoLongerPaid} from '../payments/due.js';
 import {get} from '../shared/api.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {cooksAt} from '../shared/rights.js';
@@ -28,6 +29,7 @@ export async function inboxView({argument: id, leaving}) {
   const live = liveLine();
   const refused = h('div');
   const cut = notice('warn', h('p', {id: 'more'}, 'There are more open orders than this board can show. The oldest appear when you finish others.'));
+  const unpaid = unpaidNotice();
   const columns = COLUMNS.map(([name, statuses]) => column(name, statuses));
   let opened = null;
   const showOpened = order => order.id === opened?.id && opened.show(order);
@@ -36,6 +38,8 @@ export async function inboxView({argument: id, leaving}) {
     opened = openOrder(order, settings().minutes);
     opened.closed.then(() => {
       opened = null;
+      // Its ticket may have been printed again.
+      board.card(order.id)?.mark();
       look(order.id);
     });
   };
@@ -56,6 +60,7 @@ export async function inboxView({argument: id, leaving}) {
       const all = [...now.later, ...now.orders];
       all.forEach(showOpened);
       lost.see(all);
+      unpaid.show(all);
     }
   }, leaving);
   const timer = setInterval(() => board.all().forEach(each => each.tick()), SECOND_MILLIS);
@@ -67,7 +72,7 @@ export async function inboxView({argument: id, leaving}) {
   const [fresh, ...rest] = columns;
   const isWorker = cooksAt(id);
   return [
-    h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live), refused, cut,
+    h('div', {class: 'row board'}, h('h1', {}, restaurant.name), live), refused, cut, unpaid,
     closedNotice(path, restaurant, leaving),
     !isWorker && notice('info', h('p', {}, 'You are watching as an operator. Only the owner and the staff can answer orders.')),
     lost.element, fresh.element, isWorker && bar.element, fresh.list,
@@ -78,6 +83,22 @@ export async function inboxView({argument: id, leaving}) {
 
 /** An order for later that is cooked early belongs with the others in the kitchen. */
 const isBegun = order => !['PLACED', 'ACCEPTED'].includes(order.status);
+
+/** A cook who has read PAID once does not look at that card again. */
+function unpaidNotice() {
+  const text = h('p', {class: 'stands', id: 'no-longer-paid'});
+  const element = notice('bad', text);
+  element.hidden = true;
+  element.show = orders => {
+    const numbers = orders.filter(isNoLongerPaid).map(order => order.number).join(', ');
+    const words = `No longer paid online: ${numbers}. Collect the money at the door, whatever a printed ticket says.`;
+    element.hidden = !numbers;
+    if (text.textContent !== words) {
+      text.textContent = words;
+    }
+  };
+  return element;
+}
 
 /** A board stays open all day, so this asks again whether the restaurant is. */
 function closedNotice(path, first, leaving) {

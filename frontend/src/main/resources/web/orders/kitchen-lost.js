@@ -1,8 +1,8 @@
-// Orders that expired, or that somebody else cancelled: they stay on the board until somebody has seen them.
+// Orders that expired, that somebody else cancelled, or whose money is missing: they stay on the board until somebody has seen them.
 
 import {get, onCommand} from '../shared/api.js';
 import {button, fill, h} from '../shared/dom.js';
-import {statusText, when} from '../shared/format.js';
+import {money, statusText, when} from '../shared/format.js';
 import {read, write} from '../shared/store.js';
 import {lastStep} from './cards.js';
 
@@ -54,7 +54,7 @@ export function lostOrders(path, leaving, ended) {
       const order = await get(`/v1/orders/${encodeURIComponent(id)}`, {signal: leaving});
       open.has(id) || ids.delete(id);
       ended(order);
-      LOST.includes(order.status) && keep([order]);
+      (LOST.includes(order.status) || order.unpaidPence > 0) && keep([order]);
     } catch {
       // It asks again at the next change, and the banner reports connection problems.
     }
@@ -76,10 +76,13 @@ export function lostOrders(path, leaving, ended) {
   };
 }
 
-const isNews = order => LOST.includes(order.status) && lastStep(order)?.by !== 'restaurant'
+const isNews = order => (order.unpaidPence > 0 || (LOST.includes(order.status) && lastStep(order)?.by !== 'restaurant'))
   && Date.now() - Date.parse(lastStep(order)?.at) < SHOWN_MILLIS;
 
 function why(order) {
+  if (order.unpaidPence > 0) {
+    return `handed over as paid, but ${money(order.unpaidPence)} was released or refunded.`;
+  }
   const {by, reason} = lastStep(order) ?? {};
   const what = order.status === 'EXPIRED' ? 'expired, because nobody answered it in time'
     : order.status === 'CANCELLED' ? `cancelled by the ${by}` : statusText(order.status).toLowerCase();

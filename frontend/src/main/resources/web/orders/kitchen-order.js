@@ -2,12 +2,17 @@
 
 import {workerTalk} from '../messages/talk.js';
 import {markHeard} from '../messages/unread.js';
+import {dueMark, moneyTrouble} from '../payments/due.js';
+import {receiptLink, refundList, refundPanel} from '../payments/refunds.js';
 import {call} from '../shared/dish-facts.js';
-import {answerOf, button, field, fill, h, notice, parts, select} from '../shared/dom.js';
-import {addressLines, isOver, money, plural, statusText, when} from '../shared/format.js';
-import {commander, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, withChoices, withReason} from './cards.js';
+import {answerOf, button, fill, h, notice, parts, select} from '../shared/dom.js';
+import {addressLines, isOver, money, plural, statusOf, when} from '../shared/format.js';
+import {mayRefund} from '../shared/rights.js';
+import {follow} from '../shared/stream-lists.js';
+import {commander, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, withReason} from './cards.js';
+import {corrections, shortening} from './corrections.js';
 import {deliverySteps} from './kitchen-delivery.js';
-import {printOrder} from './kitchen-print.js';
+import {outdatedMark, printOrder} from './kitchen-print.js';
 
 const DELAY_MINUTES = 10;
 const MINUTE_MILLIS = 60_000;
@@ -30,7 +35,10 @@ export function openOrder(first, minutes) {
   const facts = h('div');
   const actions = h('div');
   // The stream can be faster than the answer, and have brought a later step.
-  const command = commander(first.id, said, answer => answer.events.length >= now.events.length && show(answer));
+  const showAnswer = answer => answer.events.length >= now.events.length && show(answer);
+  const command = commander(first.id, said, showAnswer);
+  const due = h('div', {'aria-live': 'polite'});
+  const refunds = mayRefund(first.restaurantId) ? refundPanel(first.id, showAnswer) : null;
   const role = roleIn(first);
   const delivery = role === 'restaurant' ? deliverySteps(command, true) : null;
   let now = first;
@@ -38,13 +46,15 @@ export function openOrder(first, minutes) {
   let details = '';
   const show = order => {
     now = order;
-    fill(state, statusText(order.status), order.wantedAt && `, for ${when(order.wantedAt)}`, dueAt(order) && `, to be ready by ${when(dueAt(order))}`,
+    fill(state, statusOf(order), order.wantedAt && `, for ${when(order.wantedAt)}`, dueAt(order) && `, to be ready by ${when(dueAt(order))}`,
       courierOf(order) && `. ${courierOf(order)}`);
     const newer = JSON.stringify([order.lines, order.note, order.doorNote, order.deliverTo]);
     if (details !== newer) {
       details = newer;
       fill(facts, content(order));
     }
+    fill(due, h('p', {}, dueMark(order), ' ', outdatedMark(order), ' ', receiptLink(order)), moneyTrouble(order), !refunds && refundList(order));
+    refunds?.show(order);
     delivery?.show(order);
     const which = order.status + order.lines.map(line => line.quantity);
     if (status !== which) {
@@ -53,13 +63,22 @@ export function openOrder(first, minutes) {
     }
   };
   show(first);
+  if (isOver(first.status)) {
+    // No board follows a past order, and its refunds may have changed since it was found.
+    const stop = follow(`order:${first.id}`, {list: ([order]) => order && show(order), refused: problem => fill(said, notice('bad', h('p', {}, problem.message)))});
+    leaving.signal.addEventListener('abort', stop, {once: true});
+  }
+  const print = isForBag => {
+    printOrder(now, isForBag);
+    show(now);
+  };
   const path = `/v1/orders/${encodeURIComponent(first.id)}`;
   const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
     h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${first.service === 'DELIVERY' ? 'Delivery' : 'Collection'}`, first.byTelephone && ' · By telephone'),
       button('Back to the list', () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
-    state, actions, delivery, said, facts,
-    h('p', {class: 'actions'}, button('Print for the kitchen', () => printOrder(now, false), {class: 'quiet', 'data-do': 'print'}),
-      button('Print for the bag', () => printOrder(now, true), {class: 'quiet', 'data-do': 'print-bag'})),
+    state, due, actions, delivery, said, facts, refunds,
+    h('p', {class: 'actions'}, button('Print for the kitchen', () => print(false), {class: 'quiet', 'data-do': 'print'}),
+      button('Print for the bag', () => print(true), {class: 'quiet', 'data-do': 'print-bag'})),
     first.byTelephone && h('p', {class: 'soft small'}, 'The caller cannot read messages. Ring them if something changes.'),
     workerTalk(path, leaving.signal, role, message => markHeard(first.id, message)));
   const closed = answerOf(dialog).finally(() => leaving.abort());
@@ -80,6 +99,9 @@ function content(order) {
 
 /** Operators only help out, for example when a restaurant does not answer. */
 function stopping(order, command) {
+  if (order.status === 'COMPLETED') {
+    return corrections(order, command);
+  }
   const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why is it cancelled?', reason => command('cancel', {reason}));
   return !isOver(order.status) && answered(null, null, cancel);
 }
@@ -109,32 +131,3 @@ const answered = (before, main, {open, form}) => [before, h('p', {class: 'action
 
 const laterThan = readyAt =>
   new Date(Math.max(Date.now(), readyAt ? Date.parse(readyAt) : 0) + DELAY_MINUTES * MINUTE_MILLIS).toISOString();
-
-/**
- * Takes dishes off an accepted order because they have run out.
- *
- * @param command (name, body) => sends it
- */
-function shortening(order, command) {
-  const left = order.lines.map((line, index) => field(withChoices(line),
-    {type: 'number', min: 0, max: line.quantity, value: String(line.quantity), required: true, inputmode: 'numeric', 'data-left': index}));
-  const why = field('What should the customer know?', {id: `short-${order.id}-why`, required: true});
-  const changed = () => order.lines.flatMap(({quantity}, line) =>
-    Number(left[line].input.value) < quantity ? [{line, quantity: Number(left[line].input.value)}] : []);
-  const form = h('form', {class: 'reason', hidden: true, onsubmit: event => {
-    event.preventDefault();
-    if (changed().length) {
-      command('shorten', {lines: changed(), reason: why.input.value.trim()});
-    } else {
-      left[0].input.focus();
-    }
-  }}, h('p', {}, 'How many of each are left? The customer can cancel afterwards.'), h('div', {class: 'pair'}, left), why,
-  h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Take off'), button('Back', () => turn(false), {class: 'quiet'})));
-  const open = button('Something ran out', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'shorten'});
-  const turn = isOpen => {
-    form.hidden = !isOpen;
-    open.setAttribute('aria-expanded', String(isOpen));
-    (isOpen ? left[0].input : open).focus();
-  };
-  return {open, form};
-}

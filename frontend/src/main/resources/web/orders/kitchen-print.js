@@ -1,13 +1,16 @@
-// Prints an order with the browser: large and without prices for the kitchen, or with address and prices for the bag.
+// Prints an order with the browser: large and without the dishes' prices for the kitchen, or with address and prices for the bag.
 
+import {dueText} from '../payments/due.js';
 import {h, parts} from '../shared/dom.js';
-import {addressLines, clock, money} from '../shared/format.js';
+import {addressLines, clock, isOver, money} from '../shared/format.js';
+import {read, write} from '../shared/store.js';
 import {doorNoteOf, dueAt, isInHouse, withChoices} from './cards.js';
 
 // Always with the date: nobody knows when paper is read.
 const DATED = new Intl.DateTimeFormat('en-GB',
   {weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', timeZone: 'Europe/London'});
 const CALLED_OFF = ['CANCELLED', 'REJECTED', 'EXPIRED'];
+const PRINTED_MAX = 200;
 
 /** @param isForBag otherwise it is for the kitchen */
 export function printOrder(order, isForBag) {
@@ -17,7 +20,16 @@ export function printOrder(order, isForBag) {
   document.body.append(sheet);
   document.body.classList.add('printing');
   window.addEventListener('afterprint', tidy, {once: true});
+  const others = read('printed', []).filter(each => each.id !== order.id || each.isForBag !== isForBag);
+  write('printed', [...others, {id: order.id, isForBag, due: dueText(order)}].slice(-PRINTED_MAX));
   window.print();
+}
+
+/** Warns if a sheet that this browser has printed says something else about the money than the order does now. */
+export function outdatedMark(order) {
+  const old = read('printed', []).find(each => each.id === order.id && each.due !== dueText(order));
+  return old && !isOver(order.status)
+    ? h('strong', {class: 'mark warn outdated'}, `The ticket for the ${old.isForBag ? 'bag' : 'kitchen'} is outdated: print it again`) : null;
 }
 
 function tidy() {
@@ -29,6 +41,7 @@ const head = order => [
   CALLED_OFF.includes(order.status) && h('p', {class: 'warned'}, 'CANCELLED'),
   h('h1', {}, order.number),
   h('p', {}, order.service === 'DELIVERY' ? 'Delivery' : 'Collection', order.byTelephone && ', by telephone', dueAt(order) && `, ready at ${clock(dueAt(order))}`),
+  dueText(order) && h('p', {class: 'warned'}, dueText(order)),
   order.wantedAt && h('p', {class: 'warned'}, `For ${DATED.format(new Date(order.wantedAt))}`),
 ];
 

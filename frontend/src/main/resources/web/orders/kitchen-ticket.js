@@ -1,11 +1,13 @@
 // An order on the kitchen's board: only what tells it apart and the next step. The rest opens with its number.
 
+import {dueMark} from '../payments/due.js';
 import {button, fill, h} from '../shared/dom.js';
 import {clockLeft, plural, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
 import {commander, courierOf, dueAt, startCooking, withChoices} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
 import {deliverySteps} from './kitchen-delivery.js';
+import {outdatedMark} from './kitchen-print.js';
 
 const MINUTE_MILLIS = 60_000;
 const ANSWER_MILLIS_MAX = 11 * MINUTE_MILLIS;
@@ -31,7 +33,7 @@ export function ticket(first, board) {
   let now = first;
   let talk = {unread: 0, mentionsAllergy: false};
   let shown = '';
-  const mark = () => fill(marks,
+  const mark = () => fill(marks, dueMark(now), outdatedMark(now),
     (now.mentionsAllergy || talk.mentionsAllergy) && h('strong', {class: 'mark bad'}, 'Allergy'),
     talk.unread > 0 && h('strong', {class: 'mark warn'}, plural(talk.unread, 'new message')),
     now.byTelephone && h('span', {class: 'mark'}, 'By telephone'),
@@ -53,6 +55,7 @@ export function ticket(first, board) {
   return {
     element,
     tick,
+    mark,
     isChosen: () => now.status === 'PLACED' && box.checked,
     accept: () => command('accept', () => board.promised(now)),
     order: () => now,

@@ -4,6 +4,7 @@
 import {call, caller, newKey, Problem} from '../shared/api.js';
 import {forget, read, write} from '../shared/store.js';
 import {empty} from './basket.js';
+import {setAside} from './unpaid-basket.js';
 
 const AGAIN_MILLIS = 3_000;
 const LEFT = 'LEFT';
@@ -81,7 +82,7 @@ async function run(body, open, signal) {
     try {
       const answer = await call('POST', '/v1/orders', mine.body,
         {key: mine.key, signal, waiting, check: () => checkMine(mine)});
-      ended(mine);
+      ended(mine, answer.json);
       placed = answer.json;
       return placed;
     } catch (problem) {
@@ -113,8 +114,11 @@ export function justPlaced(id) {
 }
 
 /** Forgets everything about the order, so that the next one starts empty. */
-function ended(mine) {
+function ended(mine, order) {
   if (read('placing')?.key === mine.key) {
+    if (order.status === 'AWAITING_PAYMENT') {
+      setAside(order.id);
+    }
     ['placing', 'checkout', 'missing', 'note', 'doorNote'].forEach(forget);
     empty();
   }

@@ -1,9 +1,10 @@
 // One order with its dishes and messages, for the restaurant and the courier.
 
 import {workerTalk} from '../messages/talk.js';
+import {dueMark} from '../payments/due.js';
 import {get} from '../shared/api.js';
 import {button, h} from '../shared/dom.js';
-import {statusText} from '../shared/format.js';
+import {statusOf} from '../shared/format.js';
 import {doorNoteOf, linesOf, roleIn} from './cards.js';
 
 export async function talkView({argument: id, leaving}) {
@@ -11,8 +12,8 @@ export async function talkView({argument: id, leaving}) {
   const order = await get(path, {signal: leaving});
   return [
     h('h1', {}, `Order ${order.number} at ${order.restaurantName}`),
-    h('p', {class: 'soft'}, `${statusText(order.status)} · `, h('code', {}, order.id)),
-    h('section', {class: 'panel', 'aria-label': 'What was ordered'}, linesOf(order),
+    h('p', {class: 'soft'}, `${statusOf(order)} · `, h('code', {}, order.id)),
+    h('section', {class: 'panel', 'aria-label': 'What was ordered'}, dueMark(order), linesOf(order),
       order.note && order.note !== order.doorNote && h('p', {class: 'typed'}, `Note: ${order.note}`), doorNoteOf(order)),
     workerTalk(path, leaving, roleIn(order)),
     h('p', {}, button('Back', () => history.back(), {class: 'quiet'})),

@@ -58,6 +58,7 @@ export function word(text) {
 }
 
 const STATUSES = {
+  AWAITING_PAYMENT: 'Waiting for payment',
   PLACED: 'Placed: waiting for the restaurant',
   ACCEPTED: 'Accepted',
   PREPARING: 'Being prepared',
@@ -66,6 +67,7 @@ const STATUSES = {
   COMPLETED: 'Completed',
   DELAYED: 'Will take longer',
   SHORTENED: 'Dishes were taken off',
+  REFUND: 'A refund was ordered',
   HANDED_OVER: 'The restaurant will bring it to you itself',
   TAKEN_BACK: 'The restaurant is finding another driver',
   EXPIRED: 'Expired: the restaurant did not answer',
@@ -78,3 +80,9 @@ export const statusText = status => STATUSES[status] ?? word(status);
 
 export const isOver = status =>
   ['COMPLETED', 'EXPIRED', 'REJECTED', 'CANCELLED', 'DELIVERY_FAILED'].includes(status);
+
+/** Whether it was to be paid online, and is over without having reached the kitchen. */
+export const endedUnpaid = ({status, payment}) => isOver(status) && Boolean(payment?.online) && !payment.openedAt;
+
+/** The words for an order's status, or for that of one of its events. A restaurant is not blamed for an order that it never saw. */
+export const statusOf = (order, status = order.status) => status === 'EXPIRED' && endedUnpaid(order) ? 'Ended: it was not paid in time' : statusText(status);

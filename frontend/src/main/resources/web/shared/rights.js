@@ -49,6 +49,9 @@ const mayAsInsider = (permission, id) => mine().restaurants.includes(id) || (min
 /** @param permission COOK, MANAGE or HIRE */
 export const may = (permission, id) => account()?.role === 'OPERATOR' || mayAsInsider(permission, id);
 
+/** Managers may not. */
+export const mayRefund = id => account()?.role === 'OPERATOR' || mine().restaurants.includes(id);
+
 /** Whether the account answers this restaurant's orders. Operators of other restaurants only watch. */
 export const cooksAt = id => mayAsInsider('COOK', id);
 

@@ -39,12 +39,13 @@ class WebPagesTest {
           Map.entry("places", Set.of()),
           Map.entry("messages", Set.of()),
           Map.entry("reviews", Set.of()),
-          Map.entry("orders", Set.of("places", "messages", "reviews")),
-          Map.entry("restaurants", Set.of("places", "reviews", "orders")),
-          Map.entry("deliveries", Set.of("accounts", "places", "orders")),
+          Map.entry("payments", Set.of()),
+ Map.entry("orders", Set.of("places", "messages", "reviews", "payments")),
+          Map.entry("restaurants", Set.of("places", "reviews", "orders", "payments")),
+          Map.entry("deliveries", Set.of("accounts", "places", "orders", "payments")),
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("takings", Set.of("orders")),
-          Map.entry("office", Set.of("orders", "restaurants")),
+          Map.entry("office", Set.of("orders", "restaurants", "payments")),
           Map.entry("diagram", Set.of()),
           Map.entry("cluster", Set.of("diagram")));
 

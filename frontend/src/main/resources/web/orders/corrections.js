@@ -1,0 +1,46 @@
+// Takes dishes off an order, and lets an operator correct one that is completed.
+
+import {isPaidOnline} from '../payments/due.js';
+import {button, field, h} from '../shared/dom.js';
+import {withChoices, withReason} from './cards.js';
+
+/**
+ * Takes dishes off: of an accepted order because they have run out, of a completed one because they were not in the bag.
+ *
+ * @param command (name, body) => sends it
+ */
+export function shortening(order, command) {
+  const isDone = order.status === 'COMPLETED';
+  const left = order.lines.map((line, index) => field(withChoices(line),
+    {type: 'number', min: 0, max: line.quantity, value: String(line.quantity), required: true, inputmode: 'numeric', 'data-left': index}));
+  const why = field('What should the customer know?', {id: `short-${order.id}-why`, required: true});
+  const changed = () => order.lines.flatMap(({quantity}, line) =>
+    Number(left[line].input.value) < quantity ? [{line, quantity: Number(left[line].input.value)}] : []);
+  const form = h('form', {class: 'reason', hidden: true, onsubmit: event => {
+    event.preventDefault();
+    if (changed().length) {
+      command('shorten', {lines: changed(), reason: why.input.value.trim()});
+    } else {
+      left[0].input.focus();
+    }
+  }}, h('p', {}, isDone ? `How many of each did the customer get? ${whoGivesBack(order)}` : 'How many of each are left? The customer can cancel afterwards.'), h('div', {class: 'pair'}, left), why,
+  h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Take off'), button('Back', () => turn(false), {class: 'quiet'})));
+  const open = button(isDone ? 'Take dishes off' : 'Something ran out', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'shorten'});
+  const turn = isOpen => {
+    form.hidden = !isOpen;
+    open.setAttribute('aria-expanded', String(isOpen));
+    (isOpen ? left[0].input : open).focus();
+  };
+  return {open, form};
+}
+
+const whoGivesBack = order => isPaidOnline(order)
+  ? 'What was paid too much goes back to the card by itself.' : 'This moves no money: the restaurant gives back what it has collected.';
+
+/** What an operator can do with a completed order. */
+export function corrections(order, command) {
+  const short = shortening(order, command);
+  const cancel = withReason(`cancel-${order.id}`, 'Cancel the order', 'Why? The customer reads this.', reason => command('cancel', {reason}));
+  cancel.form.prepend(h('p', {}, whoGivesBack(order)));
+  return [h('p', {class: 'actions'}, short.open, cancel.open), short.form, cancel.form];
+}

@@ -1,0 +1,86 @@
+// An order that waits for its online payment: the way to Stripe's page and back, and the door as the way out.
+
+import {get, newKey, post} from '../shared/api.js';
+import {button, fill, h, notice} from '../shared/dom.js';
+import {clock, money} from '../shared/format.js';
+import {progress} from '../shared/router.js';
+import {atTheDoor, playgroundNotice, WAYS, where, whereAndHow} from './ways.js';
+
+/** So long the page only waits: for Stripe's page, or for word of a payment. Then it offers the other ways too. */
+const PATIENCE_MILLIS = 9_000;
+
+/** The address comes from outside, so nothing but a web page is opened. */
+const pageOf = order => /^https?:\/\//i.test(order.payment?.url ?? '') ? order.payment.url : null;
+
+const cameByBack = () => performance.getEntriesByType('navigation')[0]?.type === 'back_forward';
+
+/**
+ * Returns an element with show(order). It is hidden unless the order waits.
+ *
+ * @param isNew whether this page has just placed the order. Only then does it go to Stripe unasked, so Back never bounces
+ * @param changed is called with the order after the customer has chosen the door
+ */
+export function awaitingPanel(first, {isNew, changed, leaving}) {
+  const path = `/v1/orders/${encodeURIComponent(first.id)}`;
+  const state = h('div');
+  const online = h('p', {class: 'actions'});
+  const door = h('div');
+  const said = h('div', {'aria-live': 'assertive'});
+  const element = h('div', {id: 'awaiting'});
+  let now = first;
+  /** opening, checking or offering */
+  let phase = isNew ? 'opening' : pageOf(first) && !cameByBack() ? 'checking' : 'offering';
+  let shown = '';
+  element.show = order => {
+    now = order;
+    element.hidden = order.status !== 'AWAITING_PAYMENT';
+    const url = element.hidden ? null : pageOf(order);
+    if (url && phase === 'opening' && !leaving.aborted) {
+      phase = 'offering';
+      location.assign(url);
+    }
+    const which = `${element.hidden} ${phase} ${url}`;
+    if (shown !== which && !element.hidden) {
+      fill(state, words(order, phase, url));
+      fill(online, url && h('a', {href: url, class: phase === 'offering' ? 'button main' : 'button quiet', id: 'pay-now'}, `Pay now: ${money(order.totalPence)}`));
+      door.hidden = phase === 'opening';
+    }
+    shown = which;
+  };
+  if (first.status === 'AWAITING_PAYMENT') {
+    // The stream brings the result. If this call fails, the cluster asks Stripe by itself a little later.
+    const check = () => post(`${path}/payment/check`, {}, {signal: leaving}).catch(() => {});
+    isNew || check();
+    // Back can show the page as it was left, without loading it.
+    window.addEventListener('pageshow', event => event.persisted && !element.hidden && check(), {signal: leaving});
+    const timer = setTimeout(() => {
+      phase = 'offering';
+      element.show(now);
+    }, PATIENCE_MILLIS);
+    leaving.addEventListener('abort', () => clearTimeout(timer), {once: true});
+    doorWays(first, leaving).then(methods => fill(door, h('p', {class: 'actions'}, methods.map(method => doorButton(path, first.service, method, said, changed)))));
+    fill(element, playgroundNotice(), state, online, door, said);
+  }
+  return element;
+}
+
+function words(order, phase, url) {
+  return [
+    phase === 'opening' && progress('Opening the payment page …'),
+    phase === 'checking' && progress('Checking whether you have paid …'),
+    phase === 'offering' && !url
+      && notice('warn', h('p', {id: 'no-page'}, `Paying online does not work at the moment. You can wait here, or pay ${where(order.service)} instead.`)),
+    h('p', {}, 'The restaurant has not seen this order yet. Unless it is paid by ', h('time', {datetime: order.payment.payBy}, clock(order.payment.payBy)), ', it ends.',
+      phase === 'offering' && url && ' If you have just paid, wait here: you cannot pay twice.'),
+  ];
+}
+
+/** If the ways cannot be read, both are offered: the cluster refuses one that the restaurant does not take. */
+const doorWays = (order, signal) => get(`/v1/restaurants/${encodeURIComponent(order.restaurantId)}/payments`, {signal})
+  .then(({methods}) => methods, () => Object.keys(WAYS)).then(atTheDoor);
+
+function doorButton(path, service, method, said, changed) {
+  const key = newKey();
+  return button(`Pay ${whereAndHow(service, method)}`, () => post(`${path}/pay-at-door`, {method}, {key}).then(changed,
+    problem => fill(said, notice('bad', h('p', {}, problem.message)))), {'data-door': method});
+}

@@ -1,0 +1,52 @@
+// What those who hand over the food must know: whether it is paid, or what to collect.
+
+import {h, notice} from '../shared/dom.js';
+import {isOver, money} from '../shared/format.js';
+
+const HOW = {CASH: 'cash', CARD_AT_DOOR: 'card'};
+
+/** A front end of an earlier release does not say it, and knows only the door. */
+export const toCollect = order => order.toCollectPence ?? order.totalPence;
+
+/** The API's `paid` is also true of a completed order whose money was collected at the door. */
+export const isPaidOnline = order => order.paid === true && toCollect(order) === 0 && order.payment?.onlinePence > 0;
+
+/** Whether it came in as paid, and its hold has ended or its money has gone back since. */
+export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boolean(order.payment.openedAt) && toCollect(order) > 0 && !isOver(order.status);
+
+/** PAID, or the sum with its way. Empty if nothing will be handed over. */
+export function dueText(order) {
+  const how = HOW[order.payment?.method] ?? 'way not stated';
+  if (order.status === 'AWAITING_PAYMENT' || (isOver(order.status) && order.status !== 'COMPLETED')) {
+    return '';
+  }
+  if (order.unpaidPence > 0) {
+    return `NOT PAID: ${money(order.unpaidPence)}`;
+  }
+  if (isPaidOnline(order)) {
+    return 'PAID';
+  }
+  if (toCollect(order) === 0) {
+    return 'Nothing to collect';
+  }
+  if (isNoLongerPaid(order)) {
+    return `NO LONGER PAID: collect ${money(toCollect(order))}`;
+  }
+  return `${order.status === 'COMPLETED' ? 'Collected' : 'Collect'} ${money(toCollect(order))}, ${how}`;
+}
+
+export function dueMark(order) {
+  const kind = order.unpaidPence > 0 || isNoLongerPaid(order) ? 'bad' : isPaidOnline(order) ? 'paid' : '';
+  return dueText(order) ? h('strong', {class: `due ${kind}`}, dueText(order)) : null;
+}
+
+/** What somebody has to act on, in whole sentences. */
+export function moneyTrouble(order) {
+  const all = [
+    isNoLongerPaid(order) && `This order was paid online, and no longer is. Collect ${money(toCollect(order))} when you hand it over.`,
+    order.unpaidPence > 0 && `Food without money: it was handed over as paid, but ${money(order.unpaidPence)} was released or refunded.`,
+    order.owedPence > 0 && `A refund has failed. The restaurant owes the customer ${money(order.owedPence)}.`,
+    order.payment?.dispute && `The customer has disputed the payment. Stripe says: ${order.payment.dispute.replaceAll('_', ' ')}.`,
+  ].filter(Boolean);
+  return all.length > 0 ? notice('bad', all.map(text => h('p', {class: 'money-trouble'}, text))) : null;
+}

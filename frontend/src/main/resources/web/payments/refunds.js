@@ -1,0 +1,134 @@
+// An order's refunds: the list that all read, and the form with which owners and operators make one.
+
+import {penceOf, pounds} from '../shared/amounts.js';
+import {newKey, post} from '../shared/api.js';
+import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
+import {money, when} from '../shared/format.js';
+
+const STATES = {
+  WANTED: 'not sent to Stripe yet',
+  PENDING: 'waiting at Stripe',
+  DONE: 'refunded to the card',
+  FAILED: 'failed',
+  STOPPED: 'not made',
+  BY_HAND: 'given back by the restaurant itself',
+};
+const REASON_CHARS_MAX = 500;
+
+/** @param after (refund) => what stands below it */
+export function refundList(order, after = () => null) {
+  const refunds = order.payment?.refunds ?? [];
+  return refunds.length > 0 && h('ul', {class: 'plain refunds', 'aria-label': 'Refunds'}, refunds.map(refund => h('li', {'data-state': refund.state},
+    h('p', {}, h('strong', {}, `Refund of ${money(refund.pence)}: ${STATES[refund.state] ?? refund.state}`), h('span', {class: 'soft small'}, ` · ${when(refund.at)}`)),
+    refund.reason && h('p', {class: 'typed small'}, refund.reason), after(refund))));
+}
+
+export const receiptLink = order => order.status === 'COMPLETED' && h('a', {href: `/receipt#${encodeURIComponent(order.id)}`, class: 'receipt-link'}, 'Receipt');
+
+/** What can still be given back, and whether Stripe does that. The cluster has the last word. */
+function refundable(order) {
+  const {online, onlinePence = 0, collectedPence, refunds = []} = order.payment ?? {};
+  const given = refunds.filter(refund => !refund.automatic && refund.state !== 'STOPPED').reduce((sum, refund) => sum + refund.pence, 0);
+  const isOnline = online === 'TAKEN' && onlinePence > 0;
+  const paidPence = isOnline ? onlinePence : collectedPence ?? (order.status === 'COMPLETED' ? order.toCollectPence ?? 0 : 0);
+  return {isOnline, leftPence: paidPence - given};
+}
+
+/**
+ * Returns an element with show(order).
+ *
+ * @param changed is called with the order after each change made here
+ */
+export function refundPanel(orderId, changed) {
+  const path = `/v1/orders/${encodeURIComponent(orderId)}/refunds`;
+  const list = h('div');
+  const said = h('div', {'aria-live': 'assertive'});
+  const form = refundForm(path, said, changed);
+  const element = h('div', {class: 'refunding'}, list, form, said);
+  const repaid = refund => {
+    const key = newKey();
+    return refund.state === 'FAILED' && button('Repaid by hand', async () => {
+      if (await confirmed(`Has the customer got ${money(refund.pence)}?`, 'This only notes that the restaurant has paid it back itself. No money moves.', 'Yes, it is repaid', 'Not yet')) {
+        await post(`${path}/${encodeURIComponent(refund.id)}/repaid`, {}, {key}).then(order => (fill(said), changed(order)),
+          problem => fill(said, notice('bad', h('p', {}, problem.message))));
+      }
+    }, {class: 'quiet', 'data-do': 'repaid'});
+  };
+  let shown = '';
+  element.show = order => {
+    const refunds = JSON.stringify(order.payment?.refunds ?? []);
+    if (shown !== refunds) {
+      shown = refunds;
+      fill(list, refundList(order, repaid));
+    }
+    form.show(refundable(order));
+  };
+  return element;
+}
+
+function refundForm(path, said, changed) {
+  const amount = field('How much, in pounds', {'data-refund': 'amount', ...pounds(undefined, {minPence: 1})});
+  const why = field('Why? The customer reads this.', {'data-refund': 'reason', required: true, maxlength: REASON_CHARS_MAX});
+  const all = button('', () => {
+    amount.input.value = (leftPence / 100).toFixed(2);
+    amount.input.dispatchEvent(new Event('change'));
+    why.input.focus();
+  }, {class: 'quiet', 'data-do': 'refund-all'});
+  const how = h('p', {class: 'small'});
+  const press = h('button', {type: 'submit', class: 'main', 'data-do': 'send-refund'}, 'Refund');
+  const back = button('Back', () => turn(false), {class: 'quiet'});
+  let leftPence = 0;
+  /** A refund whose answer is missing. Until that arrives, the form can only send the same again. */
+  let sent = null;
+  const keep = request => {
+    sent = request;
+    [amount.input, why.input, all, back].forEach(each => (each.disabled = sent !== null));
+  };
+  const typed = () => {
+    amount.say(penceOf(amount) > leftPence ? `At most ${money(leftPence)} can be refunded.` : '');
+    why.say(why.input.value.trim() ? '' : 'Give a reason.');
+    const wrong = form.querySelector('[aria-invalid]');
+    wrong?.focus();
+    return wrong ? null : {key: newKey(), body: {pence: penceOf(amount), reason: why.input.value.trim()}, isOpen: false};
+  };
+  const send = async request => {
+    keep(request);
+    try {
+      const order = await post(path, request.body, {key: request.key, waiting: problem => (request.isOpen ||= problem.isOpen)});
+      keep(null);
+      amount.input.value = why.input.value = '';
+      fill(said);
+      turn(false);
+      changed(order);
+    } catch (problem) {
+      // A temporary refusal says nothing about earlier tries.
+      request.isOpen = problem.isOpen || (request.isOpen && problem.retryable);
+      keep(request.isOpen ? request : null);
+      fill(said, notice('bad', h('p', {}, request.isOpen ? 'We do not know yet whether this was refunded. Press again; it cannot be refunded twice.' : problem.message)));
+    }
+  };
+  const form = h('form', {class: 'reason', hidden: true, onsubmit: async event => {
+    event.preventDefault();
+    const request = press.getAttribute('aria-busy') !== 'true' && (sent ?? typed());
+    if (request) {
+      press.setAttribute('aria-busy', 'true');
+      await send(request);
+      press.removeAttribute('aria-busy');
+    }
+  }}, how, amount, h('p', {}, all), why, h('p', {class: 'actions'}, press, back));
+  const open = button('Refund …', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'refund'});
+  const turn = isOpen => {
+    form.hidden = !isOpen;
+    open.setAttribute('aria-expanded', String(isOpen));
+    (isOpen ? amount.input : open).focus();
+  };
+  const element = h('div', {}, h('p', {class: 'actions'}, open), form);
+  element.show = now => {
+    leftPence = now.leftPence;
+    element.hidden = leftPence <= 0 && sent === null;
+    all.textContent = `All that is left: ${money(Math.max(0, leftPence))}`;
+    how.textContent = now.isOnline ? 'The money goes back to the customer’s card. This cannot be undone.'
+      : 'This order was paid at the door. The restaurant gives the money back itself; this only notes it.';
+  };
+  return element;
+}

@@ -1,0 +1,65 @@
+// Where an order's money stands, in words for its customer.
+
+import {h, notice} from '../shared/dom.js';
+import {endedUnpaid, isOver, money} from '../shared/format.js';
+import {isNoLongerPaid, toCollect} from './due.js';
+import {receiptLink, refundList} from './refunds.js';
+import {where, whereAndHow} from './ways.js';
+
+const isLost = ({status}) => isOver(status) && status !== 'COMPLETED';
+
+const OF_A_HOLD = {
+  HELD: 'You get back what is held on your card.',
+  RELEASING: 'Nothing is taken from your card. The hold on it is being released.',
+  RELEASED: 'Nothing was taken from your card. The hold on it is released, but your bank may still show it for some days.',
+};
+
+/** For the order's page. An order that awaits its payment has a panel of its own. */
+export function standing(order) {
+  const text = sentences(order).filter(Boolean).join(' ');
+  return [
+    isNoLongerPaid(order) ? notice('warn', h('p', {id: 'how-to-pay'}, lapsed(order))) : text && h('p', {id: 'how-to-pay'}, text),
+    order.unpaidPence > 0 && notice('warn', h('p', {}, `${money(order.unpaidPence)} of this order is not paid, because the online payment was released or refunded.`)),
+    refundList(order),
+    order.owedPence > 0 && notice('bad', h('p', {id: 'owed'}, `The restaurant owes you ${money(order.owedPence)}. Ask it to pay you back in another way.`)),
+    receiptLink(order) && h('p', {}, receiptLink(order)),
+  ];
+}
+
+const lapsed = order => [
+  order.payment.online === 'TAKEN' ? 'Your online payment was refunded.' : 'The hold on your card has ended, and nothing was taken.',
+  ` Pay ${where(order.service)} instead: `, h('strong', {}, money(toCollect(order))), '.'];
+
+function sentences(order) {
+  const {method, online, onlinePence} = order.payment ?? {};
+  if (isLost(order)) {
+    return [online === 'UNPAID' ? 'Nothing was taken from your card.' : online === 'TAKEN' ? 'It was paid online.' : OF_A_HOLD[online]];
+  }
+  if (order.status === 'COMPLETED' && toCollect(order) > 0) {
+    return [`Paid ${order.service === 'DELIVERY' ? 'at the door' : 'at the counter'}: ${money(toCollect(order))}.`, OF_A_HOLD[online]];
+  }
+  if (method !== 'ONLINE') {
+    return [toCollect(order) > 0 ? `You pay ${whereAndHow(order.service, method)}: ${money(toCollect(order))}.` : 'There is nothing to pay.', OF_A_HOLD[online]];
+  }
+  if (online === 'HELD') {
+    const isReady = ['READY', 'OUT_FOR_DELIVERY', 'COMPLETED'].includes(order.status);
+    return isReady ? [`${money(order.totalPence)} is being taken from your card.`]
+      : [`${money(onlinePence)} is held on your card.`, `${onlinePence > order.totalPence ? `Only ${money(order.totalPence)}` : 'It'} is taken when the food is ready.`];
+  }
+  return [online === 'TAKEN' ? onlinePence > 0 && `Paid online: ${money(onlinePence)}.` : OF_A_HOLD[online]];
+}
+
+/** A few words for the list of orders. Empty if the status says it all. */
+export function standingInBrief(order) {
+  const {method, online, refunds = []} = order.payment ?? {};
+  const sum = (...states) => refunds.filter(refund => states.includes(refund.state)).reduce((all, refund) => all + refund.pence, 0);
+  const [back, coming] = [sum('DONE', 'BY_HAND'), sum('WANTED', 'PENDING')];
+  return [
+    order.status === 'AWAITING_PAYMENT' || endedUnpaid(order) ? ''
+      : !isOver(order.status) && toCollect(order) > 0 ? `Pay ${money(toCollect(order))} ${whereAndHow(order.service, method)}${isNoLongerPaid(order) ? ' instead' : ''}`
+        : {HELD: 'Held on your card', TAKEN: 'Paid online', RELEASING: 'The hold is being released', RELEASED: 'The hold is released'}[online],
+    back > 0 && `${money(back)} refunded`,
+    coming > 0 && `${money(coming)} is being refunded`,
+    order.owedPence > 0 && `The restaurant owes you ${money(order.owedPence)}`,
+  ].filter(Boolean).join(' · ');
+}

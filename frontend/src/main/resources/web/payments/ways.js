@@ -1,0 +1,63 @@
+// The ways to pay, and the customer's choice among them.
+
+import {get} from '../shared/api.js';
+import {fill, h, notice} from '../shared/dom.js';
+import {read, write} from '../shared/store.js';
+
+export const WAYS = {CASH: 'Cash', CARD_AT_DOOR: 'Card at the door', ONLINE: 'Card online'};
+const HOW = {CASH: 'in cash', CARD_AT_DOOR: 'by card'};
+
+export const atTheDoor = methods => methods.filter(method => method !== 'ONLINE');
+
+export const where = service => service === 'DELIVERY' ? 'at the door' : 'when you collect it';
+
+/** Such as "at the door, in cash". It names no way that nobody has stated. */
+export const whereAndHow = (service, method) => HOW[method] ? `${where(service)}, ${HOW[method]}` : where(service);
+
+let isPlayground = null;
+
+/** A warning that appears if this is a playground. */
+export function playgroundNotice() {
+  const element = h('div', {class: 'playground'});
+  isPlayground ??= get('/v1/settings').then(({playground}) => playground, () => (isPlayground = null));
+  isPlayground.then(yes => yes && fill(element,
+    notice('warn', h('p', {}, h('strong', {}, 'This is a playground: no money moves.'), ' Do not enter a real card.'))));
+  return element;
+}
+
+/**
+ * The choice at the checkout. It begins at the door, with the way that the customer chose there last.
+ *
+ * @param wanted what was chosen for this order before; undefined for nothing
+ * @return an element with offer(methods, service), and method(): undefined if the restaurant has stated none
+ */
+export function wayChoice(wanted, chosen) {
+  const element = h('div');
+  const words = h('div', {'aria-live': 'polite'});
+  let offered = {methods: [], service: ''};
+  const method = () => [wanted, read('doorWay'), ...atTheDoor(offered.methods)].find(each => offered.methods.includes(each));
+  const explain = () => fill(words,
+    wanted === 'ONLINE' && method() !== 'ONLINE' && notice('warn', h('p', {id: 'not-online'}, 'This order cannot be paid online.')),
+    h('p', {class: 'small', id: 'how-to-pay'}, method() === 'ONLINE'
+      ? 'You pay on Stripe’s page. The money is held now, and taken when the food is ready.' : `You pay ${whereAndHow(offered.service, method())}.`),
+    method() === 'ONLINE' && playgroundNotice());
+  const choose = value => {
+    wanted = value;
+    value === 'ONLINE' || write('doorWay', value);
+    explain();
+    chosen(value);
+  };
+  const radio = value => h('label', {class: 'choice'},
+    h('input', {type: 'radio', name: 'way', value, checked: value === method(), onchange: () => choose(value)}),
+    value === 'CARD_AT_DOOR' && offered.service === 'COLLECTION' ? 'Card at the counter' : WAYS[value]);
+  element.method = method;
+  element.offer = (methods, service) => {
+    // Each new price offers them again, and must not take the focus away.
+    if (JSON.stringify(offered) !== JSON.stringify({methods, service})) {
+      offered = {methods, service};
+      explain();
+      fill(element, methods.length > 1 ? h('fieldset', {class: 'panel ways'}, h('legend', {}, 'How you pay'), methods.map(radio), words) : words);
+    }
+  };
+  return element;
+}

@@ -1,0 +1,43 @@
+// How a restaurant's customers pay.
+
+import {atTheDoor, playgroundNotice, WAYS} from '../payments/ways.js';
+import {get, put} from '../shared/api.js';
+import {h} from '../shared/dom.js';
+import {saving, tick} from './kitchen-form.js';
+
+/**
+ * The ways to tick, with read(): the body that saves them, or null if they cannot be saved.
+ *
+ * @param mayBeNone whether a restaurant may go on without stating any; read() then has no methods
+ */
+export function waysField({methods, onlinePossible, whyNotOnline}, mayBeNone = false) {
+  // Somebody who has ticked it before can still take it away.
+  const ticks = Object.entries(WAYS).map(([value, label]) =>
+    tick(label, {name: 'ways', value, checked: methods.includes(value), disabled: value === 'ONLINE' && !onlinePossible && !methods.includes(value)}));
+  const wrong = h('p', {class: 'wrong', role: 'alert', id: 'ways-wrong'});
+  const element = h('fieldset', {}, h('legend', {}, 'We take'), ticks,
+    h('p', {class: 'hint', id: 'online-hint'}, onlinePossible
+      ? 'Online, the money is held before you see the order, and taken when the food is ready.' : `Card online is not available. ${whyNotOnline}`),
+    onlinePossible && playgroundNotice(),
+    methods.length === 0 && h('p', {class: 'hint'}, 'Until you say this, customers are only told that they pay at the door.'), wrong);
+  element.read = () => {
+    const ticked = ticks.filter(({input}) => input.checked).map(({input}) => input.value);
+    const isFine = atTheDoor(ticked).length > 0 || (mayBeNone && ticked.length === 0);
+    wrong.textContent = isFine ? '' : 'Tick cash or card at the door. Customers need one of them when they cannot pay online.';
+    isFine || ticks[0].input.focus();
+    return isFine ? {methods: ticked} : null;
+  };
+  return element;
+}
+
+export async function paymentsView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}/payments`;
+  const ways = waysField(await get(path, {signal: leaving}));
+  return [h('h1', {}, 'How customers pay'), saving({
+    id: 'payments', label: 'Save', read: ways.read,
+    save: async (wanted, key) => {
+      await put(path, wanted, {key});
+      return 'Saved. This applies to new orders.';
+    },
+  }, ways, h('p', {class: 'hint'}, 'The owner refunds an order by opening it under Orders or Past.'))];
+}

@@ -40,7 +40,7 @@ class WebPagesTest {
           Map.entry("messages", Set.of()),
           Map.entry("reviews", Set.of()),
           Map.entry("payments", Set.of()),
- Map.entry("orders", Set.of("places", "messages", "reviews", "payments")),
+          Map.entry("orders", Set.of("places", "messages", "reviews", "payments")),
           Map.entry("restaurants", Set.of("places", "reviews", "orders", "payments")),
           Map.entry("deliveries", Set.of("accounts", "places", "orders", "payments")),
           Map.entry("vouchers", Set.of("restaurants")),

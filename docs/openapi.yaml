@@ -30,6 +30,7 @@ info:
     | `its-courier` | who has its delivery. If one of the restaurant's own people has it, the owner, managers and cooks too |
     | `its-owner` | who owns the restaurant in the path, or the order's restaurant |
     | `its-manager`, `its-cook`, `its-driver` | who has this job at that restaurant |
+    | `stripe` | whoever signs with a secret of `--stripe-webhook-secret-file` |
     | `itself` | the account in the path |
 
     Who has a credential that `security` names may call the operation too. Everybody else gets 401 without an account, and 403 with one.
@@ -1587,7 +1588,7 @@ paths:
       summary: How a restaurant can be paid
       x-roles: [anybody]
       description: >-
-        Only its staff and operators see `account`.
+        Only operators see `account`.
       responses:
         '200':
           description: How the restaurant can be paid.
@@ -1802,6 +1803,8 @@ paths:
       responses:
         '200':
           description: The event was taken, or is of no interest.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}
         '400': {$ref: '#/components/responses/NotSigned'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -4636,7 +4639,7 @@ components:
         methods: {$ref: '#/components/schemas/PaymentMethods', description: 'What the restaurant has stated; empty if it has not'}
         onlinePossible: {type: boolean, description: 'Whether customers can pay online if `methods` has ONLINE'}
         whyNotOnline: {type: string, description: 'For people; absent if it is possible'}
-        account: {type: string, description: 'The Stripe Connect account. Only for staff and operators, and only in a marketplace'}
+        account: {type: string, description: 'The Stripe Connect account. Only for operators, and only in a marketplace'}
     PayAtDoor:
       type: object
       additionalProperties: false

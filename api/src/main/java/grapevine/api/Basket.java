@@ -122,6 +122,11 @@ public final class Basket {
     return changed(next -> next.put("wantedAt", wantedAt.toString()));
   }
 
+  /** Sets one of the {@link Quote#paymentMethods}. Without one, the order is paid at the door. */
+  public Basket withPaymentMethod(PaymentMethod method) {
+    return changed(next -> next.put("paymentMethod", method.name()));
+  }
+
   private Basket changed(Consumer<ObjectNode> change) {
     ObjectNode next = json.deepCopy();
     change.accept(next);
@@ -134,6 +139,7 @@ public final class Basket {
     request.remove("deliverTo");
     request.remove("note");
     request.remove("doorNote");
+    request.remove("paymentMethod");
     return request;
   }
 

@@ -152,6 +152,12 @@ public final class Grapevine implements AutoCloseable {
     return command(orderId, "cancel", body.put("reason", Objects.requireNonNull(reason)));
   }
 
+  /** Sends an order that waits for its payment to the kitchen, to be paid at the door instead. */
+  public Order payAtDoor(String orderId, PaymentMethod method) {
+    return command(
+        orderId, "pay-at-door", JsonNodeFactory.instance.objectNode().put("method", method.name()));
+  }
+
   /** Changes an order, as its customer or its kitchen. */
   Order command(String orderId, String word, ObjectNode body) {
     String key = UUID.randomUUID().toString();

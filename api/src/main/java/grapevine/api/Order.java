@@ -1,6 +1,7 @@
 package grapevine.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,31 @@ public final class Order extends Document {
   /** What the customer pays, in pence. */
   public long totalPence() {
     return number("totalPence");
+  }
+
+  /** How the customer pays; empty if that is at the door, in a way that nobody has stated. */
+  public Optional<PaymentMethod> paymentMethod() {
+    return PaymentMethod.of(at("payment").path("method").asText());
+  }
+
+  /** What the customer pays at the door, in pence; for a completed order, what was collected. */
+  public long toCollectPence() {
+    // Servers of earlier releases do not say it. There every order is paid at the door.
+    return at("toCollectPence").asLong(totalPence());
+  }
+
+  /** Whether the customer has paid all: online, or at the door of a completed order. */
+  public boolean isPaid() {
+    return isTrue("paid");
+  }
+
+  /**
+   * The page on which the customer pays. It comes a moment after the order is placed, so
+   * {@linkplain Grapevine#waitFor wait} for it. It goes when the order stops waiting for its
+   * payment.
+   */
+  public Optional<URI> paymentUrl() {
+    return Optional.ofNullable(at("payment").path("url").asText(null)).map(URI::create);
   }
 
   /** When the order was placed. */

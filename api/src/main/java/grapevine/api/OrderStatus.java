@@ -25,7 +25,10 @@ public enum OrderStatus {
   /** The customer has it. */
   COMPLETED,
   /** A status that this release does not know. {@link Order#json} has its name. */
-  UNKNOWN;
+  UNKNOWN,
+  // Last, because programs may have stored the ordinals of the others.
+  /** It is to be paid online first. Only its customer sees it. */
+  AWAITING_PAYMENT;
 
   static OrderStatus of(String name) {
     return Arrays.stream(values())

@@ -2,6 +2,7 @@ package grapevine.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -35,6 +36,13 @@ public final class Quote extends Document {
   /** What has to be changed before the basket can be ordered. */
   public List<Issue> issues() {
     return list("issues", Issue::new);
+  }
+
+  /** The ways in which it can be paid; empty if the restaurant has stated none. */
+  public List<PaymentMethod> paymentMethods() {
+    return list("paymentMethods", name -> PaymentMethod.of(name.asText())).stream()
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   Basket basket() {

@@ -3,6 +3,7 @@ package grapevine.database;
 import grapevine.database.OperationKinds.Generator;
 import grapevine.ordering.OpeningHours;
 import grapevine.ordering.Operation;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.DeliveryTerms;
 import grapevine.ordering.restaurants.DishDetails;
 import grapevine.ordering.restaurants.Drivers;
@@ -63,6 +64,20 @@ final class KitchenKinds {
         (some, call) ->
             new KitchenEdit.SetDrivers(
                 restaurant(some), some.pick(List.of(Drivers.values())), some.millis()));
+    all.put(
+        KitchenEdit.SetPaymentMethods.class,
+        (some, call) ->
+            new KitchenEdit.SetPaymentMethods(
+                restaurant(some),
+                List.of(PaymentMethod.CASH, some.pick(List.of(PaymentMethod.values()))),
+                some.millis()));
+    all.put(
+        KitchenEdit.SetStripeAccount.class,
+        (some, call) ->
+            new KitchenEdit.SetStripeAccount(
+                restaurant(some),
+                some.chance(0.2) ? null : "acct_" + some.below(3),
+                some.millis()));
     addProfiles(all);
     all.put(
         SetFavourite.class,

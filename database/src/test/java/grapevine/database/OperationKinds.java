@@ -74,7 +74,8 @@ final class OperationKinds {
                 some.order(),
                 List.of(new ShortenOrder.Left(some.below(2), some.below(3))),
                 some.chance(0.5) ? some.text() : null,
-                some.millis()));
+                some.millis(),
+                some.chance(0.3) ? true : null));
     all.put(
         AdjustReservation.class,
         (some, call) ->

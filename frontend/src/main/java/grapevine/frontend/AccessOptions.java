@@ -4,13 +4,14 @@ import grapevine.frontend.http.Access;
 import grapevine.frontend.http.AddressRange;
 import grapevine.frontend.tls.CertificateRefused;
 import grapevine.frontend.tls.ServedCertificate;
+import grapevine.stripe.StripeEvents;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options for https and proxies, and for a cluster that everybody may break. */
+/** The options for https, proxies and Stripe, and for a cluster that everybody may break. */
 final class AccessOptions {
   @Option(
       names = "--tls-certificate",
@@ -45,6 +46,15 @@ final class AccessOptions {
       })
   private boolean isPlayground;
 
+  @Option(
+      names = "--stripe-webhook-secret-file",
+      paramLabel = "FILE",
+      description = {
+        "signing secrets of Stripe's webhook, one a line.",
+        "Without it, all events of Stripe are refused"
+      })
+  private Path stripeSecrets;
+
   /**
    * @throws IllegalArgumentException with a message for people
    */
@@ -61,12 +71,14 @@ final class AccessOptions {
         throw new IllegalArgumentException("--trusted-proxy: " + e.getMessage(), e);
       }
     }
+    StripeEvents events =
+        stripeSecrets == null ? StripeEvents.NONE : StripeEvents.read(stripeSecrets);
     if (certificate == null) {
-      return new Access(Optional.empty(), ranges, isPlayground);
+      return new Access(Optional.empty(), ranges, isPlayground, events);
     }
     try {
       ServedCertificate served = ServedCertificate.read(certificate, key);
-      return new Access(Optional.of(served), ranges, isPlayground);
+      return new Access(Optional.of(served), ranges, isPlayground, events);
     } catch (CertificateRefused e) {
       throw new IllegalArgumentException("--tls-certificate: " + e.getMessage(), e);
     }

@@ -22,6 +22,7 @@ import grapevine.frontend.api.messages.MessageRoutes;
 import grapevine.frontend.api.office.OfficeApi;
 import grapevine.frontend.api.orders.OrderRoutes;
 import grapevine.frontend.api.orders.ShownOrder;
+import grapevine.frontend.api.payments.PaymentRoutes;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PlaceApi;
 import grapevine.frontend.api.restaurants.RestaurantRoutes;
@@ -80,6 +81,7 @@ final class PublicApi {
     new WatchApi(calls, streams, deliveries).addTo(router);
     RestaurantRoutes.addTo(router, calls, operators, openData);
     OrderRoutes.addTo(router, calls, operators, openData, guests);
+    PaymentRoutes.addTo(router, calls, operators, access.stripeEvents(), key.clusterId());
     deliveries.addTo(router);
     MessageRoutes.addTo(router, calls);
     AccountRoutes.addTo(router, calls, operators, signer);

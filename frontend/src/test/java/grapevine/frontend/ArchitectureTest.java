@@ -29,6 +29,7 @@ class ArchitectureTest {
           Map.entry("messages", List.of()),
           Map.entry("office", List.of("accounts", "orders")),
           Map.entry("orders", List.of("places")),
+          Map.entry("payments", List.of("orders")),
           Map.entry("places", List.of()),
           Map.entry("restaurants", List.of("orders", "places")),
           Map.entry("reviews", List.of()),

@@ -8,10 +8,12 @@ import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.payments.PaymentMethod;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,7 +38,7 @@ class EveryOperationTest {
     "Grapevine-Credential", RunningFrontEnd.KEY.linkCredential()
   };
 
-  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd(OnlinePayments.ACCESS);
   private int keys;
 
   /** New operations of the contract must be added here too. */
@@ -51,6 +53,7 @@ class EveryOperationTest {
     hireAndHandOver();
     watch();
     serveTheDay();
+    pay();
     talk();
     beSomebody();
     operate();
@@ -285,6 +288,26 @@ class EveryOperationTest {
     delete("/v1/vouchers/VINE-3", owner);
     String review = frontEnd.get(RESTAURANT + "/reviews").json().at("/items/0/id").asText();
     put(RESTAURANT + "/reviews/" + review + "/answer", HELLO, owner);
+  }
+
+  private void pay() {
+    String[] owner = {"Authorization", frontEnd.bearer("owner", Role.RESTAURANT)};
+    put("/v1/settings", "{\"onlinePayments\":true}", OPERATOR);
+    put(RESTAURANT + "/stripe-account", "{\"account\":\"acct_1\"}", OPERATOR);
+    put(RESTAURANT + "/payments", "{\"methods\":[\"CASH\",\"ONLINE\"]}", owner);
+    done(frontEnd.get(RESTAURANT + "/payments"));
+    HttpAnswer placed = post("/v1/orders", OnlinePayments.order(PaymentMethod.ONLINE));
+    String order = placed.header("Location");
+    String[] guest = {"Grapevine-Guest", placed.header("Grapevine-Guest")};
+    done(frontEnd.post(order + "/payment/check", "", guest));
+    post(order + "/pay-at-door", "{\"method\":\"CASH\"}", guest);
+    frontEnd.cluster().move(placed.text("id"), OrderStatus.COMPLETED);
+    HttpAnswer refunded = post(order + "/refunds", "{\"reason\":\"Cold\"}", owner);
+    post(
+        order + "/refunds/" + refunded.json().at("/payment/refunds/0/id").asText() + "/repaid",
+        "",
+        owner);
+    done(OnlinePayments.send(frontEnd, "{\"id\":\"evt_1\"}", OnlinePayments.SECRET));
   }
 
   private void talk() {

@@ -8,6 +8,7 @@ import grapevine.frontend.contract.Sample;
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Operation;
@@ -20,9 +21,12 @@ import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.SetJob;
 import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.protocol.Token;
 import java.nio.charset.StandardCharsets;
@@ -95,7 +99,7 @@ final class Scene {
   /** Creates the accounts that take part in all scenes. */
   static void signUp(RunningFrontEnd frontEnd) {
     frontEnd.cluster().raiseLevel();
-    frontEnd.cluster().force(new ChangeSettings(null, null, false, null));
+    frontEnd.cluster().force(new ChangeSettings(null, null, false, null, true));
     ACCOUNTS.keySet().forEach(account -> signUp(frontEnd, account, account));
     frontEnd.cluster().give(FakeCluster.RESTAURANT, OWNER);
     frontEnd.cluster().give("another", OTHER_OWNER);
@@ -149,6 +153,10 @@ final class Scene {
     if (path.contains("{reviewId}") && !names.containsKey("reviewId")) {
       names.put("reviewId", review());
     }
+    if (!isRefused && (path.endsWith("/pay-at-door") || path.endsWith("/payment/check"))) {
+      orderId = place(OnlinePayments.order(PaymentMethod.ONLINE));
+      names.put("orderId", orderId);
+    }
     if (path.contains("{orderId}") && orderId == null) {
       orderId = place(path.endsWith("/" + OrderCommandKind.COLLECT.word()) && !isRefused);
       names.put("orderId", orderId);
@@ -156,6 +164,13 @@ final class Scene {
         frontEnd.cluster().claim(orderId, COURIER);
       }
       frontEnd.cluster().move(orderId, statusFor(sample));
+    }
+    if (path.contains("{refundId}") && names.putIfAbsent("refundId", "r") == null) {
+      frontEnd
+          .cluster()
+          .force(
+              new RefundOrder(
+                  orderId, FakeCluster.RESTAURANT, "r", 1, 1, Actor.OPERATOR, "Cold", 1));
     }
   }
 
@@ -173,14 +188,13 @@ final class Scene {
 
   private String place(boolean isCollected) {
     String order = Basket.order();
+    return place(isCollected ? order.replace("DELIVERY", "COLLECTION") : order);
+  }
+
+  private String place(String order) {
     HttpAnswer placed =
         frontEnd.post(
-            "/v1/orders",
-            isCollected ? order.replace("DELIVERY", "COLLECTION") : order,
-            "Grapevine-Guest",
-            guest(),
-            "Idempotency-Key",
-            "order-" + number);
+            "/v1/orders", order, "Grapevine-Guest", guest(), "Idempotency-Key", "order-" + number);
     assertThat(placed.status()).as(placed.json().toString()).isEqualTo(201);
     return placed.text("id");
   }
@@ -191,6 +205,9 @@ final class Scene {
       return OrderStatus.COMPLETED;
     }
     String path = sample.operation().path();
+    if (path.contains("/refunds")) {
+      return OrderStatus.COMPLETED;
+    }
     Optional<OrderCommandKind> command =
         OrderCommandKind.ofWord(path.substring(path.lastIndexOf('/') + 1));
     Set<OrderStatus> possible = EnumSet.allOf(OrderStatus.class);

@@ -21,9 +21,12 @@ import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.SetFavourite;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Exact JSON of the operations about rights, which are stored for ever and need level 6 (R26). */
@@ -60,6 +63,28 @@ class RightsJsonTest {
     assertStoredAs(
         new ChangeSettings(null, new ServiceFee(2, 0, 99), true, null),
         "{'op':'change-settings','serviceFee':{'percent':2,'minPence':0,'maxPence':99},'openToCouriers':true}");
+  }
+
+  @Test
+  void ways_of_payment_and_corrections_are_written_in_a_fixed_form() {
+    assertStoredAs(
+        new KitchenEdit.SetPaymentMethods(
+            "r", List.of(PaymentMethod.ONLINE, PaymentMethod.CASH), 5),
+        "{'op':'set-payment-methods','restaurantId':'r','methods':['CASH','ONLINE'],'atMillis':5}");
+    assertStoredAs(
+        new KitchenEdit.SetStripeAccount("r", "acct_1", 5),
+        "{'op':'set-stripe-account','restaurantId':'r','account':'acct_1','atMillis':5}");
+    assertStoredAs(
+        new ChangeSettings(null, null, null, null, true),
+        "{'op':'change-settings','onlinePayments':true}");
+    assertStoredAs(
+        new ShortenOrder("o", List.of(), null, 5, true),
+        "{'op':'shorten-order','orderId':'o','lines':[],'atMillis':5,'byOperator':true}");
+    assertStoredAs(
+        new OrderCommand(
+            "o", "c", Actor.RESTAURANT, OrderCommandKind.COLLECT, null, 5, null, null, null, true),
+        "{'op':'order-command','orderId':'o','customerId':'c','by':'RESTAURANT','kind':'COLLECT',"
+            + "'reason':null,'atMillis':5,'paidOnline':true}");
   }
 
   @Test

@@ -28,7 +28,7 @@ public final class StripeEvents {
    * @param cluster null, like {@code orderId}, if the event's object does not have our metadata.
    *     Disputes never have it
    */
-  public record Event(String type, String cluster, String orderId) {}
+  public record Event(String id, String type, String cluster, String orderId) {}
 
   /** The message is for the sender, and holds no secret. */
   public static final class Refused extends Exception {
@@ -98,6 +98,7 @@ public final class StripeEvents {
     }
     JsonNode metadata = event.at("/data/object/metadata");
     return new Event(
+        event.path("id").asText(),
         event.path("type").asText(),
         metadata.path(Metadata.CLUSTER).textValue(),
         metadata.path(Metadata.ORDER).textValue());

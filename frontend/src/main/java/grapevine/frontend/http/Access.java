@@ -1,6 +1,7 @@
 package grapevine.frontend.http;
 
 import grapevine.frontend.tls.ServedCertificate;
+import grapevine.stripe.StripeEvents;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,14 +11,24 @@ import java.util.Optional;
  * @param certificate for https; if empty, the port speaks only plain HTTP
  * @param proxies whose word about clients' addresses counts
  * @param isPlayground whether everybody may inject faults into replica managers that allow it
+ * @param stripeEvents tells which requests come from Stripe
  */
 public record Access(
-    Optional<ServedCertificate> certificate, List<AddressRange> proxies, boolean isPlayground) {
+    Optional<ServedCertificate> certificate,
+    List<AddressRange> proxies,
+    boolean isPlayground,
+    StripeEvents stripeEvents) {
   /** Plain HTTP, without trusted proxies. */
   public static final Access PLAIN = new Access(Optional.empty(), List.of());
 
   public Access {
     proxies = List.copyOf(proxies);
+  }
+
+  /** Takes no events from Stripe. */
+  public Access(
+      Optional<ServedCertificate> certificate, List<AddressRange> proxies, boolean isPlayground) {
+    this(certificate, proxies, isPlayground, StripeEvents.NONE);
   }
 
   /** For business: only operators may inject faults. */

@@ -32,7 +32,12 @@ final class CallerFilter extends Handler.Wrapper {
           List.of("v1", "links"),
           List.of("v1", "links", "use"));
 
-  private static final List<String> QUOTES = List.of("v1", "quotes");
+  /**
+   * A quote only reads, and the pages ask for one whenever the basket changes. Stripe sends the
+   * events of all customers from a few addresses, and only signed ones write.
+   */
+  private static final Set<List<String>> LIKE_READS =
+      Set.of(List.of("v1", "quotes"), List.of("v1", "stripe", "events"));
 
   private final Callers callers;
   private final boolean hasCertificate;
@@ -116,8 +121,7 @@ final class CallerFilter extends Handler.Wrapper {
       return AddressLimits.Kind.READ;
     }
     List<String> path = ApiHandler.segments(request);
-    // A quote only reads, and the pages ask for one whenever the basket changes.
-    if (path.equals(QUOTES)) {
+    if (LIKE_READS.contains(path)) {
       return AddressLimits.Kind.READ;
     }
     return ENTRIES.contains(path) && request.getMethod().equals("POST")

@@ -20,6 +20,9 @@ public record Caller(String name, Set<String> roles, String scheme, ProblemCode 
   /** What the request should get: "success", "403", or "401 SESSION_EXPIRED". */
   public String expected(Sample sample) {
     Operation operation = sample.operation();
+    if (operation.roles().contains("stripe")) {
+      return "400 " + ProblemCode.SIGNATURE_INVALID;
+    }
     if (scheme != null && isRead(scheme, operation)) {
       return SUCCESS;
     }

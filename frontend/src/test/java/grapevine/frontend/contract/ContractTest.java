@@ -95,7 +95,9 @@ class ContractTest {
     List<String> known = new ArrayList<>();
     document.at("/components/schemas/Role/enum").forEach(role -> known.add(role.asText()));
     known.addAll(List.of("anybody", "account", "itself", "its-customer", "its-courier"));
-    known.addAll(List.of("its-owner", "its-manager", "its-cook", "its-driver", "approved-courier"));
+    known.addAll(
+        List.of(
+            "its-owner", "its-manager", "its-cook", "its-driver", "approved-courier", "stripe"));
     for (Operation operation : Contract.shipped().operations()) {
       assertThat(operation.part().has("x-roles")).as(operation + " has x-roles").isTrue();
       assertThat(known).as(operation.toString()).containsAll(operation.roles());

@@ -224,6 +224,10 @@ public final class FakeCluster implements ReplicaCluster {
     replicas.keySet().forEach(listener::closed);
   }
 
+  public void cutOff(String... names) {
+    List.of(names).forEach(listener::closed);
+  }
+
   public void refuseWith(Outcome outcome) {
     forEach(replica -> replica.refuseWith(outcome));
   }

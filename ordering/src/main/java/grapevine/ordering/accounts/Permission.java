@@ -16,7 +16,7 @@ public enum Permission {
   /** Change the menu, prices, hours and terms; see the takings; speak for the restaurant. */
   MANAGE("Only a restaurant's owner and managers can do this.", Job.MANAGER),
 
-  /** Decide who else learns about orders: invite and remove staff, and register webhooks. */
+  /** What only the owner does: invite and remove staff, register webhooks, and refund. */
   HIRE("Only a restaurant's owner can do this.");
 
   private final String rule;

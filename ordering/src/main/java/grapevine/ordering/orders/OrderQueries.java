@@ -4,6 +4,8 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.Watched;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.Statement;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
@@ -41,6 +43,13 @@ public record OrderQueries(
     }
     if (query instanceof OrderQuery.GetAdjustment get) {
       return Adjustments.find(get.orderId(), committed);
+    }
+    if (query instanceof OrderQuery.GetPaymentStage get) {
+      return new OrderQuery.FoundPaymentStage(
+          facts
+              .find(Payment.key(get.orderId()), Payment.class)
+              .map(Payment::stage)
+              .orElse(Statement.Stage.OPEN));
     }
     if (query instanceof OrderQuery.ListSlots list) {
       return baskets.slots(list);

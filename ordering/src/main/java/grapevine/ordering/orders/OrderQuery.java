@@ -5,8 +5,10 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import grapevine.common.Hash128;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.payments.Statement;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Drivers;
@@ -176,6 +178,18 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
   }
 
   record FoundOrders(OrderPage page) implements Answer {}
+
+  /** Where an order's book says that its money stands. Needs feature level 6. */
+  record GetPaymentStage(String orderId) implements OrderQuery<FoundPaymentStage> {
+    public GetPaymentStage {
+      CanonicalHash.requireOrderId(orderId);
+    }
+  }
+
+  /**
+   * @param stage OPEN if there is no book
+   */
+  record FoundPaymentStage(Statement.Stage stage) implements Answer {}
 
   /** What has to happen to an order's reservation. Needs feature level 6. */
   record GetAdjustment(String orderId) implements OrderQuery<FoundAdjustment> {

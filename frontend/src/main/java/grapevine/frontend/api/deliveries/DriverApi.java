@@ -9,7 +9,7 @@ import grapevine.frontend.api.JsonBody;
 import grapevine.frontend.api.JsonBody.NoFields;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.ReadRetry;
-import grapevine.frontend.api.orders.ShownOrder;
+import grapevine.frontend.api.orders.OrderApi;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -97,7 +97,7 @@ record DriverApi(CallHandler calls) {
                                 body,
                                 new HandOver(
                                     order.id(), driver, Actor.RESTAURANT, call.nowMillis()))))
-        .thenCompose(acknowledged -> changed(call));
+        .thenCompose(acknowledged -> OrderApi.changed(call));
   }
 
   private static CompletableFuture<Reply> takeBack(ClusterCall call) {
@@ -105,7 +105,7 @@ record DriverApi(CallHandler calls) {
     return order(call, OrderStatus.READY)
         .thenCompose(order -> call.ask(new DeliveryQuery.GetClaim(order.id())))
         .thenCompose(seen -> takeBack(call, seen.answer(), Actor.RESTAURANT))
-        .thenCompose(done -> changed(call));
+        .thenCompose(done -> OrderApi.changed(call));
   }
 
   /** Afterwards nobody has the delivery. To end a claim takes a majority, as it did to make it. */
@@ -137,7 +137,8 @@ record DriverApi(CallHandler calls) {
 
   /** An accepted delivery of the caller's restaurant, in no later status than this. */
   private static CompletableFuture<Order> order(ClusterCall call, OrderStatus last) {
-    return ReadRetry.ask(call, query(call), found -> found.exactStatus() == OrderStatus.PLACED)
+    return ReadRetry.ask(
+            call, OrderApi.query(call), found -> found.exactStatus() == OrderStatus.PLACED)
         .thenApply(
             seen -> {
               OrderQuery.FoundOrder found = seen.answer();
@@ -173,15 +174,5 @@ record DriverApi(CallHandler calls) {
                             ProblemCode.FIELD_INVALID.refusedAt(
                                 "/driver", "None of the restaurant's drivers has this name."))
                     .id());
-  }
-
-  private static CompletableFuture<Reply> changed(ClusterCall call) {
-    return call.readBack(query(call))
-        .thenApply(
-            seen -> Reply.json(200, ShownOrder.changed(seen.answer().order(), seen.durability())));
-  }
-
-  private static OrderQuery.GetOrder query(ClusterCall call) {
-    return new OrderQuery.GetOrder(PathIds.order(call.request()), call.viewer());
   }
 }

@@ -43,9 +43,20 @@ public final class OrderApi {
     return "/v1/orders/" + orderId;
   }
 
+  /** For the order that the path names. */
+  public static OrderQuery.GetOrder query(ClusterCall call) {
+    return new OrderQuery.GetOrder(PathIds.order(call.request()), call.viewer());
+  }
+
+  /** Replies with the order that the call has just changed. */
+  public static CompletableFuture<Reply> changed(ClusterCall call) {
+    return call.readBack(query(call))
+        .thenApply(
+            seen -> Reply.json(200, ShownOrder.changed(seen.answer().order(), seen.durability())));
+  }
+
   private CompletableFuture<Reply> order(ClusterCall call) {
-    return call.ask(new OrderQuery.GetOrder(PathIds.order(call.request()), call.viewer()), bodies)
-        .thenApply(body -> Reply.of(200, "application/json", body));
+    return call.ask(query(call), bodies).thenApply(body -> Reply.of(200, "application/json", body));
   }
 
   private CompletableFuture<Reply> list(ApiRequest request) {

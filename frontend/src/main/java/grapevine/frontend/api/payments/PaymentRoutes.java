@@ -1,0 +1,23 @@
+package grapevine.frontend.api.payments;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.http.Router;
+import grapevine.stripe.StripeEvents;
+
+/** Adds the routes of ways of payment, paying and refunds. */
+public final class PaymentRoutes {
+  private PaymentRoutes() {}
+
+  public static void addTo(
+      Router router,
+      CallHandler calls,
+      OperatorRights operators,
+      StripeEvents events,
+      String clusterId) {
+    new PaymentTermsApi(calls, operators).addTo(router);
+    new WaitingOrderApi(calls).addTo(router);
+    new RefundApi(calls).addTo(router);
+    new StripeEventApi(calls, events, clusterId).addTo(router);
+  }
+}

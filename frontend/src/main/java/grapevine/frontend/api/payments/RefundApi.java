@@ -1,0 +1,153 @@
+package grapevine.frontend.api.payments;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.JsonBody;
+import grapevine.frontend.api.JsonBody.NoFields;
+import grapevine.frontend.api.orders.OrderApi;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.payments.MarkRepaid;
+import grapevine.ordering.payments.PaymentRules;
+import grapevine.ordering.payments.Refund;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Owners and operators give money back. The forced sequence decides whether enough is left. */
+record RefundApi(CallHandler calls) {
+  void addTo(Router router) {
+    router
+        .post("/v1/orders/{id}/refunds", calls.write(RefundApi::refund))
+        .post("/v1/orders/{id}/refunds/{refund}/repaid", calls.write(RefundApi::repaid));
+  }
+
+  /**
+   * @param pence null for all that is left
+   */
+  record Wish(Long pence, String reason) {
+    Wish {
+      if (pence != null) {
+        Bounds.number("pence", pence, 1, Bounds.PENCE);
+      }
+      Bounds.required("reason", reason, Bounds.NOTE_CHARS);
+    }
+  }
+
+  private static CompletableFuture<Reply> refund(ClusterCall call) {
+    Wish wish = call.body(Wish.class);
+    return order(call)
+        .thenCompose(
+            order ->
+                call.force(call.callId(), call.requestHash(wish), toOperation(call, wish, order)))
+        .thenCompose(
+            ruled -> {
+              if (ruled.result() instanceof ForcedResult.RefundTooLarge large) {
+                throw tooLarge(large.leftPence());
+              }
+              ForcedCall.requireDone(ruled.result());
+              return OrderApi.changed(call);
+            });
+  }
+
+  private static RefundOrder toOperation(ClusterCall call, Wish wish, Order order) {
+    String id = call.callId().hex();
+    // A retry must get its first answer, although nothing may be left by now.
+    long left = find(order, id).map(OrderPayment.Refunded::pence).orElseGet(order::refundablePence);
+    if (left == 0) {
+      throw order.payment() != null && !order.payment().refunds().isEmpty()
+          ? tooLarge(0)
+          : nothingTaken(order);
+    }
+    return new RefundOrder(
+        order.id(),
+        order.restaurantId(),
+        id,
+        Objects.requireNonNullElse(wish.pence(), left),
+        order.collectedPence(),
+        call.viewer().is(Role.OPERATOR) ? Actor.OPERATOR : Actor.RESTAURANT,
+        wish.reason(),
+        call.nowMillis());
+  }
+
+  private static RequestRefused tooLarge(long leftPence) {
+    return refusal(
+        leftPence,
+        leftPence == 0
+            ? "Nothing more can be refunded: all has gone back, or the order has "
+                + PaymentRules.REFUNDS_MAX
+                + " refunds."
+            : String.format(
+                Locale.ROOT,
+                "At most £%d.%02d can be refunded. Nothing was refunded.",
+                leftPence / 100,
+                leftPence % 100));
+  }
+
+  private static RequestRefused nothingTaken(Order order) {
+    return refusal(
+        0,
+        order.isPaidOnline()
+            ? "The money is only held, and is taken when the food is ready. Shorten or cancel the order, or refund it then."
+            : "The customer has paid nothing for this order that could be refunded.");
+  }
+
+  private static RequestRefused refusal(long leftPence, String detail) {
+    return Problem.of(ProblemCode.REFUND_TOO_LARGE, detail).with("leftPence", leftPence).refused();
+  }
+
+  private static CompletableFuture<Reply> repaid(ClusterCall call) {
+    NoFields body = JsonBody.readOr(call.request(), NoFields.class, new NoFields());
+    String id = call.request().capture(1);
+    return order(call)
+        .thenCompose(
+            order -> {
+              find(order, id)
+                  .filter(
+                      refund ->
+                          refund.state() == Refund.State.FAILED
+                              || refund.state() == Refund.State.BY_HAND)
+                  .orElseThrow(ProblemCode.REFUND_UNKNOWN::refused);
+              // It has no effect if somebody else was faster. The answer shows how things stand.
+              return call.force(
+                  call.callId(), call.requestHash(body), new MarkRepaid(order.id(), id));
+            })
+        .thenCompose(ruled -> OrderApi.changed(call));
+  }
+
+  private static Optional<OrderPayment.Refunded> find(Order order, String refundId) {
+    return Stream.ofNullable(order.payment())
+        .flatMap(payment -> payment.refunds().stream())
+        .filter(refund -> refund.id().equals(refundId))
+        .findFirst();
+  }
+
+  /** The order, if the caller owns its restaurant or is an operator. */
+  private static CompletableFuture<Order> order(ClusterCall call) {
+    return call.ask(OrderApi.query(call))
+        .thenCompose(
+            seen -> {
+              Order order = seen.answer().order();
+              if (call.viewer().accountId() == null) {
+                throw ProblemCode.NOT_ALLOWED.refused(Permission.HIRE.rule());
+              }
+              return CallerRights.require(call, Permission.HIRE, order.restaurantId())
+                  .thenApply(allowed -> order);
+            });
+  }
+}

@@ -1,0 +1,88 @@
+package grapevine.frontend.api.payments;
+
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.JsonBody.NoFields;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.payments.Statement.Stage;
+import grapevine.stripe.StripeEvents;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * {@code POST /v1/stripe/events}. An event only makes the cluster ask Stripe. Stripe repeats an
+ * event that gets no 200, so every failure here is simply passed on.
+ */
+record StripeEventApi(CallHandler calls, StripeEvents events, String clusterId) {
+  private static final int BYTES_MAX = 512 * 1024;
+  private static final Set<Stage> NOT_OPEN = Set.of(Stage.HELD, Stage.TAKEN, Stage.RELEASED);
+
+  /** The events of interest, each with the stages in which a book has its news already. */
+  private static final Map<String, Set<Stage>> KNOWN_IN =
+      Map.of(
+          "checkout.session.completed", NOT_OPEN,
+          "checkout.session.expired", Set.of(Stage.RELEASED),
+          "payment_intent.amount_capturable_updated", NOT_OPEN,
+          "payment_intent.succeeded", Set.of(Stage.TAKEN),
+          "payment_intent.canceled", Set.of(Stage.RELEASED),
+          "charge.refunded", Set.of(),
+          "refund.updated", Set.of(),
+          "refund.failed", Set.of());
+
+  void addTo(Router router) {
+    router.postFile("/v1/stripe/events", BYTES_MAX, this::answer);
+  }
+
+  /**
+   * @param occasion the same occasion asks only once
+   */
+  static CompletableFuture<Void> askProvider(ClusterCall call, String orderId, String occasion) {
+    Hash128 callId =
+        Hash128.of("grapevine/call/ask-provider/1", occasion.getBytes(StandardCharsets.UTF_8));
+    return call.force(callId, callId, new AskProvider(orderId, call.nowMillis()))
+        .thenAccept(ruled -> {});
+  }
+
+  private CompletableFuture<Reply> answer(ApiRequest request) {
+    StripeEvents.Event event = checked(request);
+    Reply taken = Reply.json(200, new NoFields());
+    boolean isOurs =
+        clusterId.equals(event.cluster())
+            && event.orderId() != null
+            && CanonicalHash.parseOrderId(event.orderId()).isPresent();
+    return isOurs && KNOWN_IN.containsKey(event.type())
+        ? calls.answerGuest(request, call -> take(call, event).thenApply(done -> taken))
+        : CompletableFuture.completedFuture(taken);
+  }
+
+  private StripeEvents.Event checked(ApiRequest request) {
+    try {
+      return events.check(
+          request.body(), request.header("Stripe-Signature").orElse(null), calls.nowMillis());
+    } catch (StripeEvents.Refused e) {
+      throw ProblemCode.SIGNATURE_INVALID.refused(e.getMessage() + ".");
+    }
+  }
+
+  /** Most events tell of what we have done ourselves. A query costs less than a forced update. */
+  private static CompletableFuture<Void> take(ClusterCall call, StripeEvents.Event event) {
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.ask(new OrderQuery.GetPaymentStage(event.orderId())))
+        .thenCompose(
+            seen ->
+                KNOWN_IN.get(event.type()).contains(seen.answer().stage())
+                    ? CompletableFuture.completedFuture(null)
+                    : askProvider(
+                        call, event.orderId(), "event/" + event.orderId() + "/" + event.id()));
+  }
+}

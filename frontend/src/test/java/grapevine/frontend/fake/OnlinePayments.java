@@ -1,0 +1,106 @@
+package grapevine.frontend.fake;
+
+import static grapevine.frontend.fake.Shop.done;
+
+import grapevine.frontend.http.Access;
+import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.PaymentPerformer;
+import grapevine.ordering.payments.ProviderInMemory;
+import grapevine.ordering.payments.Statement;
+import grapevine.stripe.StripeEvents;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** The demo's restaurant with online payments switched on, the real outbox and a model provider. */
+public final class OnlinePayments {
+  public static final String SECRET = "whsec_test";
+
+  /** For a front end that takes the events that {@link #send} signs. */
+  public static final Access ACCESS =
+      new Access(Optional.empty(), List.of(), false, new StripeEvents(List.of(SECRET)));
+
+  private final RunningFrontEnd frontEnd;
+  private final ProviderInMemory provider;
+  private final FakeOutbox outbox;
+
+  public OnlinePayments(RunningFrontEnd frontEnd) {
+    this.frontEnd = frontEnd;
+    provider = new ProviderInMemory(frontEnd::nowMillis);
+    frontEnd.cluster().raiseLevel();
+    frontEnd.cluster().force(new ChangeSettings(null, null, null, null, true));
+    outbox = frontEnd.cluster().outbox(Map.of(Task.Kind.PAYMENT, new PaymentPerformer(provider)));
+  }
+
+  /** The body of an order for 2035 pence. */
+  public static String order(PaymentMethod method) {
+    return Basket.order("\"paymentMethod\":\"" + method + "\"");
+  }
+
+  public ProviderInMemory provider() {
+    return provider;
+  }
+
+  /** Does all that is due. Returns how often the provider was turned to. */
+  public int run() {
+    return outbox.run().size();
+  }
+
+  /** Returns the id of an order whose page is open. */
+  public String waiting(Person customer) {
+    String id = done(customer.post("/v1/orders", order(PaymentMethod.ONLINE))).path("id").asText();
+    run();
+    return id;
+  }
+
+  /** Returns the id of an order whose money is held. */
+  public String held(Person customer) {
+    String id = waiting(customer);
+    provider.pay(statement(id).checkoutId());
+    ask(id);
+    return id;
+  }
+
+  /** Lets the cluster learn what has happened at the provider. */
+  public void ask(String orderId) {
+    frontEnd.cluster().force(new AskProvider(orderId, frontEnd.nowMillis()));
+    run();
+  }
+
+  public Statement statement(String orderId) {
+    return provider.statementsOf(orderId).get(0);
+  }
+
+  public Payment book(String orderId) {
+    return outbox
+        .states()
+        .newest(state -> state.fact(Payment.key(orderId), Payment.class))
+        .orElseThrow();
+  }
+
+  /** Sends an event as Stripe does. */
+  public static HttpAnswer send(RunningFrontEnd frontEnd, String event, String secret) {
+    long seconds = frontEnd.nowMillis() / 1_000;
+    try {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+      byte[] signature = mac.doFinal((seconds + "." + event).getBytes(StandardCharsets.UTF_8));
+      return frontEnd.post(
+          "/v1/stripe/events",
+          event,
+          "Stripe-Signature",
+          "t=" + seconds + ",v1=" + HexFormat.of().formatHex(signature));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

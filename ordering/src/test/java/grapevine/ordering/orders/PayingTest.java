@@ -1,0 +1,87 @@
+package grapevine.ordering.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.Payload;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What follows from an order's rows for its money, one rule a test. */
+class PayingTest {
+  private static final String ORDER = CanonicalHash.orderId(new Hash128(1, 2));
+  private static final Paying ONLINE = Paying.of(true);
+  private static final PayAtDoor CASH = new PayAtDoor(ORDER, PaymentMethod.CASH, 7);
+  private static final PayAtDoor CARD = new PayAtDoor(ORDER, PaymentMethod.CARD_AT_DOOR, 8);
+
+  @Test
+  void an_order_for_the_door_needs_no_book() {
+    assertThat(Paying.of(false).isHidden()).isFalse();
+    assertThat(Paying.of(false).isBehind(OrderStatus.READY)).isFalse();
+  }
+
+  @Test
+  void only_a_hold_shows_an_online_order_and_an_end_does_not() {
+    assertThat(List.of(ONLINE, booked(null, 5L), booked(5L, null)))
+        .extracting(paying -> paying.status() + (paying.isHidden() ? ", hidden" : ""))
+        .containsExactly("awaiting payment, hidden", "expired, hidden", "placed");
+  }
+
+  @Test
+  void paying_at_the_door_wins_over_a_hold_and_over_the_end() {
+    for (Paying paying : List.of(booked(5L, null), booked(null, 5L))) {
+      assertThat(after(paying, CASH).status()).isEqualTo(OrderStatus.PLACED);
+      assertThat(after(paying, CASH).orderState(OrderStatus.READY)).isEqualTo(Paying.NOTHING_DUE);
+    }
+  }
+
+  @Test
+  void the_first_choice_counts_in_any_sequence() {
+    assertThat(after(after(ONLINE, CARD), CASH))
+        .isEqualTo(after(after(ONLINE, CASH), CARD))
+        .isEqualTo(after(ONLINE, CASH));
+  }
+
+  @Test
+  void the_book_follows_when_the_order_is_ready_or_lost() {
+    assertThat(ONLINE.isBehind(OrderStatus.AWAITING_PAYMENT)).isTrue();
+    assertThat(Stream.of(OrderStatus.values()).filter(status -> !booked(5L, null).isBehind(status)))
+        .containsExactly(
+            OrderStatus.AWAITING_PAYMENT,
+            OrderStatus.PLACED,
+            OrderStatus.ACCEPTED,
+            OrderStatus.PREPARING);
+  }
+
+  @Test
+  void a_shortening_concerns_the_book_only_when_the_order_is_ready() {
+    Paying held = booked(5L, null);
+    Paying shortened = after(held, new ShortenOrder(ORDER, List.of(), null, 9));
+    assertThat(shortened.isBehind(OrderStatus.PREPARING)).isFalse();
+    assertThat(shortened.orderState(OrderStatus.READY))
+        .isNotEqualTo(held.orderState(OrderStatus.READY));
+    assertThat(held.orderState(OrderStatus.COMPLETED))
+        .isEqualTo(held.orderState(OrderStatus.READY));
+  }
+
+  private static Paying booked(Long heldAtMillis, Long endedAtMillis) {
+    return new Paying(
+        true,
+        new Payment(ORDER, "r", null, null, heldAtMillis, endedAtMillis, null, List.of(), 0),
+        1,
+        null,
+        0);
+  }
+
+  private static Paying after(Paying paying, Operation event) {
+    return paying.after(
+        event, new OperationRow(1, null, null, 1, 0, Payload.of(Json.bytes(event)), null));
+  }
+}

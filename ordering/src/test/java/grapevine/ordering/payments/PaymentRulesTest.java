@@ -1,0 +1,200 @@
+package grapevine.ordering.payments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.payments.Refund.State;
+import grapevine.ordering.payments.Statement.Refunded;
+import grapevine.ordering.payments.Statement.Stage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The decisions about money, one rule a test. */
+class PaymentRulesTest {
+  private static final String ORDER = CanonicalHash.orderId(new Hash128(1, 2));
+  private static final Checkout CHECKOUT = new Checkout(ORDER, "", 2000, "Vine", "/", 900, 0);
+
+  private final Map<String, byte[]> facts = new HashMap<>();
+  private final ForcedState state =
+      new ForcedState() {
+        @Override
+        public Optional<byte[]> get(String key) {
+          return Optional.ofNullable(facts.get(key));
+        }
+
+        @Override
+        public void put(String key, byte[] fact) {
+          facts.put(key, fact);
+        }
+      };
+  private final PaymentRules rules = new PaymentRules(state);
+
+  @Test
+  void a_member_that_lags_behind_changes_nothing() {
+    hold();
+    follow(1500L);
+    assertThat(rules.follow(new FollowOrder("r", CHECKOUT, 0L, 9, 0L, 1)))
+        .isEqualTo(ForcedResult.OVERTAKEN);
+    assertThat(rules.follow(new FollowOrder("r", CHECKOUT, null, 0, null, 1)))
+        .isEqualTo(ForcedResult.OVERTAKEN);
+    assertThat(book().takePence()).isEqualTo(1500);
+  }
+
+  @Test
+  void what_was_released_is_never_taken() {
+    hold();
+    follow(0L);
+    follow(2000L);
+    assertThat(book().releases()).isTrue();
+    assertThat(book().coveredPence()).isZero();
+  }
+
+  @Test
+  void less_than_the_smallest_charge_is_released() {
+    hold();
+    follow(Checkout.PENCE_MIN - 1);
+    assertThat(book().releases()).isTrue();
+  }
+
+  @Test
+  void a_hold_after_the_end_opens_nothing_and_is_released() {
+    follow(null);
+    rules.note(new NoteStatement(ORDER, null, List.of(), true, 1));
+    tell(Stage.HELD);
+    follow(2000L);
+    assertThat(book().heldAtMillis()).isNull();
+    assertThat(book().releases()).isTrue();
+  }
+
+  @Test
+  void what_an_order_is_worth_less_goes_back_once() {
+    take();
+    follow(1500L);
+    follow(1500L);
+    follow(0L);
+    assertThat(refunds()).containsExactly("auto-1 500 WANTED", "auto-2 1500 WANTED");
+  }
+
+  @Test
+  void refunds_add_up_to_at_most_what_was_taken() {
+    take();
+    refund("a", 1500);
+    assertThat(refund("b", 501)).isEqualTo(new ForcedResult.RefundTooLarge(500));
+    assertThat(book().coveredPence()).isEqualTo(2000);
+    follow(0L);
+    assertThat(refunds()).containsExactly("a 1500 WANTED", "auto-1 500 WANTED");
+  }
+
+  @Test
+  void only_automatic_refunds_pass_the_bound_on_their_number() {
+    take();
+    for (int i = 0; i < PaymentRules.REFUNDS_MAX; i++) {
+      assertThat(refund("r" + i, 1)).isEqualTo(ForcedResult.DONE);
+    }
+    assertThat(refund("more", 1)).isEqualTo(new ForcedResult.RefundTooLarge(0));
+    follow(0L);
+    assertThat(book().refundablePence()).isZero();
+  }
+
+  @Test
+  void what_was_paid_at_the_door_goes_back_by_hand() {
+    rules.refund(ORDER, "r", new Refund("a", 700, State.WANTED, "Cold", 1), 1000);
+    assertThat(rules.refund(ORDER, "r", new Refund("b", 301, State.WANTED, "Cold", 1), 1000))
+        .isEqualTo(new ForcedResult.RefundTooLarge(300));
+    rules.ask(new AskProvider(ORDER, 1));
+    assertThat(refunds()).containsExactly("a 700 BY_HAND");
+    assertThat(facts).containsOnlyKeys(Payment.key(ORDER));
+  }
+
+  @Test
+  void a_refund_that_the_book_lacks_stops_those_that_are_wanted() {
+    take();
+    refund("a", 500);
+    tell(Stage.TAKEN, new Refunded("re_1", 500, State.DONE, 1));
+    assertThat(refunds()).containsExactly("a 500 STOPPED", "re_1 500 DONE");
+    assertThat(book().refundablePence()).isEqualTo(1500);
+  }
+
+  @Test
+  void a_failed_refund_is_not_made_again_and_stays_repaid() {
+    take();
+    refund("a", 2000);
+    assertThat(rules.repaid(new MarkRepaid(ORDER, "a"))).isEqualTo(ForcedResult.OVERTAKEN);
+    Refunded failed = new Refunded("a", 2000, State.FAILED, 1);
+    tell(Stage.TAKEN, failed);
+    assertThat(book().refundablePence()).isZero();
+
+    rules.repaid(new MarkRepaid(ORDER, "a"));
+    tell(Stage.TAKEN, failed);
+    assertThat(refunds()).containsExactly("a 2000 BY_HAND");
+  }
+
+  @Test
+  void a_restored_book_does_not_refund_by_itself_what_it_has_released() {
+    hold();
+    follow(0L);
+    tell(Stage.TAKEN);
+    assertThat(refunds()).isEmpty();
+  }
+
+  @Test
+  void each_decision_that_leaves_work_wants_its_action() {
+    take();
+    String action = Action.key(book().task().id());
+    List<Runnable> decisions =
+        List.of(
+            () -> follow(1900L), () -> refund("a", 1), () -> rules.ask(new AskProvider(ORDER, 1)));
+    for (Runnable decision : decisions) {
+      facts.remove(action);
+      decision.run();
+      assertThat(facts).containsKey(action);
+    }
+  }
+
+  private void hold() {
+    follow(null);
+    tell(Stage.HELD);
+  }
+
+  private void take() {
+    hold();
+    follow(2000L);
+    tell(Stage.TAKEN);
+  }
+
+  private void follow(Long duePence) {
+    Long before =
+        state.find(Payment.key(ORDER), Payment.class).map(Payment::decidedFor).orElse(null);
+    long next = before == null ? 0 : before + 1;
+    assertThat(rules.follow(new FollowOrder("r", CHECKOUT, before, next, duePence, 1)))
+        .isEqualTo(ForcedResult.DONE);
+  }
+
+  private void tell(Stage stage, Refunded... refunds) {
+    Statement said =
+        new Statement(
+            "cs", stage, null, "pi", stage == Stage.TAKEN ? 2000 : 0, null, List.of(refunds), null);
+    rules.note(new NoteStatement(ORDER, said, List.of(), false, 1));
+  }
+
+  private ForcedResult refund(String id, long pence) {
+    return rules.refund(ORDER, "r", new Refund(id, pence, State.WANTED, "Cold", 1), 0);
+  }
+
+  private List<String> refunds() {
+    return book().refunds().stream()
+        .map(refund -> refund.id() + " " + refund.pence() + " " + refund.state())
+        .toList();
+  }
+
+  private Payment book() {
+    return state.find(Payment.key(ORDER), Payment.class).orElseThrow();
+  }
+}

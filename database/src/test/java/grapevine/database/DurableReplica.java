@@ -47,6 +47,7 @@ final class DurableReplica {
       for (OneReplica.Look look : OneReplica.LOOKS) {
         answers.add(look.text() + reader.answer(look.query()).answer());
       }
+      answers.add(reader.newest(PaymentKinds::outboxLists));
       return new OneReplica.State(database.value().digest(), answers);
     }
   }

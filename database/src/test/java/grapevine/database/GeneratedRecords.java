@@ -61,6 +61,8 @@ final class GeneratedRecords {
       for (Operation operation : AccountKinds.founding(universe)) {
         records.add(next(operation, true, Samples.callId("founding" + forced)));
       }
+      records.add(next(PaymentKinds.paidOrder(), false, PaymentKinds.PAID));
+      records.add(next(PaymentKinds.paidBook(universe), true, Samples.callId("book")));
     }
     for (int i = 0; i < count; i++) {
       records.add(next(universe.pick(USUAL)));

@@ -70,6 +70,7 @@ final class Looks {
             Universe.NOW));
     all.add(new AccountQuery.ListAccounts(null, LIMIT, null));
     Universe.LINKS.forEach(link -> all.add(new AccountQuery.GetLink(link, Universe.NOW)));
+    all.add(new OrderQuery.GetOrder(Universe.orderId(PaymentKinds.PAID), OPERATOR));
     all.add(new Settings.GetSettings());
     all.add(new OfficeQuery.SeekAccounts("", null, null));
     all.add(new OfficeQuery.SeekRestaurants("", Universe.RESTAURANTS.get(0)));

@@ -64,11 +64,21 @@ class OneReplica {
   }
 
   State state() {
-    return new State(value.digest(), answers(LOOKS));
+    List<String> answers = answers(LOOKS);
+    try {
+      answers.add(PaymentKinds.outboxLists(new CommittedState(WrittenRows.NONE, view())));
+    } catch (CommittedState.Outdated impossible) {
+      throw new AssertionError(impossible);
+    }
+    return new State(value.digest(), answers);
+  }
+
+  private ReadView view() {
+    return new ReadView(SEEN, value.sequence(), 0, value.level(), value.recent());
   }
 
   List<String> answers(List<Look> looks) {
-    ReadView view = new ReadView(SEEN, value.sequence(), 0, value.level(), value.recent());
+    ReadView view = view();
     QueryAnswering answering =
         new QueryAnswering(Samples.ME, CatalogueQueries.builtIn(), memory.get(), ProviderMode.AUTO);
     List<String> answers = new ArrayList<>();

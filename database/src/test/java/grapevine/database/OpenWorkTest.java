@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.ordering.Query;
 import grapevine.ordering.Service;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.deliveries.DeliveryQuery;
@@ -12,6 +13,17 @@ import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.EndAction;
+import grapevine.ordering.outbox.TakeAction;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.FollowOrder;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import java.nio.file.Path;
@@ -156,6 +168,74 @@ class OpenWorkTest {
     rows.commit();
 
     assertThat(offers()).containsExactly(id("a"));
+  }
+
+  @Test
+  void an_action_stands_in_the_list_of_its_state_until_it_ends() {
+    openBook("a");
+    assertThat(times(Subjects.ofWantedActions())).containsExactly(1_000L);
+
+    rows.force("take", new TakeAction("pay-" + id("a"), 0, "rm1", 61_000));
+    rows.commit();
+    rows.reopen();
+    assertThat(times(Subjects.ofWantedActions())).doesNotContain(1_000L);
+    assertThat(times(Subjects.ofTakenActions())).containsExactly(61_000L);
+
+    rows.force("end", new EndAction("pay-" + id("a"), 1, Attempt.done(null), 2_000));
+    rows.commit();
+    assertThat(times(Subjects.ofWantedActions())).isEmpty();
+    assertThat(times(Subjects.ofTakenActions())).isEmpty();
+  }
+
+  @Test
+  void the_lists_of_facts_are_made_again_too() {
+    openBook("a");
+    openBook("b");
+    rows.force("take", new TakeAction("pay-" + id("b"), 0, "rm1", 61_000));
+    rows.commit();
+    Samples.change(directory, "DELETE FROM open_work");
+    Samples.change(directory, "DELETE FROM open_work_mark");
+
+    rows.reopen();
+
+    assertThat(times(Subjects.ofWantedActions())).containsExactly(1_000L);
+    assertThat(times(Subjects.ofTakenActions())).containsExactly(61_000L);
+  }
+
+  @Test
+  void a_damaged_fact_is_listed_after_its_repair() {
+    openBook("a");
+    CallId action = Fact.callId(Action.key("pay-" + id("a")));
+    LogRecord intact = rows.reader().operation(action).orElseThrow();
+    Samples.change(
+        directory,
+        "UPDATE operation SET row = row || x'00' WHERE call_high = "
+            + OperationTable.column(action.high()));
+    Samples.change(directory, "DELETE FROM open_work_mark");
+    rows.reopen();
+    assertThat(times(Subjects.ofWantedActions())).isEmpty();
+
+    try (RowScrub scrub = rows.database().newScrub()) {
+      DamagedOperation damaged = scrub.next(10).operations().get(0);
+      rows.database().repair(scrub.repair(damaged, intact).orElseThrow());
+    }
+    rows.commit();
+
+    assertThat(times(Subjects.ofWantedActions())).containsExactly(1_000L);
+  }
+
+  private void openBook(String key) {
+    Checkout checkout = new Checkout(id(key), "", 900, "Soup", "https://shop.invalid/", 9_000, 0);
+    rows.force("follow", new FollowOrder(OrderRows.RESTAURANT, checkout, null, 0, null, 1_000));
+    rows.commit();
+  }
+
+  /** Of the next hour. */
+  private List<Long> times(long list) {
+    ListRange range = new ListRange(list, ListCursor.endOf(0), 3_600_000, false);
+    return rows.reader().newest(state -> state.listed(range, 10)).stream()
+        .map(Listing::atMillis)
+        .toList();
   }
 
   private void scrubAndCommit() {

@@ -162,6 +162,7 @@ final class OperationKinds {
                 some.millis()));
     AccountKinds.addTo(all);
     KitchenKinds.addTo(all);
+    PaymentKinds.addTo(all);
     ProviderKinds.addTo(all);
     return all;
   }
@@ -214,7 +215,7 @@ final class OperationKinds {
                 some.chance(0.5) ? some.text() : null,
                 some.pick(List.of(Drivers.values()))),
         some.chance(0.2) ? true : null,
-        null,
+        PaymentKinds.billing(some),
         null);
   }
 

@@ -73,7 +73,7 @@ final class OrderRows extends DatabaseFixture {
     force("release", new ReleaseDelivery(Samples.orderId(key), courier));
   }
 
-  private void force(String key, Operation operation) {
+  void force(String key, Operation operation) {
     Samples.execute(database(), Samples.forced(++forced, key + forced, forced, operation));
   }
 

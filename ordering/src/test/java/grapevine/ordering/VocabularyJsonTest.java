@@ -29,14 +29,29 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.Reserved;
 import grapevine.ordering.orders.Slot;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.Batch;
+import grapevine.ordering.outbox.EndAction;
+import grapevine.ordering.outbox.TakeAction;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.FollowOrder;
+import grapevine.ordering.payments.MarkRepaid;
+import grapevine.ordering.payments.NoteStatement;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.Statement;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Menu;
@@ -62,6 +77,7 @@ import org.junit.jupiter.api.Test;
  */
 class VocabularyJsonTest {
   private static final Hash128 HASH = new Hash128(1, 2);
+  private static final String PAID = CanonicalHash.orderId(HASH);
   private static final QuotedLine LINE =
       new QuotedLine("chana", "Chana masala", 2, 850, 1700, List.of("Mild"));
   private static final DeliverTo DOOR =
@@ -173,6 +189,90 @@ class VocabularyJsonTest {
   }
 
   @Test
+  void a_batch_of_the_outbox_is_written_with_its_steps_in_a_fixed_order() {
+    Attempt attempt = Attempt.failed("No answer.", 9).finding(new AskProvider(PAID, 5));
+    assertReadsBack(
+        new Batch(List.of(new EndAction("a", 1, attempt, 5), new TakeAction("b", 0, "rm1", 60))),
+        Operation.class,
+        """
+        {"op":"batch","steps":[{"op":"end-action","id":"a","turn":1,"attempt":{"ending":"FAILED",\
+        "againAtMillis":9,"note":"No answer.","findings":[{"op":"ask-provider","orderId":"PAID",\
+        "atMillis":5}]},"atMillis":5},{"op":"take-action","id":"b","turn":0,"member":"rm1",\
+        "untilMillis":60}]}\
+        """
+            .replace("PAID", PAID));
+  }
+
+  @Test
+  void an_action_is_written_in_a_fixed_order_and_only_a_webhook_has_an_audience() {
+    Task webhook = new Task("a", Task.Kind.WEBHOOK, "till", "s", null);
+    assertReadsBack(
+        new Action(webhook, Action.State.TAKEN, 1, 0, 5, 65, "rm1", false, null),
+        Action.class,
+        """
+        {"task":{"id":"a","kind":"WEBHOOK","receiver":"till","subject":"s","detail":null},"state":"TAKEN",\
+        "turn":1,"failures":0,"wantedAtMillis":5,"dueAtMillis":65,"takenBy":"rm1","isWantedAgain":false,\
+        "note":null,"audience":"till"}\
+        """);
+    Task payment = new Task("a", Task.Kind.PAYMENT, "payments/", "s", null);
+    assertThat(Json.text(new Action(payment, Action.State.WANTED, 0, 0, 5, 5, null, false, null)))
+        .doesNotContain("audience");
+  }
+
+  @Test
+  void the_book_of_money_is_kept_by_operations_in_a_fixed_order() {
+    assertReadsBack(
+        new FollowOrder(
+            "r", new Checkout(PAID, "acct_1", 900, "R", "https://r/", 9, 7), 0L, 2, 800L, 5),
+        Operation.class,
+        """
+        {"op":"follow-order","restaurantId":"r","checkout":{"orderId":"PAID","account":"acct_1","pence":900,\
+        "title":"R","returnUrl":"https://r/","payByMillis":9,"dueAtMillis":7},"before":0,"orderState":2,\
+        "duePence":800,"atMillis":5}\
+        """
+            .replace("PAID", PAID));
+    List<Statement.Refunded> refunds =
+        List.of(new Statement.Refunded("f", 100, Refund.State.DONE, 4));
+    Statement said =
+        new Statement("cs_1", Statement.Stage.TAKEN, null, "pi_1", 800, null, refunds, null);
+    assertReadsBack(
+        new NoteStatement(PAID, said, List.of("g"), false, 5),
+        Operation.class,
+        """
+        {"op":"note-statement","orderId":"PAID","statement":{"checkoutId":"cs_1","stage":"TAKEN","url":null,\
+        "paymentId":"pi_1","takenPence":800,"holdEndsAtMillis":null,"refunds":[{"id":"f","pence":100,\
+        "state":"DONE","atMillis":4}],"dispute":null},"refused":["g"],"isOverdue":false,"atMillis":5}\
+        """
+            .replace("PAID", PAID));
+  }
+
+  @Test
+  void what_people_decide_about_money_is_written_in_a_fixed_order() {
+    assertReadsBack(
+        new PayAtDoor(PAID, PaymentMethod.CASH, 5),
+        Operation.class,
+        """
+        {"op":"pay-at-door","orderId":"PAID","method":"CASH","atMillis":5}\
+        """
+            .replace("PAID", PAID));
+    assertReadsBack(
+        new RefundOrder(PAID, "r", "f", 100, 0, Actor.RESTAURANT, "Cold", 5),
+        Operation.class,
+        """
+        {"op":"refund-order","orderId":"PAID","restaurantId":"r","refundId":"f","pence":100,"atDoorPence":0,\
+        "by":"RESTAURANT","reason":"Cold","atMillis":5}\
+        """
+            .replace("PAID", PAID));
+    assertReadsBack(
+        new MarkRepaid(PAID, "f"),
+        Operation.class,
+        """
+        {"op":"mark-repaid","orderId":"PAID","refundId":"f"}\
+        """
+            .replace("PAID", PAID));
+  }
+
+  @Test
   void every_result_reads_back() {
     List<ForcedResult> results =
         List.of(
@@ -187,6 +287,9 @@ class VocabularyJsonTest {
             new ForcedResult.NotUnderstood(),
             new ForcedResult.LinkGone(),
             new ForcedResult.StaffFull(),
+            new ForcedResult.Overtaken(),
+            new ForcedResult.StepsLost(List.of(0, 2)),
+            new ForcedResult.RefundTooLarge(5),
             new ForcedResult.PasswordChanged(),
             new ForcedResult.AccountGone());
     for (ForcedResult result : results) {

@@ -1,0 +1,149 @@
+package grapevine.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.time.HostClock;
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Service;
+import grapevine.ordering.orders.Billing;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.payments.ProviderInMemory;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Outcome;
+import grapevine.protocol.Payload;
+import grapevine.protocol.ReplicaCall;
+import grapevine.protocol.ReplicaReply;
+import grapevine.protocol.Token;
+import grapevine.protocol.Update;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Between real processes' parts: one member calls the provider, and another takes over. */
+class OutboxTest {
+  private static final String[] NAMES = {"rm1", "rm2", "rm3"};
+  private static final CallId ORDER = new CallId(1, 1);
+  private static final String ORDER_ID = CanonicalHash.orderId(Hash128.of(ORDER));
+
+  @TempDir Path directory;
+  private final ProviderInMemory provider = new ProviderInMemory(HostClock.SYSTEM::millis);
+  private final AtomicReference<String> firstCaller = new AtomicReference<>();
+
+  @Test
+  void an_online_order_gets_its_page_and_its_hold_although_only_one_member_has_the_key() {
+    try (TestCluster cluster =
+        new TestCluster(directory)
+            .withPayments(name -> name.equals("rm2") ? Optional.of(provider) : Optional.empty())
+            .start(NAMES)) {
+      TestFrontEnd link = cluster.link("rm1");
+      place(link);
+      await().until(() -> order(link).payment().url() != null);
+      assertThat(cluster.get("rm2", "/metrics").body())
+          .contains("grapevine_actions_total{ending=\"later\",kind=\"payment\"} 1.0");
+
+      assertThat(provider.pay(provider.statementsOf(ORDER_ID).get(0).checkoutId())).isTrue();
+      Update ask = update(new CallId(2, 2), new AskProvider(ORDER_ID, HostClock.SYSTEM.millis()));
+      link.call(new ReplicaCall.ForcedCall(1_000_001, ask, TestFrontEnd.DEADLINE_TICKS));
+
+      await().until(() -> order(link).status().equals("PLACED"));
+      assertThat(provider.ledger()).hasSize(1);
+    }
+  }
+
+  @Test
+  void another_member_takes_over_when_the_taker_ends_before_it_has_heard_the_provider() {
+    try (TestCluster cluster =
+        new TestCluster(directory)
+            .withPayments(name -> Optional.of(silentAtFirst(name)))
+            .start(NAMES)) {
+      place(cluster.link("rm1"));
+      await().until(() -> firstCaller.get() != null);
+
+      cluster.stop(firstCaller.get());
+
+      TestFrontEnd link = cluster.link(firstCaller.get().equals("rm1") ? "rm2" : "rm1");
+      await().until(() -> order(link).payment().url() != null);
+      assertThat(provider.ledger()).hasSize(1);
+    }
+  }
+
+  /** The first call of all has its effect, and is not answered while its caller runs. */
+  private PaymentProvider silentAtFirst(String member) {
+    return (PaymentProvider)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {PaymentProvider.class},
+            (proxy, method, arguments) -> {
+              Object answer = method.invoke(provider, arguments);
+              if (firstCaller.compareAndSet(null, member)) {
+                try {
+                  new CountDownLatch(1).await();
+                } catch (InterruptedException closed) {
+                  throw new PaymentProvider.Failure("No answer.", false);
+                }
+              }
+              return answer;
+            });
+  }
+
+  private static void place(TestFrontEnd link) {
+    PlaceOrder order =
+        new PlaceOrder(
+            ORDER_ID,
+            TestFrontEnd.CUSTOMER,
+            new Hash128(1, 2),
+            HostClock.SYSTEM.millis(),
+            "r1",
+            "The Vine",
+            Service.COLLECTION,
+            null,
+            List.of(new QuotedLine("i1", "Soup", 2, 450, 900, List.of())),
+            900,
+            0,
+            0,
+            0,
+            0,
+            900,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/"),
+            null);
+    ReplicaCall call =
+        new ReplicaCall.UpdateCall(1_000_000, update(ORDER, order), TestFrontEnd.DEADLINE_TICKS);
+    assertThat(link.call(call).outcome()).isEqualTo(Outcome.DONE);
+  }
+
+  private static Update update(CallId callId, Operation operation) {
+    return new Update(callId, Token.EMPTY, 1, 7, Payload.of(Json.bytes(operation)));
+  }
+
+  /** Waits until this member has it. */
+  private static Order order(TestFrontEnd link) {
+    ReplicaReply.QueryReply reply =
+        await().until(() -> link.read(ORDER, Token.EMPTY), TestFrontEnd::isFound);
+    return ((OrderQuery.FoundOrder) Json.read(reply.answer().bytes(), Answer.class)).order();
+  }
+}

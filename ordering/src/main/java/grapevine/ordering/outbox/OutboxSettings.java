@@ -6,7 +6,8 @@ package grapevine.ordering.outbox;
  * @param leaseMillis how long the others leave an action to a member that is there
  * @param graceMillis how long a member waits for each one that is ranked before it
  * @param takeOverMillis how long a member waits for a taker that is not there
- * @param askAgainMillis how long a member waits before it reads the same entry of a cause again
+ * @param askAgainMillis how long a member waits at least before it reads the same entry of a cause
+ *     again
  * @param ofReceiverMax how many actions of one receiver a member runs at once
  * @param ofKindMax how many actions of one kind a member runs at once
  */

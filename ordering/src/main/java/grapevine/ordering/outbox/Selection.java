@@ -5,14 +5,22 @@ import grapevine.common.LastUsed;
 import grapevine.common.Turns;
 import grapevine.ordering.state.Listing;
 import grapevine.protocol.MemberId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
 /** The part of an {@link Outbox} that picks the listed entries whose turn is this member's. */
 final class Selection {
-  static final int CAUSES_MAX = 128;
+  /** So many entries of each cause are read in one look. */
+  static final int OF_CAUSE_MAX = 128;
+
+  /** An entry that stays listed is read ever more rarely, down to this part of the first rate. */
+  private static final int SLOWER_MAX = 10;
+
   private static final int REMEMBERED = 8_192;
 
   private final MemberId me;
@@ -30,19 +38,30 @@ final class Selection {
     this.turns = new Turns("grapevine/outbox/1", settings.graceMillis());
   }
 
+  /** It picks the newest, so that old entries with nothing to decide keep no customer waiting. */
   List<Listing> causes(OutboxInput.Listed listed) {
     long now = listed.nowMillis();
-    List<Listing> mine = new ArrayList<>();
-    for (Listing entry : listed.causes()) {
+    Map<Long, Integer> ofList = new HashMap<>();
+    Deque<Listing> mine = new ArrayDeque<>();
+    for (int i = listed.causes().size() - 1; i >= 0; i--) {
+      Listing entry = listed.causes().get(i);
       long waited = waited(entry, now);
-      Long asked = askedAtMillis.get(entry);
-      boolean isFresh = asked != null && asked <= now && now < asked + settings.askAgainMillis();
-      if (!isFresh && mine.size() < CAUSES_MAX && hasCome(entry, listed, waited)) {
+      if (ofList.getOrDefault(entry.list(), 0) < OF_CAUSE_MAX
+          && !isJustAsked(entry, now, waited)
+          && hasCome(entry, listed, waited)) {
+        ofList.merge(entry.list(), 1, Integer::sum);
         askedAtMillis.put(entry, now);
-        mine.add(entry);
+        mine.addFirst(entry);
       }
     }
-    return mine;
+    return List.copyOf(mine);
+  }
+
+  private boolean isJustAsked(Listing entry, long nowMillis, long waitedMillis) {
+    Long asked = askedAtMillis.get(entry);
+    long least = settings.askAgainMillis();
+    long pause = Math.max(least, Math.min(waitedMillis / SLOWER_MAX, SLOWER_MAX * least));
+    return asked != null && asked <= nowMillis && nowMillis < asked + pause;
   }
 
   /**

@@ -16,6 +16,7 @@ import grapevine.ordering.payments.AskProvider;
 import grapevine.ordering.payments.Checkout;
 import grapevine.ordering.payments.FollowOrder;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
@@ -320,6 +321,33 @@ class OutboxTest {
     assertThat(member.look()).isEmpty();
     now += 1;
     assertThat(member.look()).isPresent();
+  }
+
+  @Test
+  void an_entry_that_has_stayed_for_long_is_read_more_rarely() {
+    Member member = memberWithCause(() -> new AskProvider(ORDER, 0));
+    member.decide(member.look().orElseThrow());
+    now += 600_000;
+    member.decide(member.look().orElseThrow());
+
+    now += 9_999;
+    assertThat(member.look()).isEmpty();
+    now += 1;
+    assertThat(member.look()).isPresent();
+  }
+
+  @Test
+  void the_newest_entries_of_each_cause_are_read_first() {
+    List<Listing> entries = new ArrayList<>(List.of(new Listing(1, ListCursor.endOf(0), 0, null)));
+    for (int i = 0; i <= Selection.OF_CAUSE_MAX; i++) {
+      entries.add(new Listing(2, ListCursor.endOf(i), 0, null));
+    }
+    var listed = new OutboxInput.Listed(now, there, List.copyOf(entries), List.of(), List.of());
+
+    entries.remove(1);
+
+    assertThat(new Member(ONE).outbox.step(listed))
+        .containsExactly(new OutboxEffect.Read(entries, List.of()));
   }
 
   @Test

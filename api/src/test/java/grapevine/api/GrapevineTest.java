@@ -56,6 +56,36 @@ class GrapevineTest {
   }
 
   @Test
+  void the_way_of_payment_goes_with_the_order_and_not_with_its_quote() throws Exception {
+    cluster.first.enqueue(json(200, "{\"paymentMethods\":[\"ONLINE\",\"LATER_WAY\"]}").build());
+    Quote quote =
+        cluster.user.quote(Basket.forCollection("vine").withPaymentMethod(PaymentMethod.ONLINE));
+    assertThat(next(cluster.first).getBody().utf8()).doesNotContain("paymentMethod");
+    assertThat(quote.paymentMethods()).containsExactly(PaymentMethod.ONLINE);
+
+    String waiting =
+        """
+      {"status":"AWAITING_PAYMENT","totalPence":1950,"toCollectPence":0,"paid":false,\
+      "payment":{"method":"ONLINE","url":"https://pay.invalid/1"}}\
+      """;
+    cluster.first.enqueue(json(201, waiting).build());
+    Order order = cluster.user.place(quote);
+    assertThat(next(cluster.first).getBody().utf8()).contains("\"paymentMethod\":\"ONLINE\"");
+    assertThat(order.status()).isEqualTo(OrderStatus.AWAITING_PAYMENT);
+    assertThat(order.paymentUrl().orElseThrow()).hasHost("pay.invalid");
+    assertThat(order.toCollectPence()).isZero();
+  }
+
+  @Test
+  void an_order_from_an_earlier_release_is_paid_at_the_door() {
+    cluster.first.enqueue(json(200, ORDER).build());
+    Order order = cluster.user.order("o-77");
+    assertThat(order.toCollectPence()).isEqualTo(1950);
+    assertThat(order.isPaid()).isFalse();
+    assertThat(order.paymentMethod()).isEmpty();
+  }
+
+  @Test
   void a_refusal_carries_the_code_and_the_whole_document() throws Exception {
     Quote quote = cluster.quoted();
     String document =

@@ -98,6 +98,7 @@ final class Looks {
     all.add(new MessageQuery.GetOrderPart(order, OPERATOR));
     all.add(new DeliveryQuery.GetClaim(order));
     all.add(new OrderQuery.GetAdjustment(order));
+    all.add(new OrderQuery.GetPaymentStage(order));
     all.add(new MessageQuery.GetMessage(Universe.messageId(call)));
     all.add(new MessageQuery.GetNotice("n" + Universe.messageId(call).substring(1)));
     for (String customer : Universe.CUSTOMERS) {

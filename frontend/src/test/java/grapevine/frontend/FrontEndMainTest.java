@@ -33,6 +33,8 @@ class FrontEndMainTest {
         .isEqualTo(2);
     assertThat(run("127.0.0.1:0", "rm1=127.0.0.1:1", key, "--fan-out", "0")).isEqualTo(2);
     assertThat(run("127.0.0.1:0", "rm1=127.0.0.1:1", key, "--url", "ftp://x")).isEqualTo(2);
+    assertThat(run("127.0.0.1:0", "rm1=127.0.0.1:1", key, "--stripe-webhook-secret-file", key))
+        .isEqualTo(2);
   }
 
   @Test

@@ -388,6 +388,7 @@ class VocabularyJsonTest {
             new AccountQuery.GetName(NameKind.RESTAURANT, "Chana House"),
             new DeliveryQuery.GetClaim("o-1"),
             new OrderQuery.GetAdjustment("o-1"),
+            new OrderQuery.GetPaymentStage(CanonicalHash.orderId(HASH)),
             new RestaurantQuery.GetStock("r", List.of("chana")),
             new GetVoucher("LUCKY"),
             new OrderQuery.ListInbox("r", Viewer.guest("c"), true, 20, null),
@@ -433,6 +434,7 @@ class VocabularyJsonTest {
                 true),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
             new DeliveryQuery.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c", null),
+            new OrderQuery.FoundPaymentStage(Statement.Stage.HELD),
             new OrderQuery.FoundAdjustment(
                 new AdjustReservation(
                     "o-1", 1, Reserved.PORTIONS, new TreeMap<>(Map.of("pie", 1L)), false, 2),

@@ -113,7 +113,8 @@ class ContractTest {
             .filter(operation -> !isKeyRequired(operation))
             .map(Operation::path)
             .toList();
-    // An import needs its key unless it is a dry run: see MenuFileApi.
+    // An import needs its key unless it is a dry run: see MenuFileApi. Asking Stripe twice is
+    // harmless.
     assertThat(without)
         .containsExactlyInAnyOrder(
             "/v1/quotes",

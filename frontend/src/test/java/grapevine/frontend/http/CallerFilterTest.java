@@ -38,6 +38,7 @@ class CallerFilterTest {
         new Router(requests)
             .get("/who", CallerFilterTest::tellCaller)
             .post("/v1/quotes", CallerFilterTest::tellCaller)
+            .post("/v1/stripe/events", CallerFilterTest::tellCaller)
             .post("/v1/orders", CallerFilterTest::tellCaller)
             .post("/v1/notices", CallerFilterTest::tellCaller);
     CrossOrigin crossOrigin = new CrossOrigin(origin -> false);
@@ -169,10 +170,12 @@ class CallerFilterTest {
   }
 
   @Test
-  void quotes_only_read_and_near_addresses_have_no_limits() throws Exception {
+  void quotes_and_stripes_events_count_as_reads_and_near_addresses_have_no_limits()
+      throws Exception {
     start(false);
     for (int i = 0; i <= AddressLimits.Kind.WRITE.atOnceMax; i++) {
       assertThat(post(STRANGER, "/v1/quotes")).startsWith("HTTP/1.1 200");
+      assertThat(post(STRANGER, "/v1/stripe/events")).startsWith("HTTP/1.1 200");
       assertThat(post("192.168.1.2", "/v1/orders")).startsWith("HTTP/1.1 200");
       assertThat(post(PROXY, "/v1/orders")).startsWith("HTTP/1.1 200");
     }

@@ -21,6 +21,8 @@ class OrderMoveTest {
   private static final Set<String> LEGAL_MOVES =
       new TreeSet<>(
           Set.of(
+              "DELIVERY AWAITING_PAYMENT CUSTOMER CANCEL",
+              "COLLECTION AWAITING_PAYMENT CUSTOMER CANCEL",
               "DELIVERY PLACED CUSTOMER CANCEL",
               "COLLECTION PLACED CUSTOMER CANCEL",
               "DELIVERY ACCEPTED CUSTOMER CANCEL",

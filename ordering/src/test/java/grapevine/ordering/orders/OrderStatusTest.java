@@ -20,6 +20,7 @@ class OrderStatusTest {
   void the_ranks_are_those_that_stored_logs_rely_on() {
     assertThat(OrderStatus.values())
         .containsExactly(
+            OrderStatus.AWAITING_PAYMENT,
             PLACED,
             ACCEPTED,
             EXPIRED,

@@ -114,6 +114,18 @@ class OnlineOrderTest {
   }
 
   @Test
+  void a_page_ends_early_before_very_many_unpaid_orders_and_its_cursor_goes_on() {
+    String held = payments.held(ann);
+    for (int i = 0; i < 202; i++) {
+      done(ann.post("/v1/orders", OnlinePayments.order(PaymentMethod.ONLINE)));
+    }
+    JsonNode page = done(owner.get(ALL_ORDERS + "&limit=1"));
+    assertThat(page.path("items")).isEmpty();
+    assertThat(owner.ids(ALL_ORDERS + "&limit=1&cursor=" + page.path("nextCursor").asText()))
+        .containsExactly(held);
+  }
+
+  @Test
   void paying_at_the_door_needs_no_majority_and_may_be_repeated() {
     String id = payments.waiting(ann);
     done(owner.put("/v1/restaurants/vine/payments", "{'methods':['CASH','ONLINE']}"));

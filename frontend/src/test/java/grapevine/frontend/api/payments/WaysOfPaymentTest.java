@@ -16,6 +16,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.payments.Checkout;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,14 @@ class WaysOfPaymentTest {
 
     done(operator.put("/v1/settings", "{'business':'ONE_RESTAURANT'}"));
     assertThat(checkout(ann.post("/v1/orders", online)).account()).isEmpty();
+  }
+
+  @Test
+  void a_playground_has_online_payments_on_until_an_operator_chooses() {
+    List<PaymentMethod> all = List.of(PaymentMethod.values());
+    assertThat(new PaymentTerms(all, "", null).usable(true)).isEqualTo(all);
+    assertThat(new PaymentTerms(all, "", null).usable(false)).doesNotContain(PaymentMethod.ONLINE);
+    assertThat(new PaymentTerms(all, "", false).usable(true)).doesNotContain(PaymentMethod.ONLINE);
   }
 
   @Test

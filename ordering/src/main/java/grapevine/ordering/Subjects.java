@@ -80,6 +80,20 @@ public final class Subjects {
     return of("unannounced");
   }
 
+  /** The key of the orders whose money needs a person. */
+  public static long ofMoneyCases() {
+    return of("money-cases");
+  }
+
+  public static long ofMoneyCases(String restaurantId) {
+    return of("money-cases/" + restaurantId);
+  }
+
+  /** The key of the accounts at the payment provider that the book is compared with. */
+  public static long ofComparisons() {
+    return of("comparisons");
+  }
+
   /** The key of the orders whose reservations have to be adjusted. */
   public static long ofAdjustments() {
     return of("adjustments");

@@ -53,6 +53,13 @@ public record OfficeAnswers(
     if (query instanceof OfficeQuery.SeekOrders seek) {
       return matching(seek);
     }
+    if (query instanceof OfficeQuery.ListCases list) {
+      return new MoneyReader(committed, orders).cases(list);
+    }
+    
+    if (query instanceof OfficeQuery.ListComparisons list) {
+      return new MoneyReader(committed, orders).comparisons(list);
+    }
     OfficeQuery.SeekStuck seek = (OfficeQuery.SeekStuck) query;
     return new StuckOrders(committed, orders, seek)
         .page(seek.reason() == Stuck.UNANSWERED ? only(ALL) : restaurantIds(), seek.cursor());

@@ -2,10 +2,13 @@ package grapevine.ordering.office;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountPage;
 import grapevine.ordering.accounts.Approval;
 import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.payments.Comparison;
+import grapevine.ordering.payments.MoneyCase;
 import grapevine.ordering.places.Postcode;
 import java.util.List;
 
@@ -86,6 +89,59 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
    * @param restaurantsLeft how many are still to be looked at, wholly or in part
    */
   record SoughtOrders(OrderPage page, int looked, int restaurantsLeft) implements Answer {}
+
+  /**
+   * The orders whose money needs a person, the newest case first.
+   *
+   * @param restaurantId null for all
+   */
+  record ListCases(String restaurantId, String cursor) implements OfficeQuery<FoundCases> {
+    public ListCases {
+      Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
+      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+    }
+  }
+
+  /**
+   * @param restaurantId null if the cluster does not know the order
+ * @param restaurantName also null if the order was never paid
+ * @param unpaidPence as in {@link Order}
+   * @param cases those that nobody has ticked off
+   */
+  record Troubled(
+      String orderId,
+      String restaurantId,
+      String restaurantName,
+      long unpaidPence, long sinceMillis, List<MoneyCase> cases) {
+    public Troubled {
+      cases = List.copyOf(cases);
+    }
+  }
+
+  record FoundCases(List<Troubled> items, String nextCursor) implements Answer {
+    public FoundCases {
+      items = List.copyOf(items);
+    }
+  }
+
+  record ListComparisons(String cursor) implements OfficeQuery<FoundComparisons> {
+    public ListComparisons {
+      Bounds.optional("cursor", cursor, Bounds.CURSOR_CHARS);
+    }
+  }
+
+  /**
+   * @param last null before the first run has ended
+   * @param nextAtMillis null while a run is under way
+   * @param failure the provider's words, if the last try has failed; else null
+   */
+  record Compared(String account, Comparison.Report last, Long nextAtMillis, String failure) {}
+
+  record FoundComparisons(List<Compared> items, String nextCursor) implements Answer {
+    public FoundComparisons {
+      items = List.copyOf(items);
+    }
+  }
 
   private static void require(String text, String cursor) {
     Bounds.present("text", text);

@@ -41,10 +41,11 @@ public final class BooksBehind implements Cause {
         state.operation(entry.order()).orElseThrow().as(PlaceOrder.class).orElseThrow();
     Payment book = found.paying().book();
     long orderState = found.paying().orderState(found.exactStatus());
+    boolean isNothingDue = orderState == Paying.NOTHING_DUE || orderState == Payment.AT_DOOR;
     Long duePence =
         orderState == Paying.UNDECIDED
             ? null
-            : Long.valueOf(orderState == Paying.NOTHING_DUE ? 0 : found.order().totalPence());
+            : Long.valueOf(isNothingDue ? 0 : found.order().totalPence());
     FollowOrder follow =
         new FollowOrder(
             placed.restaurantId(),

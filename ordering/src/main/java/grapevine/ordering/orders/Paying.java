@@ -86,8 +86,11 @@ public record Paying(
 
   /** As {@link Payment#decidedFor}. */
   long orderState(OrderStatus status) {
-    if (status.isLost() || atDoor != null) {
+    if (status.isLost()) {
       return NOTHING_DUE;
+    }
+    if (atDoor != null) {
+      return Payment.AT_DOOR;
     }
     return status.compareTo(OrderStatus.READY) < 0 ? UNDECIDED : READY + shortenings;
   }

@@ -1,5 +1,8 @@
 package grapevine.ordering.payments;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.outbox.Task;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.stream.Stream;
  * @param decision null until the order is ready, or has come to nothing
  * @param decidedFor the state of the order that the book has last followed, as a number
  */
+@JsonIgnoreProperties(value = "audience", allowGetters = true)
 public record Payment(
     String orderId,
     String restaurantId,
@@ -27,6 +31,9 @@ public record Payment(
     Decision decision,
     List<Refund> refunds,
     long decidedFor) {
+  /** The {@link #decidedFor} of an order whose customer has chosen the door instead. */
+  public static final long AT_DOOR = -1;
+
   /**
    * @param takePence how much of the hold is taken; 0 to release it. This never changes
    * @param duePence what the order is worth online by now. What was taken beyond it is refunded
@@ -54,6 +61,17 @@ public record Payment(
   public Task task() {
     return new Task(
         "pay-" + orderId, Task.Kind.PAYMENT, "payments/" + checkout.account(), orderId, null);
+  }
+
+  /** The row is indexed under its account, so that the comparison can go through the book. */
+  @JsonProperty
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public String audience() {
+    return checkout == null ? null : audienceOf(checkout.account());
+  }
+
+  static String audienceOf(String account) {
+    return "books/" + account;
   }
 
   public Statement.Stage stage() {

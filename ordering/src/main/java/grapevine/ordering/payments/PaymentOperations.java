@@ -6,7 +6,15 @@ import java.util.List;
 /** The operations of this feature. */
 public final class PaymentOperations {
   public static final List<OperationType> TYPES =
-      List.of(FollowOrder.TYPE, NoteStatement.TYPE, AskProvider.TYPE, MarkRepaid.TYPE);
+      List.of(
+          FollowOrder.TYPE,
+          NoteStatement.TYPE,
+          AskProvider.TYPE,
+          MarkRepaid.TYPE,
+          NoteCase.TYPE,
+          TickOff.TYPE,
+          NoteComparison.TYPE,
+          CompareNow.TYPE);
 
   private PaymentOperations() {}
 }

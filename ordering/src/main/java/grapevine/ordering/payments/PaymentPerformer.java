@@ -22,6 +22,14 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
   /** So long before an order for later appears in the kitchen, its hold is checked. */
   private static final long CHECK_MILLIS = 5 * MINUTE;
 
+  /** After so many failures in a row, people are told. */
+  private static final int FAILURES_QUIET = 3;
+
+  /** Refusals are tried again for longer than a hold lasts. Then only a new question does. */
+  private static final int FAILURES_MAX = 50;
+
+  private static final long REFUSED_PAUSE_MILLIS_MAX = 6 * 60 * MINUTE;
+
   @Override
   public Attempt perform(Action action, CommittedStates states, long nowMillis) {
     String orderId = action.task().subject();
@@ -52,21 +60,50 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
       boolean isLate = nowMillis >= checkout.payByMillis();
       if (book.statement() == null && (book.releases() || isLate)) {
         // No customer has seen a page, so nobody can have paid.
-        return Attempt.done(null).finding(note(true));
+        return recovered(Attempt.done(null).finding(note(true)));
       }
       try {
         said =
             book.statement() == null
-                ? provider.open(checkout, key("open"))
+                ? provider.open(checkout, openKey())
                 : provider.read(checkout, book.statement().checkoutId());
         settle(isLate);
         refund();
-        return next().finding(note(false));
+        return recovered(next().finding(note(isOverdue())));
       } catch (PaymentProvider.Failure failure) {
-        long pause = Math.min(SECOND << Math.min(action.failures(), 10), 5 * MINUTE);
-        return Attempt.failed(failure.getMessage(), nowMillis + pause)
-            .finding(note(nowMillis >= checkout.payByMillis() + PATIENCE_MILLIS));
+        return failed(failure);
       }
+    }
+
+    /** An error that the provider has stored would block the page, and nobody has seen that yet. */
+    private String openKey() {
+      int round = action.failures() / 2;
+      return key(round == 0 ? "open" : "open/" + round);
+    }
+
+    private Attempt failed(PaymentProvider.Failure failure) {
+      boolean isStuck = isOverdue() && failure.isRefusal();
+      long pause =
+          Math.min(
+              SECOND << Math.min(action.failures(), 15),
+              isStuck ? REFUSED_PAUSE_MILLIS_MAX : 5 * MINUTE);
+      Attempt attempt =
+          isStuck && action.failures() >= FAILURES_MAX
+              ? Attempt.givenUp(failure.getMessage())
+              : Attempt.failed(failure.getMessage(), nowMillis + pause);
+      attempt = attempt.finding(note(isOverdue()));
+      return action.failures() < FAILURES_QUIET
+          ? attempt
+          : attempt.finding(
+              new NoteCase(
+                  book.orderId(), MoneyCase.failing(failure.getMessage()), false, nowMillis));
+    }
+
+    /** Only a try that has failed leaves a note. */
+    private Attempt recovered(Attempt attempt) {
+      return action.note() == null
+          ? attempt
+          : attempt.finding(new NoteCase(book.orderId(), MoneyCase.failing(null), true, nowMillis));
     }
 
     /**
@@ -118,12 +155,18 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
       return switch (said.stage()) {
         case OPEN -> {
           long age = nowMillis - (checkout.payByMillis() - Checkout.PAY_MILLIS_MAX);
+          long againAt = nowMillis + Math.max(10 * SECOND, Math.min(age / 2, MINUTE));
+          // A page on which the customer is just paying may stay open beyond its time.
           yield Attempt.later(
-              Math.min(
-                  checkout.payByMillis(),
-                  nowMillis + Math.max(10 * SECOND, Math.min(age / 2, MINUTE))));
+              nowMillis < checkout.payByMillis()
+                  ? Math.min(checkout.payByMillis(), againAt)
+                  : againAt);
         }
         case HELD -> {
+          if (book.decision() != null) {
+            // The customer has paid while the page was being closed, or the provider is slow.
+            yield Attempt.later(nowMillis + MINUTE);
+          }
           long checkAt = checkout.dueAtMillis() - CHECK_MILLIS;
           yield Attempt.later(checkAt > nowMillis ? checkAt : nowMillis + 60 * MINUTE);
         }
@@ -133,6 +176,10 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
                 : Attempt.done(null);
         case RELEASED -> Attempt.done(null);
       };
+    }
+
+    private boolean isOverdue() {
+      return nowMillis >= checkout.payByMillis() + PATIENCE_MILLIS;
     }
 
     private NoteStatement note(boolean isOverdue) {

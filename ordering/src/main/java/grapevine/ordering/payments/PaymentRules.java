@@ -22,6 +22,9 @@ public record PaymentRules(ForcedState state) {
     Payment payment =
         known.orElse(
             Payment.of(order.checkout().orderId(), order.restaurantId(), order.checkout()));
+    if (known.isEmpty()) {
+      Comparison.begin(order.checkout().account(), order.atMillis(), state);
+    }
     Payment.Decision decision =
         order.duePence() == null ? payment.decision() : decide(payment, order.duePence());
     keepAndAct(
@@ -75,7 +78,7 @@ public record PaymentRules(ForcedState state) {
     if (!after.equals(told)) {
       keepAndAct(after, note.atMillis());
     } else if (!after.equals(before)) {
-      keep(after);
+      keep(after, note.atMillis());
     }
     return ForcedResult.DONE;
   }
@@ -144,7 +147,7 @@ public record PaymentRules(ForcedState state) {
     if (isOnline) {
       keepAndAct(payment.plus(wanted), wanted.atMillis());
     } else {
-      keep(payment.plus(wanted.in(Refund.State.BY_HAND)));
+      keep(payment.plus(wanted.in(Refund.State.BY_HAND)), wanted.atMillis());
     }
     return ForcedResult.DONE;
   }
@@ -166,7 +169,8 @@ public record PaymentRules(ForcedState state) {
                     .map(
                         refund ->
                             refund.equals(failed.get()) ? refund.in(Refund.State.BY_HAND) : refund)
-                    .toList()));
+                    .toList()),
+        failed.get().atMillis());
     return ForcedResult.DONE;
   }
 
@@ -182,11 +186,12 @@ public record PaymentRules(ForcedState state) {
   }
 
   private void keepAndAct(Payment payment, long atMillis) {
-    keep(payment);
+    keep(payment, atMillis);
     Action.want(payment.task(), atMillis, state);
   }
 
-  private void keep(Payment payment) {
+  private void keep(Payment payment, long atMillis) {
+    new CaseRules(state).follow(find(payment.orderId()), payment, atMillis);
     state.keep(Payment.key(payment.orderId()), payment);
   }
 }

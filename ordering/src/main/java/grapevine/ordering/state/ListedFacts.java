@@ -2,6 +2,8 @@ package grapevine.ordering.state;
 
 import grapevine.common.Json;
 import grapevine.ordering.outbox.Action;
+import grapevine.ordering.payments.Comparison;
+import grapevine.ordering.payments.OrderCases;
 import java.util.List;
 import java.util.Map;
 
@@ -9,7 +11,10 @@ import java.util.Map;
 public final class ListedFacts {
   /** By the first part of their keys. */
   private static final Map<String, Class<? extends ListedFact>> TYPES =
-      Map.ofEntries(Map.entry("action", Action.class));
+      Map.ofEntries(
+          Map.entry("action", Action.class),
+          Map.entry("comparison", Comparison.class),
+          Map.entry("money-cases", OrderCases.class));
 
   private ListedFacts() {}
 

@@ -35,6 +35,7 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
         .get("/v1/office/accounts", this::accounts, "q", "approval", "cursor")
         .get("/v1/office/orders", this::orders, "q", "restaurantId", "days", "cursor")
         .get("/v1/office/stuck", this::stuck, "reason", "cursor");
+    new MoneyApi(calls, operators).addTo(router);
   }
 
   private record Restaurants(List<OfficeQuery.Entry> items, String nextCursor, int looked) {}

@@ -1,0 +1,39 @@
+package grapevine.ordering.payments;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.outbox.Action;
+
+/**
+ * Forced: an operator starts the comparison of an account. One that is under way goes on.
+ *
+ * @param account as in {@link Checkout}. One that no order has used is refused, because it would be
+ *     compared every day. The cluster's own is not: a restored book may lack all its orders
+ */
+public record CompareNow(String account, long atMillis) implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("compare-now", CompareNow.class);
+
+  public CompareNow {
+    Bounds.present("account", account);
+    Bounds.optional("account", account, Bounds.NOTE_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    if (!account.isEmpty() && state.get(Comparison.key(account)).isEmpty()) {
+      return ForcedResult.OVERTAKEN;
+    }
+    Comparison.begin(account, atMillis, state);
+    Action.want(Comparison.task(account), atMillis, state);
+    return ForcedResult.DONE;
+  }
+}

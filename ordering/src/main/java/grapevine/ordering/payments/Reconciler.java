@@ -1,0 +1,278 @@
+package grapevine.ordering.payments;
+
+import grapevine.common.Json;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.payments.Comparison.Part;
+import grapevine.ordering.payments.Comparison.Report;
+import grapevine.ordering.payments.Comparison.Run;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.RowIndex;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Compares the book with an account at the provider, both ways, one page a try. It moves no money.
+ * What asking can mend, it leaves to the payment's own action. The rest becomes {@link MoneyCase}s.
+ */
+public record Reconciler(PaymentProvider provider) implements Performer {
+  private static final long SECOND = 1_000;
+  private static final long MINUTE = 60 * SECOND;
+  private static final long DAY = TimeUnit.DAYS.toMillis(1);
+
+  /** How far before the last run a run looks: until then, each of these could still change. */
+  private static final long PAYMENT_MILLIS = 8 * DAY;
+
+  private static final long REFUND_MILLIS = 50 * DAY;
+  private static final long DISPUTE_MILLIS = 180 * DAY;
+
+  /** The first run may follow a restore from a backup that is this old. */
+  private static final long FIRST_RUN_MILLIS = 31 * DAY;
+
+  /** Keeps the payments of a run's edges out of the count, whatever the clocks say. */
+  private static final long MARGIN_MILLIS = 60 * MINUTE;
+
+  /** A page that mends much waits longer, so that its questions leave room for new orders. */
+  private static final long PAUSE_MILLIS = SECOND;
+
+  private static final long PAUSE_PER_FINDING_MILLIS = 500;
+
+  private static final int BUCKETS = 256;
+  private static final int BOOKS_MAX = 200;
+  private static final int READS_MAX = 3;
+
+  @Override
+  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
+    String account = action.task().subject();
+    Comparison known =
+        states
+            .newest(state -> state.fact(Comparison.key(account), Comparison.class))
+            .orElse(new Comparison(account, null, null));
+    try {
+      return new Try(provider, states, known, nowMillis).make();
+    } catch (PaymentProvider.Failure failure) {
+      long pause = Math.min(10 * SECOND << Math.min(action.failures(), 10), 60 * MINUTE);
+      Attempt failed = Attempt.failed(failure.getMessage(), nowMillis + pause);
+      // The provider may have refused the cursor, so the run begins again.
+      return failure.isRefusal() && known.running() != null
+          ? failed.finding(new NoteComparison(new Comparison(account, known.last(), null)))
+          : failed;
+    }
+  }
+
+  private record Row(ListCursor place, Payment book) {}
+
+  private static final class Try {
+    private final PaymentProvider provider;
+    private final CommittedStates states;
+    private final Comparison known;
+    private final long nowMillis;
+    private final Run run;
+    private final List<Integer> unlisted;
+    private final List<ForcedOperation> findings = new ArrayList<>();
+    private Report report;
+
+    Try(PaymentProvider provider, CommittedStates states, Comparison known, long nowMillis) {
+      this.provider = provider;
+      this.states = states;
+      this.known = known;
+      this.nowMillis = nowMillis;
+      this.run = known.running() == null ? newRun(known.last(), nowMillis) : known.running();
+      this.unlisted = new ArrayList<>(run.unlisted());
+      this.report = run.report();
+    }
+
+    private static Run newRun(Report last, long nowMillis) {
+      long since =
+          last == null
+              ? nowMillis - FIRST_RUN_MILLIS
+              : Math.min(last.startedAtMillis(), nowMillis) - PAYMENT_MILLIS;
+      Report empty = new Report(nowMillis, since, 0, 0, 0, List.of(), 0);
+      return new Run(empty, Part.PAYMENTS, null, Collections.nCopies(BUCKETS, 0));
+    }
+
+    Attempt make() throws PaymentProvider.Failure {
+      long lastRunMillis = report.sinceMillis() + PAYMENT_MILLIS;
+      String cursor =
+          switch (run.part()) {
+            case PAYMENTS -> compare(Extract.Of.PAYMENTS, report.sinceMillis());
+            case REFUNDS -> compare(Extract.Of.REFUNDS, lastRunMillis - REFUND_MILLIS);
+            case DISPUTES -> compare(Extract.Of.DISPUTES, lastRunMillis - DISPUTE_MILLIS);
+            case COUNT -> count();
+            case CHECK -> check();
+          };
+      Part next = cursor == null ? after(run.part()) : run.part();
+      long againAtMillis = nowMillis + PAUSE_MILLIS + findings.size() * PAUSE_PER_FINDING_MILLIS;
+      Comparison after;
+      if (next == null) {
+        after = new Comparison(known.account(), report, null);
+        againAtMillis = Math.max(againAtMillis, report.startedAtMillis() + Comparison.EVERY_MILLIS);
+      } else {
+        after =
+            new Comparison(known.account(), known.last(), new Run(report, next, cursor, unlisted));
+      }
+      Attempt attempt = Attempt.later(againAtMillis).finding(new NoteComparison(after));
+      for (ForcedOperation finding : findings) {
+        attempt = attempt.finding(finding);
+      }
+      return attempt;
+    }
+
+    /** Null at the end of the run. */
+    private Part after(Part part) {
+      return switch (part) {
+        case PAYMENTS -> Part.REFUNDS;
+        case REFUNDS -> Part.DISPUTES;
+        case DISPUTES -> Part.COUNT;
+        case COUNT -> lacksAny() ? Part.CHECK : null;
+        case CHECK -> null;
+      };
+    }
+
+    /** Like the other parts, this returns the cursor of its next page, or null. */
+    private String compare(Extract.Of what, long sinceMillis) throws PaymentProvider.Failure {
+      Extract page = provider.list(known.account(), what, Math.max(0, sinceMillis), run.cursor());
+      report = report.counting(what, page.lines().size());
+      for (Extract.Line line : page.lines()) {
+        // People can change the order's id in the provider's dashboard.
+        if (CanonicalHash.parseOrderId(line.orderId()).isPresent()) {
+          Payment book = fact(Payment.key(line.orderId()), Payment.class).orElse(null);
+          if (what == Extract.Of.PAYMENTS && Differences.isOf(line, book) && isCounted(book)) {
+            add(book, -1);
+          }
+          Differences.between(line, book).ifPresent(found -> note(line.orderId(), book, found));
+        }
+      }
+      return page.next();
+    }
+
+    private String count() {
+      List<Row> rows = books();
+      rows.stream().map(Row::book).filter(this::isCounted).forEach(book -> add(book, 1));
+      return cursorAfter(rows);
+    }
+
+    private String check() throws PaymentProvider.Failure {
+      List<Row> rows = books();
+      int reads = 0;
+      for (Row row : rows) {
+        if (isCounted(row.book) && unlisted.get(bucketOf(row.book)) > 0) {
+          check(row.book);
+          if (++reads == READS_MAX) {
+            return row.place.encode();
+          }
+        }
+      }
+      return lacksAny() ? cursorAfter(rows) : null;
+    }
+
+    private void check(Payment book) throws PaymentProvider.Failure {
+      try {
+        provider.read(book.checkout(), book.statement().checkoutId());
+      } catch (PaymentProvider.Failure failure) {
+        if (!failure.isRefusal()) {
+          throw failure;
+        }
+        add(book, -1);
+        long pence =
+            book.stage() == Statement.Stage.HELD ? book.checkout().pence() : book.takePence();
+        String paymentId = book.statement().paymentId();
+        note(
+            book.orderId(),
+            book,
+            new MoneyCase(MoneyCase.Kind.PAYMENT_MISSING, paymentId, pence, failure.getMessage()));
+      }
+    }
+
+    /** The account's books, the one that changed last first. */
+    private List<Row> books() {
+      long audience = Subjects.of(Payment.audienceOf(known.account()));
+      ListCursor after = ListCursor.decodeOrStart(run.cursor());
+      return states
+          .newest(
+              state ->
+                  state.newest(RowIndex.AUDIENCE, audience, OperationKind.FACT, after, BOOKS_MAX))
+          .stream()
+          .map(
+              row ->
+                  new Row(
+                      ListCursor.at(row),
+                      Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Payment.class)))
+          .toList();
+    }
+
+    /** Old books seldom change, so a whole page of them is the end of the newer ones. */
+    private String cursorAfter(List<Row> rows) {
+      boolean isEnd =
+          rows.size() < BOOKS_MAX
+              || rows.stream()
+                  .allMatch(row -> row.book.checkout().payByMillis() < report.sinceMillis());
+      return isEnd ? null : rows.get(rows.size() - 1).place.encode();
+    }
+
+    /** Whether the provider's list must have had this payment. */
+    private boolean isCounted(Payment book) {
+      return book.heldAtMillis() != null
+          && book.heldAtMillis() > report.sinceMillis() + MARGIN_MILLIS
+          && book.heldAtMillis() < report.startedAtMillis() - MARGIN_MILLIS
+          && book.stage() != Statement.Stage.RELEASED;
+    }
+
+    private void note(String orderId, Payment book, MoneyCase found) {
+      if (found.kind().source == MoneyCase.Source.MENDED) {
+        if (isAboutToAsk(book)) {
+          return;
+        }
+        findings.add(new AskProvider(orderId, nowMillis));
+      } else if (isTickedOff(orderId, found)) {
+        return;
+      } else {
+        findings.add(new NoteCase(orderId, found, false, nowMillis));
+      }
+      report = report.plus(new Comparison.Difference(orderId, found));
+    }
+
+    /** A payment that is under way differs for a moment. */
+    private boolean isAboutToAsk(Payment book) {
+      return fact(Action.key(book.task().id()), Action.class)
+          .filter(Action::isOpen)
+          .filter(
+              action ->
+                  action.state() == Action.State.TAKEN
+                      || action.dueAtMillis() <= nowMillis + MINUTE)
+          .isPresent();
+    }
+
+    private boolean isTickedOff(String orderId, MoneyCase found) {
+      return fact(OrderCases.key(orderId), OrderCases.class)
+          .filter(cases -> cases.tickedOff().contains(found.id()))
+          .isPresent();
+    }
+
+    private boolean lacksAny() {
+      return unlisted.stream().anyMatch(count -> count > 0);
+    }
+
+    private void add(Payment book, int count) {
+      unlisted.set(bucketOf(book), unlisted.get(bucketOf(book)) + count);
+    }
+
+    private static int bucketOf(Payment book) {
+      return Math.floorMod(Subjects.of(book.orderId()), BUCKETS);
+    }
+
+    private <T> Optional<T> fact(String key, Class<T> type) {
+      return states.newest(state -> state.fact(key, type));
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package grapevine.ordering.payments;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+
+/**
+ * Forced: somebody has dealt with a {@link MoneyCase}.
+ *
+ * @param restaurantId the restaurant whose cases that person may tick off; null for all
+ */
+public record TickOff(String orderId, String caseId, String restaurantId) implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("tick-off", TickOff.class);
+
+  public TickOff {
+    CanonicalHash.requireOrderId(orderId);
+    Bounds.required("caseId", caseId, Bounds.NOTE_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    return new CaseRules(state).tickOff(this);
+  }
+}

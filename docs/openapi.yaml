@@ -2382,6 +2382,173 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/money-cases:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [payments]
+      summary: Money that needs a person (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        The orders that have such cases, the newest first. Nothing of a customer is shown.
+      parameters: [{$ref: '#/components/parameters/Cursor'}]
+      responses:
+        '200':
+          description: Up to 20 orders.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MoneyCases'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/money-cases/tick-off:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [payments]
+      summary: Say that a case was dealt with (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        No money moves. A case of the kind OWED cannot be ticked off: mark its refund as repaid. A case that is gone changes nothing.
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TickOffRequest'}
+            example: {orderId: o-00000000000000000000000000, caseId: KEPT//1200}
+      responses:
+        '200':
+          description: The first page of the list as it is now.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MoneyCases'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/money-cases':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [payments]
+      summary: A restaurant's money that needs a person (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        The orders that have such cases, the newest first.
+      parameters: [{$ref: '#/components/parameters/Cursor'}]
+      responses:
+        '200':
+          description: Up to 20 orders.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MoneyCases'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/money-cases/tick-off':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [payments]
+      summary: Say that a restaurant's case was dealt with (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        No money moves. A case of the kind OWED cannot be ticked off: mark its refund as repaid. A case that is gone changes nothing.
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TickOffRequest'}
+            example: {orderId: o-00000000000000000000000000, caseId: KEPT//1200}
+      responses:
+        '200':
+          description: The first page of the list as it is now.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MoneyCases'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NothingToWatch'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/office/comparisons:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [payments]
+      summary: How the book compares with Stripe's (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        From its first online order on, each account is compared once a day.
+      parameters: [{$ref: '#/components/parameters/Cursor'}]
+      responses:
+        '200':
+          description: Up to 20 accounts.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Comparisons'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    post:
+      tags: [payments]
+      summary: Compare an account now (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        A comparison that is under way goes on. The result appears in the list.
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CompareRequest'}
+            example: {account: ''}
+      responses:
+        '200':
+          description: The comparison is due.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CompareRequest'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchAccountAtStripe'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/accounts:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
@@ -3285,6 +3452,10 @@ components:
         Vary: {schema: {enum: [Accept, Accept-Encoding]}}}
     NoSuchFile:
       description: No such file.
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [NOT_FOUND]}}}]}}}
+    NoSuchAccountAtStripe:
+      description: No order was paid to this account.
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NOT_FOUND]}}}]}}}
     NoSuchRestaurant:
@@ -5015,6 +5186,92 @@ components:
         items: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/ListedAccount'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
         looked: {$ref: '#/components/schemas/Looked'}
+    MoneyCase:
+      type: object
+      additionalProperties: false
+      required: [id, kind, pence]
+      properties:
+        id: {type: string, description: Unique in its order}
+        kind:
+          enum: [OWED, REFUND_STOPPED, NOT_PAID, KEPT, DISPUTE, FAILING, PAYMENT_UNKNOWN, SECOND_PAYMENT, PAYMENT_MISSING, REFUNDED_TWICE,
+            PAYMENT_DIFFERED, REFUND_DIFFERED, DISPUTE_DIFFERED]
+          description: >-
+            OWED: a refund has failed. REFUND_STOPPED: a person's refund was not made. NOT_PAID: the food was cooked, but the money online
+            was released or refunded. KEPT: Stripe has taken what the book has released. DISPUTE: one is open or lost. FAILING: the calls
+            to Stripe keep failing. PAYMENT_UNKNOWN: the book lacks a payment. SECOND_PAYMENT: the book has another one. PAYMENT_MISSING:
+            Stripe lacks a payment. REFUNDED_TWICE: Stripe has refunded what was repaid by hand. The last three need no person: the
+            comparison has asked Stripe, so that the book follows.
+        about: {type: string, description: 'The id of the refund or payment, or the state of the dispute'}
+        pence: {$ref: '#/components/schemas/Pence'}
+        words: {type: string, description: What Stripe has said}
+    OrderCases:
+      type: object
+      additionalProperties: false
+      required: [orderId, number, unpaidPence, since, cases]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        number: {type: string}
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        restaurantName: {type: string, description: 'Absent if the order is unknown, or was never paid'}
+        unpaidPence: {$ref: '#/components/schemas/Pence'}
+        since: {$ref: '#/components/schemas/Time'}
+        cases: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/MoneyCase'}}
+    MoneyCases:
+      type: object
+      additionalProperties: false
+      required: [items, nextCursor]
+      properties:
+        items: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/OrderCases'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+    TickOffRequest:
+      type: object
+      additionalProperties: false
+      required: [orderId, caseId]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        caseId: {type: string, minLength: 1, maxLength: 500}
+    CompareRequest:
+      type: object
+      additionalProperties: false
+      required: [account]
+      properties:
+        account: {type: string, maxLength: 500, description: "Empty for the key's own"}
+    Difference:
+      type: object
+      additionalProperties: false
+      required: [orderId, number, found]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        number: {type: string}
+        found: {$ref: '#/components/schemas/MoneyCase'}
+    ComparisonReport:
+      type: object
+      additionalProperties: false
+      required: [startedAt, since, payments, refunds, disputes, differences, more]
+      properties:
+        startedAt: {$ref: '#/components/schemas/Time'}
+        since: {$ref: '#/components/schemas/Time'}
+        payments: {type: integer, minimum: 0}
+        refunds: {type: integer, minimum: 0}
+        disputes: {type: integer, minimum: 0}
+        differences: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/Difference'}}
+        more: {type: integer, minimum: 0, description: 'How many differences are not named. They are mended or become cases all the same'}
+    Comparison:
+      type: object
+      additionalProperties: false
+      required: [account]
+      properties:
+        account: {type: string, description: "Empty for the key's own"}
+        last: {$ref: '#/components/schemas/ComparisonReport'}
+        nextAt: {$ref: '#/components/schemas/Time'}
+        failure: {type: string, description: Why the last try has failed}
+    Comparisons:
+      type: object
+      additionalProperties: false
+      required: [items, nextCursor]
+      properties:
+        items: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/Comparison'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
     SoughtOrders:
       type: object
       additionalProperties: false

@@ -6,6 +6,7 @@ import {startAlarm} from './orders/kitchen-alarm.js';
 import {inboxView} from './orders/kitchen-inbox.js';
 import {watch} from './orders/kitchen-watch.js';
 import {talkView} from './orders/talk-view.js';
+import {withCases, withCasesNotice} from './payments/kitchen-cases.js';
 import {datesView} from './restaurants/kitchen-dates.js';
 import {dishView} from './restaurants/kitchen-dish.js';
 import {driversChoice} from './restaurants/kitchen-drivers.js';
@@ -31,14 +32,14 @@ import {vouchersView} from './vouchers/vouchers.js';
 const main = document.getElementById('main');
 /** The views of one restaurant, with the permission that each needs. A view has a tab, or is part of one that has. */
 const VIEWS = new Map([
-  ['inbox', {tab: 'Orders', needs: 'COOK', show: inboxView}],
+  ['inbox', {tab: 'Orders', needs: 'COOK', show: withCasesNotice(inboxView)}],
   ['telephone', {tab: 'Telephone', needs: 'COOK', show: telephoneView}],
   ['menu', {tab: 'Menu', needs: 'COOK', show: menuView}],
   ['dish', {partOf: 'menu', needs: 'MANAGE', show: dishView}],
   ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
   ['hours', {tab: 'Hours', needs: 'COOK', show: allHours}],
   ['terms', {tab: 'Delivery', needs: 'MANAGE', show: allTerms}],
-  ['payments', {tab: 'Payments', needs: 'MANAGE', show: paymentsView}],
+  ['payments', {tab: 'Payments', needs: 'MANAGE', show: withCases(paymentsView)}],
   ['vouchers', {tab: 'Vouchers', needs: 'MANAGE', show: vouchersView}],
   ['reviews', {tab: 'Reviews', needs: 'COOK', show: reviewsView}],
   ['profile', {tab: 'Profile', needs: 'MANAGE', show: profileView}],

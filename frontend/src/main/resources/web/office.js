@@ -4,6 +4,7 @@ import {loginForm, whoIsIn} from './accounts/login.js';
 import {couriers, couriersView} from './office/accounts.js';
 import {findView, searchBox} from './office/find.js';
 import {inviteView} from './office/invite.js';
+import {moneyNotices, moneyView} from './office/money.js';
 import {stuckOrders} from './office/orders.js';
 import {setUpView, unfinished} from './office/set-up.js';
 import {settingsView} from './office/settings.js';
@@ -17,7 +18,7 @@ import {address, go, place, start} from './shared/router.js';
 import {vouchersPanel} from './vouchers/vouchers.js';
 
 const main = document.getElementById('main');
-const TABS = [['', 'Today'], ['find', 'Find'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['vouchers', 'Vouchers'], ['settings', 'Settings']];
+const TABS = [['', 'Today'], ['find', 'Find'], ['money', 'Money'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['vouchers', 'Vouchers'], ['settings', 'Settings']];
 
 const isOperator = () => account()?.role === 'OPERATOR';
 
@@ -35,7 +36,7 @@ async function loginView({again, leaving}) {
 
 async function todayView({again, leaving}) {
   return [
-    h('h1', {}, 'Office'), whoIsIn(again), await unfinished(leaving), searchBox(),
+    h('h1', {}, 'Office'), whoIsIn(again), await unfinished(leaving), moneyNotices(leaving), searchBox(),
     h('p', {class: 'actions'}, button('Look again', again, {class: 'quiet', id: 'again'}),
       h('span', {class: 'soft'}, `As of ${clock(Date.now())}. This page does not update by itself.`)),
     h('div', {class: 'columns'}, stuckOrders(leaving), couriers(['WAITING'], leaving)),
@@ -53,6 +54,7 @@ function links() {
 const VIEWS = {
   '': todayView,
   find: findView,
+  money: moneyView,
   couriers: couriersView,
   invite: inviteView,
   vouchers: vouchersView,

@@ -21,7 +21,7 @@ public final class LivePerformers {
    */
   public static Performers of(Optional<PaymentProvider> payments) {
     Map<Task.Kind, Performer> all = new EnumMap<>(Task.Kind.class);
-    payments.ifPresent(provider -> all.put(Task.Kind.PAYMENT, new PaymentPerformer(provider)));
+    payments.ifPresent(provider -> { all.put(Task.Kind.PAYMENT, new PaymentPerformer(provider)); all.put(Task.Kind.RECONCILIATION, new Reconciler(provider)); });
     return new Performers(all);
   }
 }

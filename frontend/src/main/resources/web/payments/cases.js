@@ -1,0 +1,61 @@
+// Money that needs a person: the list, and a notice that leads to it.
+
+import {get, newKey, post, withQuery} from '../shared/api.js';
+import {button, confirmed, fill, h, notice} from '../shared/dom.js';
+import {money, plural, when} from '../shared/format.js';
+import {paged} from '../shared/paged.js';
+import {caseWords} from './case-words.js';
+
+const LOOK_MILLIS = 60_000;
+
+/**
+ * @param path that of the office's list, or of a restaurant's
+ * @param linkTo (orderId) => where the order can be seen and refunded
+ */
+export async function casesPanel(path, linkTo, leaving) {
+  const page = cursor => get(withQuery(path, {cursor}), {signal: leaving});
+  const row = order => h('li', {class: 'panel ticket', 'data-id': order.orderId},
+    h('h3', {}, order.number, h('bdi', {}, order.restaurantName ?? order.restaurantId ?? 'Unknown order')),
+    h('p', {class: 'soft small'}, `Since ${when(order.since)}`, order.restaurantName && [' · ', h('a', {href: linkTo(order.orderId)}, 'Show the order')]),
+    order.cases.map(found => oneCase(path, order, found)));
+  return h('section', {id: 'cases', 'aria-labelledby': 'cases-title'}, h('h2', {id: 'cases-title'}, 'Money that needs a person'),
+    paged(await page(), page, row, 'Nothing needs a person.'));
+}
+
+function oneCase(path, order, found) {
+  const [what, advice] = caseWords(found, order);
+  const key = newKey();
+  const said = h('div', {'aria-live': 'polite', tabindex: '-1'});
+  const isOwed = found.kind === 'OWED';
+  const send = () => isOwed
+    ? post(`/v1/orders/${encodeURIComponent(order.orderId)}/refunds/${encodeURIComponent(found.about)}/repaid`, {}, {key})
+    : post(`${path}/tick-off`, {orderId: order.orderId, caseId: found.id}, {key});
+  const isSure = () => isOwed
+    ? confirmed(`Has the customer got ${money(found.pence)}?`, 'This only notes that it was paid back in another way. No money moves.', 'Yes, it is repaid', 'Not yet')
+    : confirmed('Has somebody dealt with this?', 'It leaves the list of the restaurant and of the office. No money moves.', 'Yes, tick it off', 'Not yet');
+  const tick = button(isOwed ? 'Repaid by hand' : 'Tick off', async () => {
+    if (await isSure()) {
+      await send().then(() => {
+        tick.remove();
+        fill(said, notice('good', h('p', {}, 'Dealt with.'))).focus();
+      }, problem => fill(said, notice('bad', h('p', {}, problem.message))));
+    }
+  }, {class: 'quiet', 'data-do': 'tick-off'});
+  return h('div', {'data-kind': found.kind}, h('p', {class: 'typed'}, h('strong', {}, what)), h('p', {}, advice), h('p', {class: 'actions'}, tick), said);
+}
+
+/** Hidden while the list is empty. A page may stay open all day, so this asks again. */
+export function casesNotice(path, href, leaving) {
+  const link = h('a', {href});
+  const element = notice('warn', h('p', {id: 'money-cases'}, link));
+  // The list itself says why it cannot be read. Until then, the last answer stands.
+  const look = () => get(path, {signal: leaving}).then(({items, nextCursor}) => {
+    link.textContent = `The money of ${nextCursor ? 'more than ' : ''}${plural(items.length, 'order')} needs a person.`;
+    element.hidden = items.length === 0;
+  }, () => {});
+  const timer = setInterval(look, LOOK_MILLIS);
+  leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
+  element.hidden = true;
+  look();
+  return element;
+}

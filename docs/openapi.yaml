@@ -2419,7 +2419,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/TickOffRequest'}
-            example: {orderId: o-00000000000000000000000000, caseId: KEPT//1200}
+            example: {orderId: o-t475gbrreoyxuutt7rdoyrk7x4, caseId: KEPT//1200}
       responses:
         '200':
           description: The first page of the list as it is now.
@@ -2476,7 +2476,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/TickOffRequest'}
-            example: {orderId: o-00000000000000000000000000, caseId: KEPT//1200}
+            example: {orderId: o-t475gbrreoyxuutt7rdoyrk7x4, caseId: KEPT//1200}
       responses:
         '200':
           description: The first page of the list as it is now.
@@ -3456,6 +3456,8 @@ components:
         {properties: {code: {enum: [NOT_FOUND]}}}]}}}
     NoSuchAccountAtStripe:
       description: No order was paid to this account.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [NOT_FOUND]}}}]}}}
     NoSuchRestaurant:

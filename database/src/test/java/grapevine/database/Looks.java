@@ -75,6 +75,8 @@ final class Looks {
     all.add(new OfficeQuery.SeekAccounts("", null, null));
     all.add(new OfficeQuery.SeekRestaurants("", Universe.RESTAURANTS.get(0)));
     all.add(new OfficeQuery.SeekStuck(Stuck.UNANSWERED, Universe.NOW, null));
+    all.add(new OfficeQuery.ListCases(null, null));
+    all.add(new OfficeQuery.ListComparisons(null));
     all.add(new ListVouchers(null, null, LIMIT, null));
     all.add(new MessageQuery.ListNotices(LIMIT, null));
     all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW));

@@ -19,12 +19,18 @@ import grapevine.ordering.outbox.EndAction;
 import grapevine.ordering.outbox.TakeAction;
 import grapevine.ordering.payments.AskProvider;
 import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.CompareNow;
+import grapevine.ordering.payments.Comparison;
 import grapevine.ordering.payments.FollowOrder;
 import grapevine.ordering.payments.MarkRepaid;
+import grapevine.ordering.payments.MoneyCase;
+import grapevine.ordering.payments.NoteCase;
+import grapevine.ordering.payments.NoteComparison;
 import grapevine.ordering.payments.NoteStatement;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.TickOff;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
@@ -44,6 +50,8 @@ final class PaymentKinds {
   private static final List<PaymentMethod> AT_DOOR =
       List.of(PaymentMethod.CASH, PaymentMethod.CARD_AT_DOOR);
   private static final long PENCE = 900;
+  private static final MoneyCase SECOND =
+      new MoneyCase(MoneyCase.Kind.SECOND_PAYMENT, "pi_2", PENCE, "HELD");
 
   private PaymentKinds() {}
 
@@ -55,6 +63,24 @@ final class PaymentKinds {
     all.put(NoteStatement.class, (some, call) -> note(some));
     all.put(AskProvider.class, (some, call) -> new AskProvider(order(some), some.millis()));
     all.put(MarkRepaid.class, (some, call) -> new MarkRepaid(order(some), some.pick(REFUNDS)));
+    all.put(
+        NoteCase.class,
+        (some, call) -> new NoteCase(order(some), SECOND, some.chance(0.3), some.millis()));
+    all.put(
+        TickOff.class,
+        (some, call) ->
+            new TickOff(order(some), SECOND.id(), some.chance(0.5) ? RESTAURANT : null));
+    all.put(
+        CompareNow.class,
+        (some, call) -> new CompareNow(some.chance(0.8) ? "" : "acct_1", some.millis()));
+    all.put(
+        NoteComparison.class,
+        (some, call) ->
+            new NoteComparison(
+                new Comparison(
+                    some.chance(0.8) ? "" : "acct_1",
+                    new Comparison.Report(some.millis(), 0, some.below(3), 0, 0, List.of(), 0),
+                    null)));
     all.put(
         PayAtDoor.class,
         (some, call) -> new PayAtDoor(order(some), some.pick(AT_DOOR), some.millis()));
@@ -117,6 +143,9 @@ final class PaymentKinds {
     steps.add(new TakeAction(actionOf(PAID_ORDER), 0, "rm1", Universe.NOW));
     Statement said = statement(Statement.Stage.TAKEN, REFUNDS.get(0), Refund.State.FAILED);
     steps.add(new NoteStatement(PAID_ORDER, said, List.of(), false, Universe.NOW));
+    if (some.chance(0.5)) {
+      steps.add(new NoteCase(PAID_ORDER, SECOND, false, Universe.NOW));
+    }
     if (some.chance(0.5)) {
       steps.add(new EndAction(actionOf(PAID_ORDER), 1, Attempt.done(null), Universe.NOW));
     }

@@ -12,7 +12,7 @@ import {action, saying} from './parts.js';
 const CASES = '/v1/office/money-cases';
 const COMPARISONS = '/v1/office/comparisons';
 
-const linkTo = orderId => `${address('find')}?q=${encodeURIComponent(orderId)}`;
+const linkTo = orderId => address('find', '', {q: orderId});
 
 export async function moneyView({again, leaving}) {
   const page = cursor => get(withQuery(COMPARISONS, {cursor}), {signal: leaving});

@@ -299,6 +299,13 @@ class EveryOperationTest {
     HttpAnswer placed = post("/v1/orders", OnlinePayments.order(PaymentMethod.ONLINE));
     String order = placed.header("Location");
     String[] guest = {"Grapevine-Guest", placed.header("Grapevine-Guest")};
+    String tick = "{\"orderId\":\"" + placed.text("id") + "\",\"caseId\":\"KEPT//1\"}";
+    for (String cases : List.of("/v1/office/money-cases", RESTAURANT + "/money-cases")) {
+      done(frontEnd.get(cases, OPERATOR));
+      post(cases + "/tick-off", tick, OPERATOR);
+    }
+    post("/v1/office/comparisons", "{\"account\":\"\"}", OPERATOR);
+    done(frontEnd.get("/v1/office/comparisons", OPERATOR));
     done(frontEnd.post(order + "/payment/check", "", guest));
     post(order + "/pay-at-door", "{\"method\":\"CASH\"}", guest);
     frontEnd.cluster().move(placed.text("id"), OrderStatus.COMPLETED);

@@ -46,12 +46,18 @@ import grapevine.ordering.outbox.TakeAction;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.AskProvider;
 import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.CompareNow;
+import grapevine.ordering.payments.Comparison;
 import grapevine.ordering.payments.FollowOrder;
 import grapevine.ordering.payments.MarkRepaid;
+import grapevine.ordering.payments.MoneyCase;
+import grapevine.ordering.payments.NoteCase;
+import grapevine.ordering.payments.NoteComparison;
 import grapevine.ordering.payments.NoteStatement;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.TickOff;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Menu;
@@ -273,6 +279,33 @@ class VocabularyJsonTest {
   }
 
   @Test
+  void cases_and_comparisons_are_written_in_a_fixed_order() {
+    MoneyCase second = new MoneyCase(MoneyCase.Kind.SECOND_PAYMENT, "pi_2", 900, "HELD");
+    Comparison.Report report =
+        new Comparison.Report(9, 1, 3, 2, 0, List.of(new Comparison.Difference(PAID, second)), 0);
+    Comparison.Run run = new Comparison.Run(report, Comparison.Part.REFUNDS, "re_1", List.of(-1));
+    assertReadsBack(
+        new Batch(
+            List.of(
+                new NoteCase(PAID, second, false, 5),
+                new TickOff(PAID, second.id(), "r"),
+                new CompareNow("", 5),
+                new NoteComparison(new Comparison("", null, run)))),
+        Operation.class,
+        """
+        {"op":"batch","steps":[{"op":"note-case","orderId":"%1$s","noted":%2$s,"isOver":false,\
+        "atMillis":5},{"op":"tick-off","orderId":"%1$s","caseId":"SECOND_PAYMENT/pi_2/900",\
+        "restaurantId":"r"},{"op":"compare-now","account":"","atMillis":5},{"op":"note-comparison",\
+        "comparison":{"account":"","last":null,"running":{"report":{"startedAtMillis":9,\
+        "sinceMillis":1,"payments":3,"refunds":2,"disputes":0,"differences":[{"orderId":"%1$s",\
+        "found":%2$s}],"more":0},"part":"REFUNDS","cursor":"re_1","unlisted":[-1]}}}]}"""
+            .formatted(
+                PAID,
+                """
+                {"kind":"SECOND_PAYMENT","about":"pi_2","pence":900,"words":"HELD"}"""));
+  }
+
+  @Test
   void every_result_reads_back() {
     List<ForcedResult> results =
         List.of(
@@ -385,6 +418,8 @@ class VocabularyJsonTest {
             new OfficeQuery.SeekAccounts("ann", Approval.WAITING, null),
             new OfficeQuery.SeekOrders("ann", "r", 7, null),
             new OfficeQuery.SeekStuck(Stuck.LATE, 7, null),
+            new OfficeQuery.ListCases("r", null),
+            new OfficeQuery.ListComparisons(null),
             new AccountQuery.GetName(NameKind.RESTAURANT, "Chana House"),
             new DeliveryQuery.GetClaim("o-1"),
             new OrderQuery.GetAdjustment("o-1"),

@@ -9,7 +9,9 @@ import grapevine.ordering.payments.AskProvider;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.payments.PaymentPerformer;
+import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.ProviderInMemory;
+import grapevine.ordering.payments.Reconciler;
 import grapevine.ordering.payments.Statement;
 import grapevine.stripe.StripeEvents;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -34,11 +37,27 @@ public final class OnlinePayments {
   private final FakeOutbox outbox;
 
   public OnlinePayments(RunningFrontEnd frontEnd) {
+    this(frontEnd, UnaryOperator.identity());
+  }
+
+  /**
+   * @param between stands between the outbox and the provider
+   */
+  public OnlinePayments(RunningFrontEnd frontEnd, UnaryOperator<PaymentProvider> between) {
     this.frontEnd = frontEnd;
     provider = new ProviderInMemory(frontEnd::nowMillis);
     frontEnd.cluster().raiseLevel();
     frontEnd.cluster().force(new ChangeSettings(null, null, null, null, true));
-    outbox = frontEnd.cluster().outbox(Map.of(Task.Kind.PAYMENT, new PaymentPerformer(provider)));
+    PaymentProvider called = between.apply(provider);
+    outbox =
+        frontEnd
+            .cluster()
+            .outbox(
+                Map.of(
+                    Task.Kind.PAYMENT,
+                    new PaymentPerformer(called),
+                    Task.Kind.RECONCILIATION,
+                    new Reconciler(called)));
   }
 
   /** The body of an order for 2035 pence. */

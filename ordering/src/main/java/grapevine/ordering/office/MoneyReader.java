@@ -59,7 +59,8 @@ record MoneyReader(CommittedState committed, OrderAnswers orders) {
         cases.orderId(),
         order.map(Order::restaurantId).orElse(cases.restaurantId()),
         order.map(Order::restaurantName).orElse(null),
-        order.map(Order::unpaidPence).orElse(0L), cases.sinceMillis(),
+        order.map(Order::unpaidPence).orElse(0L),
+        cases.sinceMillis(),
         cases.open());
   }
 

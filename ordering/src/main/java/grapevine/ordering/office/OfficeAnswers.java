@@ -56,7 +56,7 @@ public record OfficeAnswers(
     if (query instanceof OfficeQuery.ListCases list) {
       return new MoneyReader(committed, orders).cases(list);
     }
-    
+
     if (query instanceof OfficeQuery.ListComparisons list) {
       return new MoneyReader(committed, orders).comparisons(list);
     }

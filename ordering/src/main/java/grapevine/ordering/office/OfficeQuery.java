@@ -2,10 +2,10 @@ package grapevine.ordering.office;
 
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountPage;
 import grapevine.ordering.accounts.Approval;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.payments.Comparison;
 import grapevine.ordering.payments.MoneyCase;
@@ -104,15 +104,17 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
 
   /**
    * @param restaurantId null if the cluster does not know the order
- * @param restaurantName also null if the order was never paid
- * @param unpaidPence as in {@link Order}
+   * @param restaurantName also null if the order was never paid
+   * @param unpaidPence as in {@link Order}
    * @param cases those that nobody has ticked off
    */
   record Troubled(
       String orderId,
       String restaurantId,
       String restaurantName,
-      long unpaidPence, long sinceMillis, List<MoneyCase> cases) {
+      long unpaidPence,
+      long sinceMillis,
+      List<MoneyCase> cases) {
     public Troubled {
       cases = List.copyOf(cases);
     }

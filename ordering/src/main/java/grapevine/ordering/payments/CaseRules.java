@@ -2,7 +2,6 @@ package grapevine.ordering.payments;
 
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
-import grapevine.ordering.outbox.Action;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -33,7 +32,7 @@ record CaseRules(ForcedState state) {
       // An unpaid order soon ends, and its case with it. The comparison goes on showing a wrong
       // key.
       book.map(Payment::checkout)
-          .ifPresent(paid -> Action.want(Comparison.task(paid.account()), note.atMillis(), state));
+          .ifPresent(paid -> new CompareNow(paid.account(), note.atMillis()).decide(state));
     }
     return ForcedResult.DONE;
   }
@@ -42,8 +41,10 @@ record CaseRules(ForcedState state) {
   ForcedResult tickOff(TickOff tick) {
     OrderCases known = find(tick.orderId(), null);
     boolean isOwn = tick.restaurantId() == null || tick.restaurantId().equals(known.restaurantId());
-if (!isOwn || known.open().stream()
-        .noneMatch(each -> each.id().equals(tick.caseId()) && each.kind() != MoneyCase.Kind.OWED)) {
+    if (!isOwn
+        || known.open().stream()
+            .noneMatch(
+                each -> each.id().equals(tick.caseId()) && each.kind() != MoneyCase.Kind.OWED)) {
       return ForcedResult.OVERTAKEN;
     }
     keep(known.ticked(tick.caseId()));

@@ -22,7 +22,11 @@ public record NoteComparison(Comparison comparison) implements ForcedOperation {
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    state.keep(Comparison.key(comparison.account()), comparison);
+    String key = Comparison.key(comparison.account());
+    if (state.get(key).isEmpty()) {
+      return ForcedResult.OVERTAKEN;
+    }
+    state.keep(key, comparison);
     return ForcedResult.DONE;
   }
 }

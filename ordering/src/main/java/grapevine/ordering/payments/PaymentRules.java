@@ -19,10 +19,13 @@ public record PaymentRules(ForcedState state) {
     if (!known.map(Payment::decidedFor).equals(Optional.ofNullable(order.before()))) {
       return ForcedResult.OVERTAKEN;
     }
-    Payment payment =
-        known.orElse(
-            Payment.of(order.checkout().orderId(), order.restaurantId(), order.checkout()));
-    if (known.isEmpty()) {
+    Payment payment = known.filter(found -> found.checkout() != null).orElse(null);
+    if (payment == null) {
+      // A refund by hand can come first, if the order was paid at the door while no book could
+      // open.
+      payment =
+          Payment.of(order.checkout().orderId(), order.restaurantId(), order.checkout())
+              .with(known.map(Payment::refunds).orElse(List.of()));
       Comparison.begin(order.checkout().account(), order.atMillis(), state);
     }
     Payment.Decision decision =

@@ -13,7 +13,8 @@ import grapevine.ordering.OperationType;
  *
  * @param restaurantId the restaurant whose cases that person may tick off; null for all
  */
-public record TickOff(String orderId, String caseId, String restaurantId) implements ForcedOperation {
+public record TickOff(String orderId, String caseId, String restaurantId)
+    implements ForcedOperation {
   static final OperationType TYPE = new OperationType("tick-off", TickOff.class);
 
   public TickOff {

@@ -5,6 +5,7 @@ import grapevine.ordering.outbox.Performers;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.payments.Reconciler;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,11 @@ public final class LivePerformers {
    */
   public static Performers of(Optional<PaymentProvider> payments) {
     Map<Task.Kind, Performer> all = new EnumMap<>(Task.Kind.class);
-    payments.ifPresent(provider -> { all.put(Task.Kind.PAYMENT, new PaymentPerformer(provider)); all.put(Task.Kind.RECONCILIATION, new Reconciler(provider)); });
+    payments.ifPresent(
+        provider -> {
+          all.put(Task.Kind.PAYMENT, new PaymentPerformer(provider));
+          all.put(Task.Kind.RECONCILIATION, new Reconciler(provider));
+        });
     return new Performers(all);
   }
 }

@@ -3,7 +3,6 @@ package grapevine.frontend.api.office;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
-import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.Paging;
@@ -28,16 +27,25 @@ import java.util.concurrent.CompletableFuture;
 record MoneyApi(CallHandler calls, OperatorRights operators) {
   void addTo(Router router) {
     router
-.get("/v1/office/money-cases", calls.endpoint(ofAll(MoneyApi::cases)), "cursor")
-.get("/v1/restaurants/{id}/money-cases", calls.endpoint(ofRestaurant(MoneyApi::cases)), "cursor")
-.post("/v1/office/money-cases/tick-off", calls.repeatableWrite(ofAll(MoneyApi::tickOff)))
-.post("/v1/restaurants/{id}/money-cases/tick-off", calls.repeatableWrite(ofRestaurant(MoneyApi::tickOff)))
+        .get("/v1/office/money-cases", calls.endpoint(ofAll(MoneyApi::cases)), "cursor")
+        .get(
+            "/v1/restaurants/{id}/money-cases",
+            calls.endpoint(ofRestaurant(MoneyApi::cases)),
+            "cursor")
+        .post("/v1/office/money-cases/tick-off", calls.repeatableWrite(ofAll(MoneyApi::tickOff)))
+        .post(
+            "/v1/restaurants/{id}/money-cases/tick-off",
+            calls.repeatableWrite(ofRestaurant(MoneyApi::tickOff)))
         .get("/v1/office/comparisons", calls.endpoint(this::comparisons), "cursor")
         .post("/v1/office/comparisons", calls.repeatableWrite(this::compareNow));
   }
 
-record TickRequest(String orderId, String caseId) {
-TickRequest { Bounds.required("orderId", orderId, Bounds.ID_CHARS); Bounds.required("caseId", caseId, Bounds.NOTE_CHARS); } }
+  record TickRequest(String orderId, String caseId) {
+    TickRequest {
+      Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+      Bounds.required("caseId", caseId, Bounds.NOTE_CHARS);
+    }
+  }
 
   record CompareRequest(String account) {
     CompareRequest {
@@ -60,7 +68,8 @@ TickRequest { Bounds.required("orderId", orderId, Bounds.ID_CHARS); Bounds.requi
       String orderId,
       String number,
       String restaurantId,
-      String restaurantName, long unpaidPence,
+      String restaurantName,
+      long unpaidPence,
       String since,
       List<Case> cases) {
     static Troubled of(OfficeQuery.Troubled found) {
@@ -68,7 +77,8 @@ TickRequest { Bounds.required("orderId", orderId, Bounds.ID_CHARS); Bounds.requi
           found.orderId(),
           OrderNumber.of(found.orderId()),
           found.restaurantId(),
-          found.restaurantName(), found.unpaidPence(),
+          found.restaurantName(),
+          found.unpaidPence(),
           Rfc3339.ofMillis(found.sinceMillis()),
           found.cases().stream().map(Case::of).toList());
     }
@@ -112,47 +122,64 @@ TickRequest { Bounds.required("orderId", orderId, Bounds.ID_CHARS); Bounds.requi
     }
   }
 
-/** Gets the restaurant whose cases the caller may see, or null for all. */
-private interface CasesWork { CompletableFuture<Reply> on(ClusterCall call, String restaurantId); }
-
-private CallHandler.Work ofAll(CasesWork work) {
-  return call -> { operators.require(call); return work.on(call, null); };
-}
-
-private CallHandler.Work ofRestaurant(CasesWork work) {
-  return call -> {
-    String restaurantId = PathIds.restaurant(call.request());
-    return operators.require(call, Permission.MANAGE, restaurantId).thenCompose(allowed -> work.on(call, restaurantId));
-  };
-}
-
-private static CompletableFuture<Reply> cases(ClusterCall call, String restaurantId) {
-  var query = new OfficeQuery.ListCases(restaurantId, Paging.cursor(call.request().parameters()));
-  return call.whenOn(FeatureLevel.SIXTH).thenCompose(ready -> call.show(query, MoneyApi::shown));
-}
-
-private static Page<Troubled> shown(OfficeQuery.FoundCases found) {
-  return new Page<>(found.items().stream().map(Troubled::of).toList(), found.nextCursor());
-}
-
-/** Somebody else may have been quicker, so the answer is the list as it is now. */
-private static CompletableFuture<Reply> tickOff(ClusterCall call, String restaurantId) {
-  TickRequest body = call.body(TickRequest.class);
-  if (body.caseId().startsWith(MoneyCase.Kind.OWED + "/")) {
-    throw ProblemCode.NOT_ALLOWED.refused("The customer is owed this money. Pay it back, and mark the refund as repaid.");
+  /** Gets the restaurant whose cases the caller may see, or null for all. */
+  private interface CasesWork {
+    CompletableFuture<Reply> on(ClusterCall call, String restaurantId);
   }
-  TickOff tick = new TickOff(PathIds.order(body.orderId()), body.caseId(), restaurantId);
-  return call.force(call.callId(), call.requestHash(body), tick)
-      .thenCompose(ruled -> call.readBack(new OfficeQuery.ListCases(restaurantId, null)))
-      .thenApply(seen -> Reply.json(200, shown(seen.answer())));
-}
 
-private CompletableFuture<Reply> comparisons(ClusterCall call) {
-  operators.require(call);
-  var query = new OfficeQuery.ListComparisons(Paging.cursor(call.request().parameters()));
-  return call.whenOn(FeatureLevel.SIXTH).thenCompose(ready -> call.show(query, found ->
-      new Page<>(found.items().stream().map(each -> Compared.of(each, calls.nowMillis())).toList(), found.nextCursor())));
-}
+  private CallHandler.Work ofAll(CasesWork work) {
+    return call -> {
+      operators.require(call);
+      return work.on(call, null);
+    };
+  }
+
+  private CallHandler.Work ofRestaurant(CasesWork work) {
+    return call -> {
+      String restaurantId = PathIds.restaurant(call.request());
+      return operators
+          .require(call, Permission.MANAGE, restaurantId)
+          .thenCompose(allowed -> work.on(call, restaurantId));
+    };
+  }
+
+  private static CompletableFuture<Reply> cases(ClusterCall call, String restaurantId) {
+    var query = new OfficeQuery.ListCases(restaurantId, Paging.cursor(call.request().parameters()));
+    return call.whenOn(FeatureLevel.SIXTH).thenCompose(ready -> call.show(query, MoneyApi::shown));
+  }
+
+  private static Page<Troubled> shown(OfficeQuery.FoundCases found) {
+    return new Page<>(found.items().stream().map(Troubled::of).toList(), found.nextCursor());
+  }
+
+  /** Somebody else may have been quicker, so the answer is the list as it is now. */
+  private static CompletableFuture<Reply> tickOff(ClusterCall call, String restaurantId) {
+    TickRequest body = call.body(TickRequest.class);
+    if (body.caseId().startsWith(MoneyCase.Kind.OWED + "/")) {
+      throw ProblemCode.NOT_ALLOWED.refused(
+          "The customer is owed this money. Pay it back, and mark the refund as repaid.");
+    }
+    TickOff tick = new TickOff(PathIds.order(body.orderId()), body.caseId(), restaurantId);
+    return call.force(call.callId(), call.requestHash(body), tick)
+        .thenCompose(ruled -> call.readBack(new OfficeQuery.ListCases(restaurantId, null)))
+        .thenApply(seen -> Reply.json(200, shown(seen.answer())));
+  }
+
+  private CompletableFuture<Reply> comparisons(ClusterCall call) {
+    operators.require(call);
+    var query = new OfficeQuery.ListComparisons(Paging.cursor(call.request().parameters()));
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(
+            ready ->
+                call.show(
+                    query,
+                    found ->
+                        new Page<>(
+                            found.items().stream()
+                                .map(each -> Compared.of(each, calls.nowMillis()))
+                                .toList(),
+                            found.nextCursor())));
+  }
 
   private CompletableFuture<Reply> compareNow(ClusterCall call) {
     operators.require(call);

@@ -61,7 +61,7 @@ public record Reconciler(PaymentProvider provider) implements Performer {
     try {
       return new Try(provider, states, known, nowMillis).make();
     } catch (PaymentProvider.Failure failure) {
-      long pause = Math.min(10 * SECOND << Math.min(action.failures(), 10), 60 * MINUTE);
+      long pause = Math.min((10 * SECOND) << Math.min(action.failures(), 10), 60 * MINUTE);
       Attempt failed = Attempt.failed(failure.getMessage(), nowMillis + pause);
       // The provider may have refused the cursor, so the run begins again.
       return failure.isRefusal() && known.running() != null

@@ -73,6 +73,7 @@ tags:
   - {name: scarce, description: 'Names, claims, limited portions and vouchers, which need a majority of the replica managers'}
   - {name: talk, description: 'Messages, notices and reviews'}
   - {name: accounts, description: 'Accounts, sessions, staff and links'}
+  - {name: webhooks, description: 'Telling tills and fleets what happens to orders'}
   - {name: office, description: 'What operators look for in the whole cluster'}
   - {name: operation, description: 'For operators, scripts and load balancers'}
 paths:
@@ -2701,6 +2702,250 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/webhooks':
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [webhooks]
+      summary: A restaurant's webhooks (owner, operators), or those for all restaurants (operators)
+      x-roles: [its-owner, OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{name: restaurantId, in: query, description: 'Leave it out for the webhooks of all restaurants', schema: {$ref: '#/components/schemas/Id'},
+        examples: {own: {value: vine}}}]
+      responses:
+        '200':
+          description: The webhooks, the oldest first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    post:
+      tags: [webhooks]
+      summary: Register a webhook (owners for their restaurant; operators)
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        It is told of the orders that are placed from now on; see the section `webhooks`. The address must be public and use https, unless
+        an operator has named an exception. A restaurant can have 10 webhooks, and there can be 10 for all restaurants.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/WebhookRequest'}
+            examples:
+              till: {value: {restaurantId: vine, url: 'https://till.example.com/orders'}}
+              fleet: {value: {url: 'https://fleet.example.com/jobs', types: [order.accepted, order.cancelled]}, x-roles: [OPERATOR]}
+      responses:
+        '201':
+          description: The webhook with its secret. Only this answer, and that of a retry with the same key, has the secret.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Webhook'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoWebhookToRegister'}
+        '409': {$ref: '#/components/responses/WebhooksFull'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/webhooks/{webhookId}':
+    parameters: [{$ref: '#/components/parameters/WebhookId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      tags: [webhooks]
+      summary: Switch a webhook on or off
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        What happens while it is off is never sent.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/WebhookSwitch'}
+            example: {'on': true}
+      responses:
+        '200':
+          description: The webhooks of its restaurant, or those for all restaurants.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchWebhook'}
+        '409': {$ref: '#/components/responses/WebhookOff'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    delete:
+      tags: [webhooks]
+      summary: Remove a webhook
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        Its waiting deliveries are not sent.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The webhooks that are left.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchWebhook'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/webhooks/{webhookId}/test':
+    parameters: [{$ref: '#/components/parameters/WebhookId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [webhooks]
+      summary: Send the event webhook.test
+      x-roles: [its-owner, OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '200':
+          description: The last deliveries, with the new one.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/WebhookDeliveries'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchWebhook'}
+        '409': {$ref: '#/components/responses/WebhookOff'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/webhooks/{webhookId}/deliveries':
+    parameters: [{$ref: '#/components/parameters/WebhookId'}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [webhooks]
+      summary: The last hundred deliveries of a webhook
+      x-roles: [its-owner, OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      responses:
+        '200':
+          description: Those that were made or tried last, the newest event first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/WebhookDeliveries'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchWebhook'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/webhooks/{webhookId}/deliveries/{deliveryId}/resend':
+    parameters: [{$ref: '#/components/parameters/WebhookId'}, {name: deliveryId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}, {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [webhooks]
+      summary: Send a delivery again
+      x-roles: [its-owner, OPERATOR]
+      description: >-
+        It has the same `webhook-id`, and the order as it is now. Its three days of tries begin anew.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '200':
+          description: The last deliveries.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/WebhookDeliveries'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchWebhook'}
+        '409': {$ref: '#/components/responses/WebhookOff'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/address-exceptions':
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [webhooks]
+      summary: The hosts and ports that webhooks may call although they are not public, or by plain http (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      responses:
+        '200':
+          description: The exceptions.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AddressExceptions'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      tags: [webhooks]
+      summary: Replace the exceptions (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        Every owner can then send webhooks to any path at these places. A change counts from the next try of each delivery.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/AddressExceptions'}
+            example: {addresses: ['till.lan:8080']}
+      responses:
+        '200':
+          description: The exceptions, each in its one spelling.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AddressExceptions'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+
   /v1/links:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
@@ -3249,6 +3494,27 @@ paths:
         '304': {$ref: '#/components/responses/SamePage'}
         '404': {$ref: '#/components/responses/NoSuchFile'}
         default: {$ref: '#/components/responses/AnyRequest'}
+webhooks:
+  event:
+    post:
+      summary: Something has happened to an order
+      description: >-
+        Signed as the Standard Webhooks specification says, so its libraries can verify it. An event comes at least once, and events
+        come in any order. `data` is the order as its kitchen sees it at the time of sending, so take the status from `data` and not
+        from `type`. Ignore types that you do not know.
+      security: []
+      parameters:
+        - {name: webhook-id, in: header, required: true, description: 'The same in every try of a delivery', schema: {type: string}}
+        - {name: webhook-timestamp, in: header, required: true, description: 'Of this try, in seconds since 1970', schema: {type: integer}}
+        - {name: webhook-signature, in: header, required: true, schema: {type: string, pattern: '^v1,'}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/WebhookEvent'}}}
+      responses:
+        2XX: {description: 'Delivered, if it comes within 15 seconds. The body is ignored.'}
+        '410': {description: Switches the webhook off.}
+        default: {description: 'It is tried again, 10 times in about three days. `Retry-After` counts up to a day. Redirects are not followed.'}
+
 components:
   securitySchemes:
     guest: {type: apiKey, in: header, name: Grapevine-Guest, description: 'Identifies a customer without an account. Can also be sent as a cookie of this name.'}
@@ -3260,6 +3526,7 @@ components:
     Trace: {name: X-Grapevine-Trace, in: header, description: 'With true, the answer has a header of this name that lists the replica managers that were asked.', schema: {type: string}}
     IdempotencyKey: {name: Idempotency-Key, in: header, required: true, description: 'Your key for this write, such as a new UUID. Repeat it in retries.', schema: {$ref: '#/components/schemas/Key'}}
     OptionalKey: {name: Idempotency-Key, in: header, description: 'Your key for this write. Without one, a repeated request writes again.', schema: {$ref: '#/components/schemas/Key'}}
+    WebhookId: {name: webhookId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}}
     IfNoneMatch: {name: If-None-Match, in: header, description: The ETag of your cached copy, schema: {type: string}}
     LastEventId: {name: Last-Event-ID, in: header, description: The id of the last event you have seen, schema: {type: string}}
     RestaurantId: {name: restaurantId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: vine}
@@ -3427,6 +3694,30 @@ components:
         WWW-Authenticate: {$ref: '#/components/headers/Challenge'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [SESSION_INVALID, SESSION_EXPIRED, LOGIN_REQUIRED, CREDENTIALS_WRONG]}}}]}}}
+    NoSuchWebhook:
+      description: No such webhook or delivery.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [WEBHOOK_UNKNOWN]}}}]}}}
+    NoWebhookToRegister:
+      description: No such restaurant, or the webhook of this key has been removed.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [RESTAURANT_UNKNOWN, WEBHOOK_UNKNOWN]}}}]}}}
+    WebhooksFull:
+      description: There are 10 webhooks already.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [WEBHOOKS_FULL]}}}]}}}
+    WebhookOff:
+      description: The webhook is off, or can only be removed.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [WEBHOOK_OFF]}}}]}}}
     StaffFull:
       description: The restaurant has 200 people, or the person 50 jobs.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -5404,6 +5695,87 @@ components:
         restaurantId: {$ref: '#/components/schemas/Id'}
         items: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/Employee'}}
     LinkPurpose: {enum: [SET_UP, OPERATOR, OWNER, STAFF, RESET], description: 'SET_UP creates an operator, but only while the cluster has none'}
+    WebhookEventType:
+      description: >-
+        Most stand for an entry of the order's `events`. `order.claimed` and `order.unclaimed`: a courier has taken the delivery, or given it back.
+        `order.payment_released`: the held money is gone although the order goes on; see `toCollectPence` and `unpaidPence`.
+        `order.refund_failed`: see `owedPence`.
+      enum: [order.placed, order.accepted, order.expired, order.rejected, order.cancelled, order.preparing, order.ready, order.out_for_delivery,
+        order.delivery_failed, order.completed, order.delayed, order.shortened, order.handed_over, order.taken_back, order.claimed, order.unclaimed,
+        order.refund, order.refund_failed, order.payment_released, webhook.test]
+    WebhookEvent:
+      type: object
+      additionalProperties: false
+      required: [type, timestamp, data]
+      properties:
+        type: {$ref: '#/components/schemas/WebhookEventType'}
+        timestamp: {$ref: '#/components/schemas/Time'}
+        data:
+          description: The order. For `webhook.test`, the webhook's id
+          anyOf: [{$ref: '#/components/schemas/Order'},
+            {type: object, additionalProperties: false, required: [webhookId], properties: {webhookId: {$ref: '#/components/schemas/Id'}}}]
+    WebhookRequest:
+      type: object
+      additionalProperties: false
+      required: [url]
+      properties:
+        restaurantId: {anyOf: [{$ref: '#/components/schemas/Id'}, {type: 'null'}], description: 'Null or absent means all restaurants'}
+        url: {type: string, maxLength: 500}
+        types: {type: [array, 'null'], minItems: 1, maxItems: 20, items: {$ref: '#/components/schemas/WebhookEventType'}, description: 'Null or absent means all'}
+    WebhookSwitch:
+      type: object
+      additionalProperties: false
+      required: ['on']
+      properties:
+        'on': {type: boolean}
+    Webhook:
+      type: object
+      additionalProperties: false
+      required: [id, url, state, createdAt]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        restaurantId: {$ref: '#/components/schemas/Id', description: Absent if it is for all restaurants}
+        url: {type: string, description: Without its path if the owner has changed}
+        types: {type: array, items: {$ref: '#/components/schemas/WebhookEventType'}, description: Absent if it gets all}
+        state:
+          enum: ['ON', 'OFF', OWNER_CHANGED, KEY_REPLACED]
+          description: Only ON is sent anything. After a change of the restaurant's owner or of the cluster key, a webhook can only be removed
+        createdAt: {$ref: '#/components/schemas/Time'}
+        secret: {type: string, pattern: '^whsec_[A-Za-z0-9+/]{43}=$'}
+    Webhooks:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/Webhook'}}
+    WebhookDeliveries:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          maxItems: 100
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, type, timestamp, state, tries]
+            properties:
+              id: {$ref: '#/components/schemas/Id', description: 'The receiver gets it as `webhook-id`'}
+              type: {$ref: '#/components/schemas/WebhookEventType'}
+              timestamp: {$ref: '#/components/schemas/Time'}
+              orderId: {$ref: '#/components/schemas/Id'}
+              orderNumber: {type: string}
+              state: {enum: [WAITING, SENDING, DELIVERED, GIVEN_UP]}
+              tries: {type: integer, minimum: 0, description: 'With those that were left out because the receiver was known to be down'}
+              nextTryAt: {$ref: '#/components/schemas/Time'}
+              note: {type: string, description: "How the last try went. Of the receiver's answer, it has only the status"}
+    AddressExceptions:
+      type: object
+      additionalProperties: false
+      required: [addresses]
+      properties:
+        addresses: {type: array, maxItems: 100, items: {type: string}, description: 'Each a host and a port'}
     LinkRequest:
       type: object
       additionalProperties: false
@@ -5756,4 +6128,5 @@ components:
         MENU_FULL, MENU_FILE_REFUSED, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
         NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,
+        WEBHOOK_UNKNOWN, WEBHOOKS_FULL, WEBHOOK_OFF,
         NOT_APPROVED, STAFF_FULL, LINK_GONE]

@@ -1,7 +1,7 @@
 package grapevine.frontend;
 
+import grapevine.common.net.AddressRange;
 import grapevine.frontend.http.Access;
-import grapevine.frontend.http.AddressRange;
 import grapevine.frontend.tls.CertificateRefused;
 import grapevine.frontend.tls.ServedCertificate;
 import grapevine.stripe.StripeEvents;

@@ -21,7 +21,6 @@ import grapevine.frontend.api.events.WatchApi;
 import grapevine.frontend.api.messages.MessageRoutes;
 import grapevine.frontend.api.office.OfficeApi;
 import grapevine.frontend.api.orders.OrderRoutes;
-import grapevine.frontend.api.orders.ShownOrder;
 import grapevine.frontend.api.payments.PaymentRoutes;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PlaceApi;
@@ -29,6 +28,7 @@ import grapevine.frontend.api.restaurants.RestaurantRoutes;
 import grapevine.frontend.api.reviews.ReviewApi;
 import grapevine.frontend.api.takings.TakingsApi;
 import grapevine.frontend.api.vouchers.VoucherApi;
+import grapevine.frontend.api.webhooks.WebhookApi;
 import grapevine.frontend.cluster.FrontEndLoop;
 import grapevine.frontend.http.Access;
 import grapevine.frontend.http.Admission;
@@ -37,6 +37,8 @@ import grapevine.frontend.http.Router;
 import grapevine.frontend.metrics.FrontEndMetrics;
 import grapevine.frontend.watch.LiveStreams;
 import grapevine.ordering.accounts.SessionSigner;
+import grapevine.ordering.answer.ShownOrder;
+import grapevine.ordering.webhooks.WebhookSecrets;
 import java.util.function.LongSupplier;
 
 /** Builds the router with all paths of API v1. */
@@ -91,6 +93,7 @@ final class PublicApi {
     new VoucherApi(calls, operators).addTo(router);
     new TakingsApi(calls).addTo(router);
     new OfficeApi(calls, operators).addTo(router);
+    new WebhookApi(calls, operators, new WebhookSecrets(key)).addTo(router);
     new MetricsApi(loop, metrics, key).addTo(router);
     new ContractApi().addTo(router);
     new WebPages().addTo(router);

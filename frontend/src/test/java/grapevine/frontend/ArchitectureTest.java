@@ -34,7 +34,8 @@ class ArchitectureTest {
           Map.entry("restaurants", List.of("orders", "places")),
           Map.entry("reviews", List.of()),
           Map.entry("takings", List.of("orders")),
-          Map.entry("vouchers", List.of()));
+          Map.entry("vouchers", List.of()),
+          Map.entry("webhooks", List.of()));
 
   private static final Pattern REAL_TIME =
       Pattern.compile(

@@ -56,6 +56,7 @@ class EveryOperationTest {
     pay();
     talk();
     beSomebody();
+    tellTills();
     operate();
 
     TreeSet<String> never = new TreeSet<>();
@@ -321,6 +322,20 @@ class EveryOperationTest {
     post("/v1/notices", HELLO);
     done(frontEnd.get("/v1/notices"));
     post("/v1/broadcasts", HELLO, "Authorization", frontEnd.bearer("op", Role.OPERATOR));
+  }
+
+  private void tellTills() {
+    put("/v1/address-exceptions", "{\"addresses\":[\"till.lan:80\"]}", OPERATOR);
+    done(frontEnd.get("/v1/address-exceptions", OPERATOR));
+    String webhook =
+        "/v1/webhooks/"
+            + post("/v1/webhooks", "{\"url\":\"http://till.lan/\"}", OPERATOR).text("id");
+    done(frontEnd.get("/v1/webhooks", OPERATOR));
+    put(webhook, "{\"on\":true}", OPERATOR);
+    String delivery = post(webhook + "/test", "", OPERATOR).json().at("/items/0/id").asText();
+    post(webhook + "/deliveries/" + delivery + "/resend", "", OPERATOR);
+    done(frontEnd.get(webhook + "/deliveries", OPERATOR));
+    delete(webhook, OPERATOR);
   }
 
   private void beSomebody() {

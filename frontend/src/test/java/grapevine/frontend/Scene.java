@@ -9,6 +9,7 @@ import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
+import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Operation;
@@ -144,6 +145,9 @@ final class Scene {
       Link link = new Link(Link.Purpose.OWNER, null, null, null, null, null, expiry);
       frontEnd.cluster().force(new IssueLink(Link.idOf("secret" + number), link));
     }
+    if (path.contains("{webhookId}")) {
+      registerWebhook(sample.operation().method().equals("DELETE") ? "own" + number : "shared");
+    }
     if (path.contains("{code}")) {
       names.put("code", "ENDING" + number);
       frontEnd
@@ -172,6 +176,17 @@ final class Scene {
               new RefundOrder(
                   orderId, FakeCluster.RESTAURANT, "r", 1, 1, Actor.OPERATOR, "Cold", 1));
     }
+  }
+
+  /** A restaurant can have few webhooks, so scenes share one by repeating its key. */
+  private void registerWebhook(String key) {
+    Person operator = Person.withCredential(frontEnd);
+    String wanted =
+        "{'restaurantId':'" + FakeCluster.RESTAURANT + "','url':'https://till.example.com/'}";
+    String id = operator.post("/v1/webhooks", wanted, "webhook-" + key).text("id");
+    HttpAnswer tested = operator.post("/v1/webhooks/" + id + "/test", "", "test-" + key);
+    names.put("webhookId", id);
+    names.put("deliveryId", tested.json().at("/items/0/id").asText());
   }
 
   /** Returns the id of a review of the restaurant. */

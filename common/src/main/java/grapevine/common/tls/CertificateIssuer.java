@@ -11,7 +11,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
-import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import okhttp3.tls.Certificates;
@@ -90,7 +89,7 @@ public final class CertificateIssuer {
     Set<KeyPurpose> purposes =
         identity.role() == Role.FRONT_END
             ? KeyPurpose.ofFrontEnds()
-            : EnumSet.noneOf(KeyPurpose.class);
+            : KeyPurpose.ofReplicaManagers();
     X509Certificate certificate =
         authority.certify(publicKey(publicKey), identity, invitedAtMillis, nowMillis.getAsLong());
     return key.shareFor(

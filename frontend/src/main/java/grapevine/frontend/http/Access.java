@@ -1,5 +1,6 @@
 package grapevine.frontend.http;
 
+import grapevine.common.net.AddressRange;
 import grapevine.frontend.tls.ServedCertificate;
 import grapevine.stripe.StripeEvents;
 import java.util.List;

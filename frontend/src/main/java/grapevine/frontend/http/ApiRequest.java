@@ -1,5 +1,6 @@
 package grapevine.frontend.http;
 
+import grapevine.common.net.AddressRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,6 @@
 package grapevine.frontend.http;
 
+import grapevine.common.net.AddressRange;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -126,6 +126,10 @@ public enum ProblemCode {
       409,
       "No more orders are taken for this time",
       "No order was placed. Order again for one of 'slots', with a new key."),
+  WEBHOOK_UNKNOWN(
+      404, "No such webhook or delivery", "List them again, and take the id from there."),
+  WEBHOOKS_FULL(409, "No more webhooks can be added", "There are 10 already. Remove one first."),
+  WEBHOOK_OFF(409, "The webhook is not on", "Switch it on, or register a new one."),
   STAFF_FULL(
       409,
       "No more staff can be added",

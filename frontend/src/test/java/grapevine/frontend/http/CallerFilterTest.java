@@ -3,6 +3,7 @@ package grapevine.frontend.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.net.AddressRange;
 import grapevine.common.time.VirtualTime;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import grapevine.common.metrics.ProcessMetrics;
 import grapevine.common.time.VirtualTime;
 import grapevine.frontend.fake.TestAuthority;
+import grapevine.ordering.outbox.Task;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

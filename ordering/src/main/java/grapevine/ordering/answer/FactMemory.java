@@ -25,7 +25,7 @@ public final class FactMemory {
       new LastUsed.Weighed<>(BYTES_MAX, Known::bytes);
   private final LastRows lastRows;
 
-  FactMemory(LastRows lastRows) {
+  public FactMemory(LastRows lastRows) {
     this.lastRows = lastRows;
   }
 

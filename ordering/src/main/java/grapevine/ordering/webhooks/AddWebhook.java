@@ -19,13 +19,20 @@ import java.util.List;
  * @param types as in {@link Webhook}
  */
 public record AddWebhook(
-    String id, String restaurantId, String by, String url, List<EventType> types, long atMillis)
+    String id,
+    String restaurantId,
+    String by,
+    String url,
+    List<EventType> types,
+    String clusterId,
+    long atMillis)
     implements ForcedOperation {
   static final OperationType TYPE = new OperationType("add-webhook", AddWebhook.class);
 
   public AddWebhook {
     Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
     Bounds.required("url", url, Webhook.URL_CHARS_MAX);
+    Bounds.required("clusterId", clusterId, Bounds.ID_CHARS);
     types = Bounds.list("types", types, EventType.values().length);
   }
 
@@ -52,7 +59,7 @@ public record AddWebhook(
     ids.add(id);
     state.keep(
         WebhookFacts.key(id),
-        new Webhook(id, restaurantId, owner, url, types, Webhook.State.ON, atMillis));
+        new Webhook(id, restaurantId, owner, url, types, clusterId, Webhook.State.ON, atMillis));
     state.keep(WebhookFacts.registeredKey(restaurantId), new WebhookFacts.Registered(ids));
     return ForcedResult.DONE;
   }

@@ -7,8 +7,6 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.outbox.Action;
-import grapevine.ordering.outbox.Task;
-import java.util.Optional;
 
 /** Forced: sends a delivery again, now and with the same id, if its webhook is on. */
 public record ResendDelivery(String webhookId, String deliveryId, long atMillis)
@@ -27,15 +25,29 @@ public record ResendDelivery(String webhookId, String deliveryId, long atMillis)
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    Optional<Task> task =
-        state
-            .find(Action.key(deliveryId), Action.class)
-            .map(Action::task)
-            .filter(found -> found.receiver().equals(webhookId));
-    if (task.isEmpty() || !WebhookFacts.in(state).isOn(webhookId)) {
+    Action action = state.find(Action.key(deliveryId), Action.class).orElse(null);
+    if (action == null
+        || !action.task().receiver().equals(webhookId)
+        || !WebhookFacts.in(state).isOn(webhookId)) {
       return ForcedResult.OVERTAKEN;
     }
-    Action.want(task.get(), atMillis, state);
+    if (action.state() == Action.State.WANTED) {
+      // Its tries begin anew, as those of a delivery that has ended do.
+      state.keep(
+          Action.key(deliveryId),
+          new Action(
+              action.task(),
+              action.state(),
+              action.turn(),
+              0,
+              atMillis,
+              atMillis,
+              action.takenBy(),
+              false,
+              action.note()));
+    } else {
+      Action.want(action.task(), atMillis, state);
+    }
     return ForcedResult.DONE;
   }
 }

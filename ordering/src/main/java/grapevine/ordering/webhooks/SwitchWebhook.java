@@ -18,7 +18,7 @@ public record SwitchWebhook(String id, Webhook.State to) implements ForcedOperat
 
   public SwitchWebhook {
     Bounds.required("id", id, Bounds.ID_CHARS);
-    if (to == null || to == Webhook.State.OWNER_CHANGED) {
+    if (to != Webhook.State.ON && to != Webhook.State.OFF && to != Webhook.State.REMOVED) {
       throw new IllegalArgumentException("to must be ON, OFF or REMOVED");
     }
   }
@@ -33,7 +33,7 @@ public record SwitchWebhook(String id, Webhook.State to) implements ForcedOperat
     WebhookFacts<RuntimeException> facts = WebhookFacts.in(state);
     Webhook webhook = facts.find(id).orElse(null);
     boolean removes = to == Webhook.State.REMOVED;
-    if (webhook == null || (webhook.state() == Webhook.State.OWNER_CHANGED && !removes)) {
+    if (webhook == null || (!webhook.canBeSwitched() && !removes)) {
       return ForcedResult.OVERTAKEN;
     }
     state.keep(WebhookFacts.key(id), webhook.in(to));

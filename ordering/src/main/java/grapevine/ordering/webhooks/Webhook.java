@@ -12,6 +12,7 @@ import java.util.List;
  * @param owner who owned the restaurant when it was registered; null if nobody did
  * @param url null once it is removed
  * @param types those that it wants; empty for all
+ * @param clusterId of the cluster key from which its secret comes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Webhook(
@@ -20,20 +21,32 @@ public record Webhook(
     String owner,
     String url,
     List<EventType> types,
+    String clusterId,
     State state,
     long createdAtMillis) {
   /** Of one restaurant, and likewise of those for all restaurants. */
-  public static final int COUNT_MAX = 5;
+  public static final int COUNT_MAX = 10;
 
   public static final int URL_CHARS_MAX = 500;
 
+  /** A changed owner or key is not stored here, but found out by each reader. */
   public enum State {
-    ON,
-    /** Its receiver has answered 410. */
-    OFF,
-    /** Its restaurant has another owner, or none any more. This is not stored, but found out. */
-    OWNER_CHANGED,
-    REMOVED
+    ON("The webhook is on."),
+    OFF("The webhook is off. Switch it on first."),
+    OWNER_CHANGED(
+        "The restaurant's owner has changed. Remove this webhook, and register a new one."),
+    KEY_REPLACED("The cluster key was replaced. Remove this webhook, and register a new one."),
+    REMOVED("The webhook was removed.");
+
+    private final String words;
+
+    State(String words) {
+      this.words = words;
+    }
+
+    public String words() {
+      return words;
+    }
   }
 
   public Webhook {
@@ -44,12 +57,16 @@ public record Webhook(
     return "wh_" + callId.base32();
   }
 
+  boolean canBeSwitched() {
+    return state == State.ON || state == State.OFF;
+  }
+
   boolean wants(EventType type) {
     return state == State.ON && (types.isEmpty() || types.contains(type));
   }
 
   Webhook in(State next) {
     String kept = next == State.REMOVED ? null : url;
-    return new Webhook(id, restaurantId, owner, kept, types, next, createdAtMillis);
+    return new Webhook(id, restaurantId, owner, kept, types, clusterId, next, createdAtMillis);
   }
 }

@@ -68,11 +68,11 @@ public record WebhookFacts<E extends Exception>(AccountFacts.Source<E> facts) {
     return ForcedFacts.orderOf("announced", key);
   }
 
-  /** Empty also if it was removed. Every reader comes here, so none can miss a new owner. */
+  /** Every reader comes here, so none can miss a new owner. */
   public Optional<Webhook> find(String id) throws E {
     Webhook webhook = facts.find(key(id), Webhook.class).orElse(null);
     if (webhook == null || webhook.state() == Webhook.State.REMOVED) {
-      return Optional.empty();
+      return Optional.ofNullable(webhook);
     }
     boolean hasSameOwner =
         webhook.restaurantId() == null

@@ -5,32 +5,33 @@ import java.time.Instant;
 import java.util.OptionalLong;
 import okhttp3.Headers;
 
-/** Reads how long a provider wants to be left alone: a number of seconds, or a date. */
-final class RetryAfter {
+/** Reads how long a server wants to be left alone: a number of seconds, or a date. */
+public final class RetryAfter {
   private static final String HEADER = "Retry-After";
   private static final String SECONDS = "[0-9]{1,6}";
 
   private RetryAfter() {}
 
   /** Empty without the header, or if it is neither. */
-  static OptionalLong millis(Headers headers, Instant now) {
+  public static OptionalLong millis(Headers headers, Instant now, long millisMax) {
     String text = headers.get(HEADER);
     if (text == null) {
       return OptionalLong.empty();
     }
     if (text.matches(SECONDS)) {
-      return OptionalLong.of(bounded(Duration.ofSeconds(Integer.parseInt(text))));
+      return OptionalLong.of(bounded(Duration.ofSeconds(Integer.parseInt(text)), millisMax));
     }
     Instant until = headers.getInstant(HEADER);
     if (until == null) {
       return OptionalLong.empty();
     }
-    // Count from the provider's own time if it tells it, because our clock may differ.
+    // Count from the server's own time if it tells it, because our clock may differ.
     Instant sentAt = headers.getInstant("Date");
-    return OptionalLong.of(bounded(Duration.between(sentAt == null ? now : sentAt, until)));
+    return OptionalLong.of(
+        bounded(Duration.between(sentAt == null ? now : sentAt, until), millisMax));
   }
 
-  private static long bounded(Duration wait) {
-    return Math.max(0, Math.min(CallLimiter.WAIT_MAX_MILLIS, wait.toMillis()));
+  private static long bounded(Duration wait, long millisMax) {
+    return Math.max(0, Math.min(millisMax, wait.toMillis()));
   }
 }

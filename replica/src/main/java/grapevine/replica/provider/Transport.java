@@ -90,7 +90,8 @@ final class Transport {
           ? Optional.empty()
           : Optional.of(Failure.of(FailureReason.WRONG_TYPE));
     }
-    OptionalLong retryAfter = RetryAfter.millis(response.headers(), clock.instant());
+    OptionalLong retryAfter =
+        RetryAfter.millis(response.headers(), clock.instant(), CallLimiter.WAIT_MAX_MILLIS);
     if (status == TOO_MANY_REQUESTS || (status == SERVICE_UNAVAILABLE && retryAfter.isPresent())) {
       return Optional.of(
           new Failure(FailureReason.RATE_LIMITED, retryAfter.orElse(RETRY_AFTER_MILLIS), false));

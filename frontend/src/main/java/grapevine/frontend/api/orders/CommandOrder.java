@@ -15,6 +15,7 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Timing;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.answer.ShownOrder;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.CommandRuling;
 import grapevine.ordering.orders.Order;

@@ -12,6 +12,7 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Query;
 import grapevine.ordering.Watched;
+import grapevine.ordering.answer.ShownOrder;
 import grapevine.ordering.orders.OrderQuery;
 import java.util.concurrent.CompletableFuture;
 

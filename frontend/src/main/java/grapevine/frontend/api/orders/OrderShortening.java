@@ -10,6 +10,7 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.answer.ShownOrder;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderQuery;

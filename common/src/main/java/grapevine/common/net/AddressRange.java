@@ -1,4 +1,4 @@
-package grapevine.frontend.http;
+package grapevine.common.net;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -35,7 +35,7 @@ public record AddressRange(InetAddress first, int bits) {
   }
 
   /** Reads an address. Never asks a name server. */
-  static Optional<InetAddress> address(String text) {
+  public static Optional<InetAddress> address(String text) {
     if (!IPV4.matcher(text).matches() && !IPV6.matcher(text).matches()) {
       return Optional.empty();
     }
@@ -46,7 +46,7 @@ public record AddressRange(InetAddress first, int bits) {
     }
   }
 
-  boolean contains(InetAddress address) {
+  public boolean contains(InetAddress address) {
     byte[] one = first.getAddress();
     byte[] other = address.getAddress();
     if (one.length != other.length) {

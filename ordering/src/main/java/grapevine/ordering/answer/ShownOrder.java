@@ -1,4 +1,4 @@
-package grapevine.frontend.api.orders;
+package grapevine.ordering.answer;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;

@@ -1,4 +1,4 @@
-package grapevine.frontend.http;
+package grapevine.common.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,0 +1,55 @@
+package grapevine.frontend.api.webhooks;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.webhooks.EventType;
+import grapevine.ordering.webhooks.WebhookEvent;
+
+/**
+ * One event on its way to one webhook, as clients get it.
+ *
+ * @param orderId null for a test, and so is the order's number
+ * @param nextTryAt null unless it waits
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record ShownDelivery(
+    String id,
+    EventType type,
+    String timestamp,
+    String orderId,
+    String orderNumber,
+    State state,
+    int tries,
+    String nextTryAt,
+    String note) {
+  enum State {
+    WAITING,
+    SENDING,
+    DELIVERED,
+    GIVEN_UP
+  }
+
+  static ShownDelivery of(Action action) {
+    WebhookEvent event = WebhookEvent.in(action.task());
+    String orderId = event.type() == EventType.TEST ? null : action.task().subject();
+    State state =
+        switch (action.state()) {
+          case WANTED -> State.WAITING;
+          case TAKEN -> State.SENDING;
+          case DONE -> State.DELIVERED;
+          case GIVEN_UP -> State.GIVEN_UP;
+        };
+    return new ShownDelivery(
+        action.task().id(),
+        event.type(),
+        Rfc3339.ofMillis(event.atMillis()),
+        orderId,
+        orderId == null ? null : OrderNumber.of(orderId),
+        state,
+        action.turn(),
+        state == State.WAITING ? Rfc3339.ofMillis(action.dueAtMillis()) : null,
+        action.note());
+  }
+}

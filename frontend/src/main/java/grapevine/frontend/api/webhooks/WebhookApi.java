@@ -1,0 +1,289 @@
+package grapevine.frontend.api.webhooks;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.FieldRefused;
+import grapevine.common.net.Destination;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.webhooks.AddWebhook;
+import grapevine.ordering.webhooks.EventType;
+import grapevine.ordering.webhooks.ResendDelivery;
+import grapevine.ordering.webhooks.SwitchWebhook;
+import grapevine.ordering.webhooks.TestWebhook;
+import grapevine.ordering.webhooks.Webhook;
+import grapevine.ordering.webhooks.WebhookQuery;
+import grapevine.ordering.webhooks.WebhookSecrets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * {@code /v1/webhooks}: an owner's for a restaurant, and operators' for any or for all restaurants.
+ */
+public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSecrets secrets) {
+  private static final String ONE = "/v1/webhooks/{id}";
+  private static final Pattern ID = Pattern.compile("[a-z]{2,3}_[a-z2-7]{26}");
+
+  public void addTo(Router router) {
+    router
+        .get("/v1/webhooks", calls.endpoint(this::list), "restaurantId")
+        .post("/v1/webhooks", calls.firstWrite(this::add))
+        .put(ONE, calls.firstRepeatableWrite(this::turn))
+        .delete(ONE, calls.firstRepeatableWrite(this::remove))
+        .post(ONE + "/test", calls.firstWrite(this::test))
+        .get(ONE + "/deliveries", calls.endpoint(this::deliveries))
+        .post(ONE + "/deliveries/{deliveryId}/resend", calls.firstWrite(this::resend));
+    new AddressExceptionApi(calls, operators).addTo(router);
+  }
+
+  /**
+   * @param restaurantId null for all restaurants
+   * @param types null for all
+   */
+  record Wanted(String restaurantId, String url, List<EventType> types) {
+    Wanted {
+      Bounds.optional("restaurantId", restaurantId, Bounds.ID_CHARS);
+      url = Bounds.required("url", url, Webhook.URL_CHARS_MAX).strip();
+      if (types != null && types.isEmpty()) {
+        throw new FieldRefused("types", "types must name at least one, or be left out for all");
+      }
+      types =
+          Bounds.list("types", types, EventType.values().length).stream()
+              .distinct()
+              .sorted()
+              .toList();
+    }
+  }
+
+  record Switch(Boolean on) {
+    Switch {
+      Bounds.present("on", on);
+    }
+  }
+
+  /**
+   * @param secret null except in the answer that registers it
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Shown(
+      String id,
+      String restaurantId,
+      String url,
+      List<EventType> types,
+      Webhook.State state,
+      String createdAt,
+      String secret) {}
+
+  private record Items(List<?> items) {}
+
+  private CompletableFuture<Reply> list(ClusterCall call) {
+    // An empty parameter must not stand for all restaurants.
+    String restaurantId =
+        call.request().parameters().sent("restaurantId").map(PathIds::restaurant).orElse(null);
+    return allowed(call, restaurantId)
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
+        .thenCompose(ready -> call.show(new WebhookQuery.ListWebhooks(restaurantId), this::items));
+  }
+
+  private CompletableFuture<Reply> add(ClusterCall call) {
+    Wanted body = call.body(Wanted.class);
+    String id = Webhook.idOf(call.callId());
+    String by = operators.isOperator(call) ? null : call.viewer().accountId();
+    return allowed(call, body.restaurantId)
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
+        .thenCompose(ready -> requireRestaurant(call, body.restaurantId))
+        .thenCompose(known -> call.ask(new WebhookQuery.GetAddressExceptions()))
+        .thenAccept(seen -> requireCallable(body.url, seen.answer().addresses()))
+        .thenApply(
+            callable ->
+                new AddWebhook(
+                    id,
+                    body.restaurantId,
+                    by,
+                    body.url,
+                    body.types,
+                    secrets.clusterId(),
+                    call.nowMillis()))
+        .thenCompose(add -> decide(call, body, add, ProblemCode.WEBHOOKS_FULL))
+        .thenCompose(done -> call.readBack(new WebhookQuery.GetWebhook(id)))
+        .thenApply(
+            seen -> Reply.json(201, shown(present(seen.answer().webhook()), secrets.of(id))));
+  }
+
+  private static CompletableFuture<?> requireRestaurant(ClusterCall call, String id) {
+    return id == null
+        ? CompletableFuture.completedFuture(null)
+        : call.ask(new RestaurantQuery.GetRestaurant(PathIds.restaurant(id), call.nowMillis()));
+  }
+
+  /** This tells people early. The sender checks again at each call, and resolves the name. */
+  private static void requireCallable(String url, List<String> exceptions) {
+    Optional<String> refusal;
+    try {
+      refusal = Destination.ofUrl(url).refusal(exceptions);
+    } catch (IllegalArgumentException e) {
+      refusal = Optional.of(e.getMessage());
+    }
+    if (refusal.isPresent()) {
+      throw ProblemCode.FIELD_INVALID.refusedAt("/url", refusal.get());
+    }
+  }
+
+  private CompletableFuture<Reply> turn(ClusterCall call) {
+    Switch body = call.body(Switch.class);
+    return own(call)
+        .thenApply(WebhookApi::present)
+        .thenCompose(
+            webhook -> {
+              requireState(webhook, Set.of(Webhook.State.ON, Webhook.State.OFF));
+              Webhook.State to = body.on ? Webhook.State.ON : Webhook.State.OFF;
+              return decide(
+                      call, body, new SwitchWebhook(webhook.id(), to), ProblemCode.WEBHOOK_OFF)
+                  .thenCompose(done -> listAgain(call, webhook));
+            });
+  }
+
+  /** It succeeds also if the webhook is removed already, so that a retry does. */
+  private CompletableFuture<Reply> remove(ClusterCall call) {
+    return own(call)
+        .thenCompose(
+            webhook -> {
+              SwitchWebhook remove = new SwitchWebhook(webhook.id(), Webhook.State.REMOVED);
+              return ForcedCall.decide(call, remove, remove)
+                  .thenCompose(done -> listAgain(call, webhook));
+            });
+  }
+
+  private CompletableFuture<Reply> listAgain(ClusterCall call, Webhook changed) {
+    return call.readBack(new WebhookQuery.ListWebhooks(changed.restaurantId()))
+        .thenApply(seen -> Reply.json(200, items(seen.answer())));
+  }
+
+  private CompletableFuture<Reply> deliveries(ClusterCall call) {
+    return own(call)
+        .thenApply(WebhookApi::present)
+        .thenCompose(
+            webhook ->
+                call.show(
+                    new WebhookQuery.ListWebhookDeliveries(webhook.id()),
+                    WebhookApi::deliveryItems));
+  }
+
+  private CompletableFuture<Reply> test(ClusterCall call) {
+    return send(
+        call, id -> new TestWebhook(id, call.callId(), call.nowMillis()), ProblemCode.WEBHOOK_OFF);
+  }
+
+  private CompletableFuture<Reply> resend(ClusterCall call) {
+    return send(
+        call,
+        id -> new ResendDelivery(id, idIn(call, 1), call.nowMillis()),
+        ProblemCode.WEBHOOK_UNKNOWN);
+  }
+
+  private CompletableFuture<Reply> send(
+      ClusterCall call, Function<String, Operation> ofWebhook, ProblemCode ifOvertaken) {
+    return own(call)
+        .thenApply(WebhookApi::present)
+        .thenCompose(
+            webhook -> {
+              requireState(webhook, Set.of(Webhook.State.ON));
+              return decide(call, webhook.id(), ofWebhook.apply(webhook.id()), ifOvertaken)
+                  .thenCompose(
+                      done -> call.readBack(new WebhookQuery.ListWebhookDeliveries(webhook.id())));
+            })
+        .thenApply(seen -> Reply.json(200, deliveryItems(seen.answer())));
+  }
+
+  private void requireState(Webhook webhook, Set<Webhook.State> states) {
+    Webhook.State state = secrets.stateOf(webhook);
+    if (!states.contains(state)) {
+      throw ProblemCode.WEBHOOK_OFF.refused(state.words());
+    }
+  }
+
+  private static CompletableFuture<Void> decide(
+      ClusterCall call, Object body, Operation operation, ProblemCode ifOvertaken) {
+    return call.force(call.callId(), call.requestHash(body), operation)
+        .thenAccept(
+            ruled -> {
+              if (ruled.result() instanceof ForcedResult.Overtaken) {
+                throw ifOvertaken.refused();
+              }
+              ForcedCall.requireDone(ruled.result());
+            });
+  }
+
+  /** The webhook in the path, if the caller may have it. It may be removed. */
+  private CompletableFuture<Webhook> own(ClusterCall call) {
+    if (!operators.hasCredential(call)) {
+      CallerRights.requireAccount(call);
+    }
+    WebhookQuery.GetWebhook get = new WebhookQuery.GetWebhook(idIn(call, 0));
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.ask(get))
+        .thenApply(seen -> seen.answer().webhook())
+        .thenCompose(found -> allowed(call, found.restaurantId()).thenApply(allowed -> found));
+  }
+
+  private CompletableFuture<Void> allowed(ClusterCall call, String restaurantId) {
+    if (restaurantId != null) {
+      return operators.require(call, Permission.HIRE, restaurantId);
+    }
+    operators.require(call);
+    return CompletableFuture.completedFuture(null);
+  }
+
+  private static String idIn(ClusterCall call, int capture) {
+    String id = call.request().capture(capture);
+    if (!ID.matcher(id).matches()) {
+      throw ProblemCode.WEBHOOK_UNKNOWN.refused();
+    }
+    return id;
+  }
+
+  private static Webhook present(Webhook webhook) {
+    if (webhook.state() == Webhook.State.REMOVED) {
+      throw ProblemCode.WEBHOOK_UNKNOWN.refused(webhook.state().words());
+    }
+    return webhook;
+  }
+
+  private Items items(WebhookQuery.FoundWebhooks found) {
+    return new Items(found.webhooks().stream().map(webhook -> shown(webhook, null)).toList());
+  }
+
+  private static Items deliveryItems(WebhookQuery.FoundWebhookDeliveries found) {
+    return new Items(found.deliveries().stream().map(ShownDelivery::of).toList());
+  }
+
+  private Shown shown(Webhook webhook, String secret) {
+    // The path of a former owner's address may hold a key of that owner.
+    boolean isOfOther = webhook.state() == Webhook.State.OWNER_CHANGED;
+    return new Shown(
+        webhook.id(),
+        webhook.restaurantId(),
+        isOfOther ? webhook.url().replaceFirst("(//[^/?]*).*", "$1") : webhook.url(),
+        webhook.types().isEmpty() ? null : webhook.types(),
+        secrets.stateOf(webhook),
+        Rfc3339.ofMillis(webhook.createdAtMillis()),
+        secret);
+  }
+}

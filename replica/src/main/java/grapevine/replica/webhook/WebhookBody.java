@@ -1,0 +1,65 @@
+package grapevine.replica.webhook;
+
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.answer.FactMemory;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.answer.LastRows;
+import grapevine.ordering.answer.ShownOrder;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderMemory;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderView;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.webhooks.EventType;
+import grapevine.ordering.webhooks.WebhookEvent;
+import java.util.Optional;
+
+/**
+ * What a receiver gets. It is made for each try, so no fact holds a customer's data.
+ *
+ * @param timestamp when the event happened, in RFC 3339
+ * @param data the order as its kitchen sees it now
+ */
+record WebhookBody(EventType type, String timestamp, Object data) {
+  private record Test(String webhookId) {}
+
+  /** Empty if the order is not there. */
+  static Optional<WebhookBody> of(Action delivery, CommittedState state)
+      throws CommittedState.Outdated {
+    WebhookEvent event = WebhookEvent.in(delivery.task());
+    Optional<?> data =
+        event.type() == EventType.TEST
+            ? Optional.of(new Test(delivery.task().receiver()))
+            : order(delivery, state);
+    return data.map(it -> new WebhookBody(event.type(), Rfc3339.ofMillis(event.atMillis()), it));
+  }
+
+  private static Optional<ShownOrder> order(Action delivery, CommittedState state)
+      throws CommittedState.Outdated {
+    // Nobody tells these memories of new rows, so they serve this one state only.
+    LastRows none = new LastRows();
+    OrderAnswers orders =
+        new OrderAnswers(
+            state,
+            new OrderReader(state, new OrderReader.Safety(state.timestamps().settled(), 1)),
+            new FactReader(state, new FactMemory(none), false),
+            new OrderMemory(none));
+    return orders
+        .find(delivery.task().subject())
+        .map(
+            found ->
+                ShownOrder.of(
+                    OrderView.KITCHEN.show(found.order()),
+                    durability(found, delivery.takenBy(), state)));
+  }
+
+  /** R6a. The event itself is on two disks, but the order may have a newer one of this member. */
+  private static int durability(OrderReader.Found found, String me, CommittedState state) {
+    long confirmed = state.timestamps().confirmed();
+    return found.dots().stream()
+            .anyMatch(dot -> dot.origin().name().equals(me) && dot.n() > confirmed)
+        ? 1
+        : 2;
+  }
+}

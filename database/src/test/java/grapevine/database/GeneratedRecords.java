@@ -64,6 +64,10 @@ final class GeneratedRecords {
       records.add(next(PaymentKinds.paidOrder(), false, PaymentKinds.PAID));
       records.add(next(PaymentKinds.paidBook(universe), true, Samples.callId("book")));
     }
+    if (universe.chance(0.2)) {
+      records.add(next(WebhookKinds.registered(), true, WebhookKinds.FIRST));
+      records.add(next(WebhookKinds.tested(), true, Samples.callId("tested")));
+    }
     for (int i = 0; i < count; i++) {
       records.add(next(universe.pick(USUAL)));
     }

@@ -163,6 +163,7 @@ final class OperationKinds {
     AccountKinds.addTo(all);
     KitchenKinds.addTo(all);
     PaymentKinds.addTo(all);
+    WebhookKinds.addTo(all);
     ProviderKinds.addTo(all);
     return all;
   }
@@ -216,7 +217,7 @@ final class OperationKinds {
                 some.pick(List.of(Drivers.values()))),
         some.chance(0.2) ? true : null,
         PaymentKinds.billing(some),
-        null);
+        some.chance(0.5) ? true : null);
   }
 
   private static Timing timing(Universe some) {

@@ -72,9 +72,19 @@ import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.webhooks.AddWebhook;
+import grapevine.ordering.webhooks.Announce;
+import grapevine.ordering.webhooks.EventType;
+import grapevine.ordering.webhooks.ResendDelivery;
+import grapevine.ordering.webhooks.SetAddressExceptions;
+import grapevine.ordering.webhooks.SwitchWebhook;
+import grapevine.ordering.webhooks.TestWebhook;
+import grapevine.ordering.webhooks.Webhook;
+import grapevine.ordering.webhooks.WebhookEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -391,6 +401,30 @@ class VocabularyJsonTest {
         "totalPence":0,"orderable":false,"issues":[{"code":"ITEM_UNKNOWN","pointer":"/lines/0/itemId",\
         "detail":"no such item"}]}\
         """);
+  }
+
+  @Test
+  void the_operations_of_webhooks_are_written_with_their_facts_in_a_fixed_order() {
+    String order = CanonicalHash.orderId(HASH);
+    WebhookEvent placed = new WebhookEvent(1, EventType.PLACED, 5);
+    assertThat(
+            Stream.of(
+                    new AddWebhook("w", "r", "a", "https://t/", List.of(EventType.READY), "c", 5),
+                    new SwitchWebhook("w", Webhook.State.OFF),
+                    new TestWebhook("w", HASH, 5),
+                    new ResendDelivery("w", "d", 5),
+                    new Announce(order, "r", List.of(placed), 6),
+                    new SetAddressExceptions(List.of("t:80")))
+                .map(operation -> Json.text(operation).replace('"', '\'').replace(order, "o")))
+        .containsExactly(
+            "{'op':'add-webhook','id':'w','restaurantId':'r','by':'a','url':'https://t/',"
+                + "'types':['order.ready'],'clusterId':'c','atMillis':5}",
+            "{'op':'switch-webhook','id':'w','to':'OFF'}",
+            "{'op':'test-webhook','id':'w','call':'" + HASH + "','atMillis':5}",
+            "{'op':'resend-delivery','webhookId':'w','deliveryId':'d','atMillis':5}",
+            "{'op':'announce','orderId':'o','restaurantId':'r',"
+                + "'events':[{'mark':1,'type':'order.placed','atMillis':5}],'atMillis':6}",
+            "{'op':'set-address-exceptions','addresses':['t:80']}");
   }
 
   @Test

@@ -23,6 +23,7 @@ import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.start.Joining;
 import grapevine.replica.start.Recovery;
+import grapevine.replica.webhook.GuardedClient;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -70,6 +71,7 @@ public final class Replica implements AutoCloseable {
   private final Duration callWaitMax;
   private final long startedNanos;
   private Optional<PaymentProvider> payments = Optional.empty();
+  private GuardedClient outside = GuardedClient.ofSystem();
   private volatile ReplicaDatabase database;
   private volatile ReplicaParts parts;
 
@@ -176,6 +178,11 @@ public final class Replica implements AutoCloseable {
     payments = Optional.of(provider);
   }
 
+  /** Replaces the client that sends webhooks. Call this before {@link #start}. */
+  public void callThrough(GuardedClient client) {
+    outside = client;
+  }
+
   public int port() {
     return connector.getLocalPort();
   }
@@ -196,6 +203,7 @@ public final class Replica implements AutoCloseable {
 
     opened.push(recovered); // waits for the last write of the tables
     recovered.writeTablesOn(scheduler.executor("tables"));
+    opened.push(outside);
     ReplicaParts made =
         new ReplicaParts(
             configuration,
@@ -203,7 +211,7 @@ public final class Replica implements AutoCloseable {
             advertised(),
             forcedLogs,
             providers,
-            LivePerformers.of(payments),
+            LivePerformers.of(payments, configuration.clusterKey(), outside),
             scheduler,
             callWaitMax,
             peerTargets,

@@ -51,6 +51,13 @@ public final class Contract {
     return (own.node().isMissingNode() ? root().child("security") : own).children();
   }
 
+  /** What is wrong with a body that a webhook is sent. */
+  public List<String> violationsOfWebhook(JsonNode body) {
+    Part post = root().child("webhooks").child("event").child("post");
+    return schemas.violations(
+        post.child("requestBody").child("content").child("application/json").schema(), body);
+  }
+
   Part root() {
     return new Part(document, "", document);
   }

@@ -20,6 +20,7 @@ import grapevine.ordering.restaurants.Restaurant;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.vouchers.VoucherReader;
 import grapevine.ordering.vouchers.VoucherUse;
+import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
@@ -84,7 +85,7 @@ public record BasketAnswers(
             drivers(request),
             pickedUpAt.flatMap(Restaurant::postcode).map(Postcode::outcode).orElse(null),
             PaymentTerms.of(request.restaurantId(), facts),
-            null);
+            WebhookFacts.isAnyFor(request.restaurantId(), facts) ? true : null);
     return awaiting(prepared, request, restaurant, prepare.atMillis());
   }
 

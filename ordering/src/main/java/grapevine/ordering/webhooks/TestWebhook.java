@@ -8,6 +8,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Task;
 
 /**
  * Forced: sends a test event to a webhook that is on.
@@ -32,8 +33,11 @@ public record TestWebhook(String id, Hash128 call, long atMillis) implements For
     if (!WebhookFacts.in(state).isOn(id)) {
       return ForcedResult.OVERTAKEN;
     }
-    WebhookEvent test = WebhookEvent.of(EventType.TEST, call.hex(), atMillis);
-    Action.want(test.task(id, "", atMillis), atMillis, state);
+    Action.want(task(), atMillis, state);
     return ForcedResult.DONE;
+  }
+
+  public Task task() {
+    return WebhookEvent.of(EventType.TEST, call.hex(), atMillis).task(id, "", atMillis);
   }
 }

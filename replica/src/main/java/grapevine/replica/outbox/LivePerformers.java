@@ -1,11 +1,15 @@
 package grapevine.replica.outbox;
 
+import grapevine.common.security.ClusterKey;
 import grapevine.ordering.outbox.Performer;
 import grapevine.ordering.outbox.Performers;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Reconciler;
+import grapevine.ordering.webhooks.WebhookSecrets;
+import grapevine.replica.webhook.GuardedClient;
+import grapevine.replica.webhook.WebhookPerformer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,13 +24,15 @@ public final class LivePerformers {
   /**
    * @param payments empty if this replica manager has no key. Those that have one take its turns
    */
-  public static Performers of(Optional<PaymentProvider> payments) {
+  public static Performers of(
+      Optional<PaymentProvider> payments, ClusterKey key, GuardedClient client) {
     Map<Task.Kind, Performer> all = new EnumMap<>(Task.Kind.class);
     payments.ifPresent(
         provider -> {
           all.put(Task.Kind.PAYMENT, new PaymentPerformer(provider));
           all.put(Task.Kind.RECONCILIATION, new Reconciler(provider));
         });
+    all.put(Task.Kind.WEBHOOK, new WebhookPerformer(new WebhookSecrets(key), client));
     return new Performers(all);
   }
 }

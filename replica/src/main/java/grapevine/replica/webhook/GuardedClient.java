@@ -44,7 +44,8 @@ public final class GuardedClient implements AutoCloseable {
   private static final int BODY_BYTES_MAX = 8 << 10;
 
   private final Dns resolver;
-  private final OkHttpClient http;
+  private final OkHttpClient.Builder settings;
+  private OkHttpClient http;
 
   public sealed interface Outcome {}
 
@@ -74,7 +75,7 @@ public final class GuardedClient implements AutoCloseable {
    */
   public GuardedClient(Dns resolver, OkHttpClient.Builder network) {
     this.resolver = resolver;
-    this.http =
+    this.settings =
         network
             .proxy(Proxy.NO_PROXY)
             .cookieJar(CookieJar.NO_COOKIES)
@@ -86,8 +87,11 @@ public final class GuardedClient implements AutoCloseable {
                 new ConnectionPool(IDLE_CONNECTIONS_MAX, IDLE_MINUTES, TimeUnit.MINUTES))
             .connectTimeout(CONNECT_MAX)
             .readTimeout(CALL_MAX)
-            .callTimeout(CALL_MAX)
-            .build();
+            .callTimeout(CALL_MAX);
+  }
+
+  public static GuardedClient ofSystem() {
+    return new GuardedClient(Dns.SYSTEM, new OkHttpClient.Builder());
   }
 
   /**
@@ -122,14 +126,28 @@ public final class GuardedClient implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    http.dispatcher().cancelAll();
-    http.connectionPool().evictAll();
+  public synchronized void close() {
+    if (http != null) {
+      http.dispatcher().cancelAll();
+      http.connectionPool().evictAll();
+    }
+  }
+
+  /** Reading the trusted authorities is slow, and many clusters never need them. */
+  private synchronized OkHttpClient http() {
+    if (http == null) {
+      http = settings.build();
+    }
+    return http;
   }
 
   private Answered call(Request request, List<InetAddress> addresses) throws IOException {
     Call call =
-        http.newBuilder().dns(new Checked(new LinkedHashSet<>(addresses))).build().newCall(request);
+        http()
+            .newBuilder()
+            .dns(new Checked(new LinkedHashSet<>(addresses)))
+            .build()
+            .newCall(request);
     try (Response response = call.execute()) {
       if (!endsSoon(response)) {
         call.cancel();

@@ -4,6 +4,7 @@ import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
 import grapevine.common.Json;
 import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.WebhookBody;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Performer;

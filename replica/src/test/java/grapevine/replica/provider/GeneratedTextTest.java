@@ -50,7 +50,8 @@ class GeneratedTextTest {
             text -> {
               Headers headers =
                   new Headers.Builder().addUnsafeNonAscii("Retry-After", text).build();
-              return RetryAfter.millis(headers, NOW, CallLimiter.WAIT_MAX_MILLIS).orElseThrow(Fuzz.Refused::new);
+              return RetryAfter.millis(headers, NOW, CallLimiter.WAIT_MAX_MILLIS)
+                  .orElseThrow(Fuzz.Refused::new);
             },
             Fuzz.Refused.class,
             (text, millis) -> assertThat(millis).isBetween(0L, CallLimiter.WAIT_MAX_MILLIS));

@@ -1,10 +1,6 @@
-package grapevine.replica.webhook;
+package grapevine.ordering.answer;
 
 import grapevine.ordering.Rfc3339;
-import grapevine.ordering.answer.FactMemory;
-import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.LastRows;
-import grapevine.ordering.answer.ShownOrder;
 import grapevine.ordering.orders.OrderAnswers;
 import grapevine.ordering.orders.OrderMemory;
 import grapevine.ordering.orders.OrderReader;
@@ -16,16 +12,16 @@ import grapevine.ordering.webhooks.WebhookEvent;
 import java.util.Optional;
 
 /**
- * What a receiver gets. It is made for each try, so no fact holds a customer's data.
+ * What the receiver of a webhook gets. It is made for each try, so no fact holds a customer's data.
  *
  * @param timestamp when the event happened, in RFC 3339
  * @param data the order as its kitchen sees it now
  */
-record WebhookBody(EventType type, String timestamp, Object data) {
+public record WebhookBody(EventType type, String timestamp, Object data) {
   private record Test(String webhookId) {}
 
   /** Empty if the order is not there. */
-  static Optional<WebhookBody> of(Action delivery, CommittedState state)
+  public static Optional<WebhookBody> of(Action delivery, CommittedState state)
       throws CommittedState.Outdated {
     WebhookEvent event = WebhookEvent.in(delivery.task());
     Optional<?> data =

@@ -57,7 +57,10 @@ class GrapevineTest {
 
   @Test
   void the_way_of_payment_goes_with_the_order_and_not_with_its_quote() throws Exception {
-    cluster.first.enqueue(json(200, "{\"paymentMethods\":[\"ONLINE\",\"LATER_WAY\"]}").build());
+    cluster.first.enqueue(
+        json(200, "{\"paymentMethods\":[\"ONLINE\",\"LATER_WAY\"]}")
+            .addHeader("Grapevine-Guest", "guest-1")
+            .build());
     Quote quote =
         cluster.user.quote(Basket.forCollection("vine").withPaymentMethod(PaymentMethod.ONLINE));
     assertThat(next(cluster.first).getBody().utf8()).doesNotContain("paymentMethod");

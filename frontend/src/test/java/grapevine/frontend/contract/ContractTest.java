@@ -120,6 +120,8 @@ class ContractTest {
             "/v1/quotes",
             "/v1/telephone-orders/quotes",
             "/v1/hours/reading",
+            "/v1/orders/{orderId}/payment/check",
+            "/v1/stripe/events",
             "/v1/sessions",
             "/v1/links/look",
             "/v1/restaurants/{restaurantId}/menu/import");

@@ -91,11 +91,14 @@ class OnlineOrderTest {
     assertThat(owner.ids(ALL_ORDERS)).isEmpty();
     assertThat(owner.ids("/v1/restaurants/vine/orders")).isEmpty();
     assertThat(operator.ids("/v1/office/orders?q=Ann")).isEmpty();
+    assertThat(owner.ids("/v1/restaurants/vine/orders/search?q=Ann")).isEmpty();
+    String[] session = {"Authorization", frontEnd.bearer("owner", Role.RESTAURANT)};
+    try (Response file = frontEnd.stream("/v1/restaurants/vine/orders/export", session)) {
+      assertThat(file.code()).isEqualTo(200);
+      assertThat(file.body().string().lines()).as("only the heading").hasSize(1);
+    }
     try (Response stream =
-        frontEnd.stream(
-            "/v1/restaurants/vine/orders/events?status=all",
-            "Authorization",
-            frontEnd.bearer("owner", Role.RESTAURANT))) {
+        frontEnd.stream("/v1/restaurants/vine/orders/events?status=all", session)) {
       assertThat(StreamedEvent.next(stream).data().toString()).doesNotContain(waiting, cancelled);
     }
   }

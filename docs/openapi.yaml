@@ -364,6 +364,59 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/vat':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [kitchen]
+      summary: What a restaurant states about VAT (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      responses:
+        '200':
+          description: The setting.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/VatSetting'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      tags: [kitchen]
+      summary: State the VAT number and the rates (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: >-
+        It counts for the orders that are placed from now on. It needs no majority.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/VatRequest'}
+            example: {number: GB 123 4567 89, address: '1 Elvet Bridge, Durham DH1 3AA', rates: [{of: ALL_DISHES, percent: 20}]}
+      responses:
+        '200':
+          description: The new setting.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/VatSetting'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/EditRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/takings':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -1413,6 +1466,27 @@ paths:
         '404': {$ref: '#/components/responses/NoSuchOrder'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/orders/{orderId}/receipt':
+    parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [orders]
+      summary: An order's receipt, for its customer and restaurant, and operators
+      x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
+      description: The page `/receipt#ORDER` prints it.
+      responses:
+        '200':
+          description: The receipt. Until the order is completed and paid, its `kind` is ORDER_SUMMARY.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Receipt'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchOrder'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
         default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/orders/{orderId}/basket':
     parameters: [{$ref: '#/components/parameters/OrderId'}, {$ref: '#/components/parameters/CausalToken'},
@@ -3411,6 +3485,7 @@ paths:
         default: {$ref: '#/components/responses/AnyRequest'}
   /kitchen: {$ref: '#/components/pathItems/Page'}
   /courier: {$ref: '#/components/pathItems/Page'}
+  /receipt: {$ref: '#/components/pathItems/Page'}
   /join: {$ref: '#/components/pathItems/Page'}
   /office: {$ref: '#/components/pathItems/Page'}
   /cluster: {$ref: '#/components/pathItems/Page'}
@@ -5043,6 +5118,138 @@ components:
         wantedAt: {$ref: '#/components/schemas/Time', description: 'Absent for an order for as soon as possible'}
         arrival: {$ref: '#/components/schemas/Arrival', description: 'Absent when it is not on its way any more'}
         distanceMetres: {type: integer, minimum: 0, description: 'From the postcode to the restaurant; only in the offers around a postcode, and only if both positions are known'}
+    Way: {enum: [CASH, CARD_AT_DOOR, AT_DOOR, ONLINE, UNPAID],
+      description: 'AT_DOOR: nobody has said whether in cash or by card. UNPAID: handed over as paid, but the money was released or refunded'}
+    MoneyTaken:
+      type: object
+      additionalProperties: false
+      required: [ways, refundedPence, owedPence, overpaidPence, drivers]
+      properties:
+        ways:
+          type: array
+          description: They add up to the total. An order that was paid in two ways counts for both
+          items:
+            type: object
+            additionalProperties: false
+            required: [way, orders, totalPence]
+            properties: {way: {$ref: '#/components/schemas/Way'}, orders: {type: integer}, totalPence: {type: integer}}
+        refundedPence: {type: integer, minimum: 0, description: 'What people have given back of completed orders. It is not taken off the total'}
+        owedPence: {type: integer, minimum: 0, description: 'Refunds that have failed, also of lost orders'}
+        overpaidPence: {type: integer, minimum: 0, description: 'Collected at the door for orders that an operator has corrected since, and not refunded yet'}
+        drivers:
+          type: array
+          maxItems: 1001
+          description: What each has collected at doors, with tips and fees
+          items:
+            type: object
+            additionalProperties: false
+            required: [orders, cashPence, cardPence, notStatedPence]
+            properties:
+              id: {type: string, description: 'The account. Absent if the driver is not known, and for all beyond 1,000'}
+              name: {type: string}
+              orders: {type: integer}
+              cashPence: {type: integer}
+              cardPence: {type: integer}
+              notStatedPence: {type: integer}
+    VatPercent: {type: integer, enum: [20, 5, 0], description: 'Absent if no rate is stated'}
+    VatRequest:
+      type: object
+      additionalProperties: false
+      description: Fields that are left out keep their value, and empty texts remove it.
+      properties:
+        number: {type: string, description: 'As people type it, such as GB 123 4567 89. Without one, receipts show no VAT'}
+        name: {type: string, maxLength: 100, description: 'The seller''s name, if it is not the restaurant''s'}
+        address: {type: string, maxLength: 500, description: 'Required with a number, unless the profile has one'}
+        rates:
+          type: array
+          maxItems: 1301
+          description: Applied in this order, to the dishes that are there now
+          items:
+            type: object
+            additionalProperties: false
+            required: [of]
+            properties:
+              of: {enum: [ALL_DISHES, HEADING, DISH, DELIVERY]}
+              which: {type: string, maxLength: 100, description: 'The heading, or the dish''s id'}
+              percent: {$ref: '#/components/schemas/VatPercent'}
+    VatSetting:
+      type: object
+      additionalProperties: false
+      required: [restaurantId, dishes]
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        number: {type: string, description: 'Such as GB123456789'}
+        name: {type: string}
+        address: {type: string}
+        profileAddress: {type: string, description: 'What receipts have without `address`'}
+        deliveryPercent: {$ref: '#/components/schemas/VatPercent'}
+        dishes:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, category, name]
+            properties:
+              id: {$ref: '#/components/schemas/Id'}
+              category: {type: string}
+              name: {type: string}
+              percent: {$ref: '#/components/schemas/VatPercent'}
+    Receipt:
+      type: object
+      additionalProperties: false
+      required: [kind, orderId, number, status, seller, placedAt, lines, subtotalPence, discountPence, deliveryFeePence,
+        serviceFeePence, tipPence, totalPence, vat, paid, refunds, notes]
+      properties:
+        kind: {enum: [ORDER_SUMMARY, RECEIPT, VAT_RECEIPT], description: 'Only VAT_RECEIPT is a simplified VAT invoice. `notes` says why not'}
+        orderId: {$ref: '#/components/schemas/Id'}
+        number: {type: string, description: 'The order''s short number, which is not unique'}
+        status: {type: string, description: 'The order''s'}
+        seller:
+          type: object
+          additionalProperties: false
+          required: [name]
+          properties: {name: {type: string}, address: {type: string}, vatNumber: {type: string}}
+        placedAt: {type: string, format: date-time}
+        suppliedAt: {type: string, format: date-time, description: 'When the order was completed'}
+        lines:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, choices, quantity, linePence]
+            properties:
+              name: {type: string}
+              heading: {type: string}
+              choices: {type: array, items: {type: string}}
+              quantity: {type: integer, minimum: 1}
+              linePence: {$ref: '#/components/schemas/Pence'}
+              vatPercent: {$ref: '#/components/schemas/VatPercent'}
+        subtotalPence: {$ref: '#/components/schemas/Pence'}
+        discountPence: {$ref: '#/components/schemas/Pence'}
+        deliveryFeePence: {$ref: '#/components/schemas/Pence'}
+        serviceFeePence: {$ref: '#/components/schemas/Pence'}
+        tipPence: {$ref: '#/components/schemas/Pence'}
+        totalPence: {$ref: '#/components/schemas/Pence'}
+        vat:
+          type: array
+          description: The total by rates. Empty if the seller had no VAT number when the order was placed
+          items:
+            type: object
+            additionalProperties: false
+            required: [grossPence]
+            properties:
+              percent: {$ref: '#/components/schemas/VatPercent'}
+              grossPence: {$ref: '#/components/schemas/Pence'}
+              vatPence: {$ref: '#/components/schemas/Pence'}
+        paid:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [way, pence]
+            properties: {way: {$ref: '#/components/schemas/Way'}, pence: {$ref: '#/components/schemas/Pence'}}
+        refunds: {type: array, items: {$ref: '#/components/schemas/Refund'}}
+        notes: {type: array, items: {type: string}, description: 'Sentences that belong on the paper'}
     Takings:
       type: object
       additionalProperties: false
@@ -5058,6 +5265,7 @@ components:
         serviceFeePence: {type: integer, minimum: 0, description: 'Below feature level 6, absent if 2,000 or more different dishes were sold'}
         discountPence: {type: integer, minimum: 0}
         open: {type: integer, minimum: 0, description: 'Orders that are not finished yet'}
+        money: {$ref: '#/components/schemas/MoneyTaken', description: 'Absent below feature level 6'}
         lost: {type: integer, minimum: 0, description: 'Orders that expired, or were rejected, cancelled or not delivered'}
         services:
           type: array

@@ -19,6 +19,7 @@ import {reviewsView} from './restaurants/kitchen-reviews.js';
 import {staffView} from './restaurants/kitchen-staff.js';
 import {telephoneView} from './restaurants/kitchen-telephone.js';
 import {termsView} from './restaurants/kitchen-terms.js';
+import {vatView} from './restaurants/kitchen-vat.js';
 import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {button, field, fill, h, notice} from './shared/dom.js';
@@ -43,6 +44,7 @@ const VIEWS = new Map([
   ['vouchers', {tab: 'Vouchers', needs: 'MANAGE', show: vouchersView}],
   ['reviews', {tab: 'Reviews', needs: 'COOK', show: reviewsView}],
   ['profile', {tab: 'Profile', needs: 'MANAGE', show: profileView}],
+  ['vat', {tab: 'VAT', needs: 'MANAGE', show: vatView}],
   ['staff', {tab: 'Staff', needs: 'HIRE', show: staffView}],
   ['ledger', {tab: 'Past', needs: 'COOK', show: ledgerView}],
 ]);

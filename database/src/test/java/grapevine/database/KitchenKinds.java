@@ -10,6 +10,8 @@ import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.SetFavourite;
+import grapevine.ordering.restaurants.SetVat;
+import grapevine.ordering.restaurants.Vat;
 import java.util.List;
 import java.util.Map;
 
@@ -79,6 +81,18 @@ final class KitchenKinds {
                 some.chance(0.2) ? null : "acct_" + some.below(3),
                 some.millis()));
     addProfiles(all);
+    all.put(
+        SetVat.class,
+        (some, call) ->
+            new SetVat(
+                restaurant(some),
+                new Vat(
+                    "GB123456789",
+                    some.text(),
+                    null,
+                    null,
+                    Map.of(some.pick(Universe.DISHES), some.pick(Vat.PERCENTS))),
+                some.millis()));
     all.put(
         SetFavourite.class,
         (some, call) ->

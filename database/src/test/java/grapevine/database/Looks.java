@@ -25,6 +25,7 @@ import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.ListVouchers;
@@ -130,6 +131,8 @@ final class Looks {
         new OrderQuery.ListSlots(
             restaurant, null, Universe.NOW, Universe.NOW + 7_200_000, LIMIT, Universe.NOW));
     String today = BusinessDay.at(Universe.NOW).date().toString();
+    all.add(new RestaurantQuery.GetVat(restaurant));
+    Universe.CALLS.forEach(call -> all.add(new GetReceipt(Universe.orderId(call), OPERATOR)));
     all.add(new GetTakings(restaurant, OPERATOR, today, 1, Universe.NOW));
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW));
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW, true));

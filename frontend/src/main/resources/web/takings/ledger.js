@@ -8,6 +8,7 @@ import {dishName, money, plural, statusText, when} from '../shared/format.js';
 import {today} from '../shared/opening.js';
 import {may} from '../shared/rights.js';
 import {progress} from '../shared/router.js';
+import {WAYS} from './ways.js';
 
 const DAY_MILLIS = 86_400_000;
 const MONTH_DAYS = 31;
@@ -110,9 +111,30 @@ function table(sum) {
         line(hasFees ? 'Dishes' : 'Dishes and service fees', '', dishesPence),
         line('Delivery fees', '', sum.deliveryFeePence), sum.serviceFeePence > 0 && line('Service fees', '', sum.serviceFeePence),
         // A plain minus would show nothing as -£0.00.
-        line('Tips', '', sum.tipPence), line('Vouchers', '', 0 - sum.discountPence))),
+        line('Tips', '', sum.tipPence), line('Vouchers', '', 0 - sum.discountPence)),
+      sum.money?.ways.length > 0 && h('tbody', {id: 'ways'}, h('tr', {}, h('th', {scope: 'rowgroup', colspan: 3, class: 'soft'}, 'How the total was paid')),
+        sum.money.ways.map(each => line(WAYS[each.way], each.orders, each.totalPence)))),
+    sum.money && [afterwards(sum), drivers(sum.money.drivers)],
     h('p', {class: 'small'}, `${plural(sum.open, 'order')} not finished, ${sum.lost} lost: expired, rejected, cancelled or not delivered.`),
     sum.dishes.length > 0 && h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), h('th', {class: 'figure'}, 'Sold'), h('th', {class: 'figure'}, 'Sum'))),
       h('tbody', {}, sum.dishes.map(dish => line(dishName(dish), dish.quantity, dish.totalPence)))),
   ];
 }
+
+function afterwards({totalPence, money: {ways, refundedPence, owedPence, overpaidPence}}) {
+  const unpaidPence = ways.find(each => each.way === 'UNPAID')?.totalPence ?? 0;
+  return h('div', {id: 'refunds'},
+    refundedPence + unpaidPence > 0 && h('p', {}, `Refunded: ${money(refundedPence)}. You keep ${money(totalPence - refundedPence - unpaidPence)} of the total.`),
+    owedPence > 0 && notice('bad', h('p', {}, `You owe customers ${money(owedPence)}, because refunds have failed.`)),
+    overpaidPence > 0 && notice('warn', h('p', {}, `Customers paid ${money(overpaidPence)} too much at the door for orders that were corrected later.`)));
+}
+
+const drivers = all => all.length > 0 && [
+  h('h2', {}, 'To hand in'),
+  h('p', {class: 'soft small'}, 'All that each driver has collected at doors, with tips and fees.'),
+  h('table', {id: 'hand-in', class: 'small'},
+    h('thead', {}, h('tr', {}, h('th', {}, 'Driver'), ['Cash', 'Card', 'Not stated'].map(title => h('th', {class: 'figure'}, title)))),
+    h('tbody', {}, [...all].sort((a, b) => (a.name ?? '').localeCompare(b.name ?? '')).map(each => h('tr', {},
+      h('th', {scope: 'row'}, h('bdi', {}, each.name ?? 'Not known'), ` (${each.orders})`),
+      [each.cashPence, each.cardPence, each.notStatedPence].map(pence => h('td', {class: 'figure'}, money(pence))))))),
+];

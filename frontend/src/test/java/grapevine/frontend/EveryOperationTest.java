@@ -129,6 +129,7 @@ class EveryOperationTest {
           "/kitchen",
           "/courier",
           "/join",
+          "/receipt",
           "/office",
           "/cluster",
           "/favicon.ico",
@@ -233,6 +234,9 @@ class EveryOperationTest {
     done(frontEnd.get(RESTAURANT + "/orders/search?q=chana", owner));
     download(RESTAURANT + "/orders/export", owner);
     done(frontEnd.get(RESTAURANT + "/takings", owner));
+    put(RESTAURANT + "/vat", "{\"rates\":[{\"of\":\"ALL_DISHES\",\"percent\":20}]}", owner);
+    done(frontEnd.get(RESTAURANT + "/vat", owner));
+    done(frontEnd.get(order + "/receipt", owner));
     post(order + "/accept", "", owner);
     post(order + "/delay", "{\"readyAt\":\"" + soon + "\"}", owner);
     post(order + "/shorten", "{\"lines\":[{\"line\":0,\"quantity\":1}]}", owner);

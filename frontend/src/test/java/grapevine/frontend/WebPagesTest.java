@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class WebPagesTest {
   private static final String[] BROWSER = {"Accept", "text/html,application/xhtml+xml,*/*;q=0.8"};
   private static final List<String> PAGES =
-      List.of("/", "/kitchen", "/courier", "/cluster", "/join", "/office");
+      List.of("/", "/kitchen", "/courier", "/cluster", "/join", "/office", "/receipt");
   private static final Pattern LINKED = Pattern.compile("(?:href|src)=\"(/assets/[^\"]+)\"");
   private static final Pattern IMPORTED = Pattern.compile("from '(\\.[^']+)'");
 

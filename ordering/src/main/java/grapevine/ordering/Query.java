@@ -12,6 +12,7 @@ import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
+import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.ListVouchers;
@@ -38,6 +39,7 @@ import grapevine.ordering.webhooks.WebhookQuery;
   GetVoucher.class,
   ListVouchers.class,
   GetTakings.class,
+  GetReceipt.class,
   Settings.class,
   WebhookQuery.class,
   OfficeQuery.class,

@@ -26,7 +26,10 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.SetFavourite;
+import grapevine.ordering.restaurants.SetVat;
+import grapevine.ordering.restaurants.Vat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Exact JSON of the operations about rights, which are stored for ever and need level 6 (R26). */
@@ -92,6 +95,10 @@ class RightsJsonTest {
     assertStoredAs(
         new KitchenEdit.SetDrivers("r", Drivers.OWN_FIRST, 5),
         "{'op':'set-drivers','restaurantId':'r','drivers':'OWN_FIRST','atMillis':5}");
+    assertStoredAs(
+        new SetVat("r", new Vat("GB123456789", null, "1 Elvet", 20, Map.of("b", 0, "a", 5)), 5),
+        "{'op':'set-vat','restaurantId':'r','vat':{'number':'GB123456789','address':'1 Elvet',"
+            + "'deliveryPercent':20,'percents':{'a':5,'b':0}},'atMillis':5}");
     assertStoredAs(
         new HandOver(ORDER, null, Actor.RESTAURANT, 5),
         "{'op':'hand-over','orderId':'"

@@ -482,9 +482,9 @@ class VocabularyJsonTest {
             new OrderQuery.Quoted(
                 QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true)),
             new OrderQuery.Prepared(
-                order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null),
+                order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null),
             new OrderQuery.Prepared(
-                null, null, QUOTE, "R", false, null, null, null, null, null, null, null),
+                null, null, QUOTE, "R", false, null, null, null, null, null, null, null, null),
             new OrderQuery.FoundOrder(
                 order(), OrderStatus.PLACED, "c", List.of(Actor.CUSTOMER, Actor.RESTAURANT)),
             new OrderQuery.FoundOrders(new OrderPage(List.of(order()), null)),
@@ -499,6 +499,7 @@ class VocabularyJsonTest {
                 new Position(54.77, -1.57),
                 null,
                 "DH1",
+                null,
                 PaymentTerms.NONE,
                 true),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),

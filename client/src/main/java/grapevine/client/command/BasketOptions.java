@@ -5,6 +5,7 @@ import grapevine.ordering.Service;
 import grapevine.ordering.orders.BasketLine;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
+import grapevine.ordering.payments.PaymentMethod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,12 @@ final class BasketOptions {
     return collection;
   }
 
-  OrderRequest request(DeliverTo deliverTo, String note, String doorNote, Long expectedTotalPence) {
+  OrderRequest request(
+      DeliverTo deliverTo,
+      String note,
+      String doorNote,
+      Long expectedTotalPence,
+      PaymentMethod method) {
     if (!collection && postcode == null) {
       throw new UsageException("give --postcode, or --collection to collect the order yourself");
     }
@@ -70,7 +76,8 @@ final class BasketOptions {
         note,
         expectedTotalPence,
         wantedAt == null ? null : wantedAt(),
-        doorNote);
+        doorNote,
+        method);
   }
 
   private BasketLine noted(BasketLine line) {

@@ -9,6 +9,7 @@ import grapevine.client.text.OrderText;
 import grapevine.client.text.QuoteText;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.payments.PaymentMethod;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,9 +30,11 @@ final class OrderCommands {
         "",
         "At any prompt, type b to go back, q to quit or ? for help. Tab completes."
       })
-  static int order(@Mixin DialogueOptions dialogue) {
+  static int order(@Mixin PayOption pay, @Mixin DialogueOptions dialogue) {
+    PaymentMethod method = pay.method();
     return dialogue.talk(
-        "grapevine place", (api, prompt, screen) -> new OrderDialogue(api, prompt, screen).run());
+        "grapevine place",
+        (api, prompt, screen) -> new OrderDialogue(api, prompt, screen, method).run());
   }
 
   @Command(
@@ -43,7 +46,8 @@ final class OrderCommands {
         "  grapevine quote RESTAURANT --collection --item ITEM --at \"tomorrow 18:30\""
       })
   static void quote(@Mixin BasketOptions basket, @Mixin ApiCall call) {
-    Supplier<QuoteRequest> request = () -> basket.request(null, null, null, null).toQuoteRequest();
+    Supplier<QuoteRequest> request =
+        () -> basket.request(null, null, null, null, null).toQuoteRequest();
     call.run(
         api -> api.send(Requests.quote(Requests.checked(request))),
         (screen, answer) -> QuoteText.whole(screen, answer.as(Quote.class)));
@@ -56,18 +60,29 @@ final class OrderCommands {
         "  grapevine place RESTAURANT --postcode \"DH1 3LE\" --item ITEM:2 \\",
         "    --name \"Ada King\" --line1 \"1 North Road\" --phone \"0191 496 0000\"",
         "  grapevine place RESTAURANT --collection --item ITEM --key KEY",
+        "  grapevine place RESTAURANT --collection --item ITEM --pay online",
         "",
         "Repeat the command with the same --key, and the food is ordered only once."
       })
-  static void place(@Mixin BasketOptions basket, @Mixin DeliverToOptions to, @Mixin ApiWrite call) {
+  static void place(
+      @Mixin BasketOptions basket,
+      @Mixin DeliverToOptions to,
+      @Mixin PayOption pay,
+      @Mixin ApiWrite call) {
     if (!basket.isCollection() && !to.isComplete()) {
       throw new UsageException(
           "give --name and --line1, or --collection to collect the order yourself");
     }
     Supplier<OrderRequest> order =
-        () -> basket.request(to.deliverTo(), to.note(), to.doorNote(), to.expectedTotalPence());
+        () ->
+            basket.request(
+                to.deliverTo(), to.note(), to.doorNote(), to.expectedTotalPence(), pay.method());
     call.run(
-        api -> api.send(Requests.place(Requests.checked(order), call.announceKey())),
+        api ->
+            PayOption.whenPaid(
+                api,
+                call.screen(),
+                api.send(Requests.place(Requests.checked(order), call.announceKey()))),
         OrderText::placed);
   }
 

@@ -43,6 +43,7 @@ final class ReorderCommand extends ApiWrite implements Runnable {
   private boolean withoutMissing;
 
   @Mixin private DeliverToOptions to;
+  @Mixin private PayOption pay;
 
   @Option(names = "--tip-pence", paramLabel = "PENCE", description = "Tip, in pence.")
   private long tipPence;
@@ -70,7 +71,7 @@ final class ReorderCommand extends ApiWrite implements Runnable {
       throw new UsageException("give --name and --line1 for the delivery");
     }
     OrderRequest again = Requests.checked(() -> again(earlier));
-    return api.send(Requests.place(again, announceKey()));
+    return PayOption.whenPaid(api, screen(), api.send(Requests.place(again, announceKey())));
   }
 
   private OrderRequest again(QuoteRequest earlier) {
@@ -85,7 +86,8 @@ final class ReorderCommand extends ApiWrite implements Runnable {
         to.note(),
         to.expectedTotalPence(),
         null,
-        to.doorNote());
+        to.doorNote(),
+        pay.method());
   }
 
   private void printDetails() {

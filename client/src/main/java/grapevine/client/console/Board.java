@@ -4,6 +4,7 @@ import grapevine.client.json.Order;
 import grapevine.client.json.Page;
 import grapevine.client.text.AreaText;
 import grapevine.client.text.OrderText;
+import grapevine.client.text.PaymentText;
 import grapevine.client.text.Screen;
 import grapevine.client.text.Table;
 import grapevine.client.text.Table.Column;
@@ -92,7 +93,17 @@ final class Board {
       Collections.reverse(ids); // such lists have the newest first
     }
     for (String id : ids) {
+      Entry known = entries.get(id);
       change(screen, list, items.get(id), before).ifPresent(news::add);
+      if (known != null && items.get(id).hasLostPaymentSince(known.order())) {
+        news.add(
+            screen.bad("NO LONGER PAID ")
+                + known.number()
+                + ": "
+                + OrderText.number(known.order())
+                + ". "
+                + PaymentText.due(items.get(id), screen.poundSign()));
+      }
     }
     if (before.isPresent() && page.isCut() && !before.get().isCut()) {
       news.add(more(page));
@@ -229,6 +240,8 @@ final class Board {
     if (AreaText.hasDistance(order)) {
       parts.add(order.restaurantName() + ", " + AreaText.distance(order) + " away");
     }
+    parts.add(PaymentText.due(order, screen.poundSign()));
+    parts.removeIf(String::isEmpty);
     parts.addAll(OrderText.people(order));
     return parts.stream()
         .reduce((a, b) -> a + (a.matches("(?s).*[.!?]") ? " " : ". ") + b)
@@ -333,6 +346,10 @@ final class Board {
       lines.add(rows.get(i + 1));
       for (String line : OrderText.people(here.get(i).order())) {
         lines.addAll(screen.indented(MARGIN, line));
+      }
+      String due = PaymentText.due(here.get(i).order(), screen.poundSign());
+      if (!due.isEmpty()) {
+        lines.addAll(screen.indented(MARGIN, due));
       }
       String courier = OrderText.courier(here.get(i).order());
       if (isKitchen && !courier.isEmpty()) {

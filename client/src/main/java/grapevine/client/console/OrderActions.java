@@ -8,6 +8,7 @@ import grapevine.client.request.Connection;
 import grapevine.client.request.Requests;
 import grapevine.client.request.Requests.Move;
 import grapevine.client.text.OrderText;
+import grapevine.client.text.PaymentText;
 import grapevine.client.text.RelativeTime;
 import grapevine.client.text.Screen;
 import java.time.Duration;
@@ -110,7 +111,10 @@ final class OrderActions {
   private List<String> moved(Answer answer) {
     Order order = answer.as(Order.class);
     board.put(order);
-    return List.of(screen.good(OrderText.progress(order)));
+    // The board will not report what this answer has changed.
+    String due = order.isFinal() ? "" : PaymentText.due(order, screen.poundSign());
+    String progress = screen.good(OrderText.progress(order));
+    return due.isEmpty() ? List.of(progress) : List.of(progress, due);
   }
 
   List<String> write(Request request, Function<Answer, List<String>> show) {

@@ -61,10 +61,13 @@ public final class TicketDispatcher {
     }
   }
 
-  /** Nothing is left to cook, but its bag must stay in the house if it is called off. */
+  /**
+   * Nothing is left to cook, but its bag must not leave if it is called off, nor as paid if it is
+   * not.
+   */
   private void seeReady(Order order) {
     Order before = printed.putIfAbsent(order.id(), order);
-    if (before != null && before.isCalledOff()) {
+    if (before != null && (before.isCalledOff() || order.paid() != before.paid())) {
       print(order);
     }
   }
@@ -80,7 +83,9 @@ public final class TicketDispatcher {
   }
 
   private static boolean isChanged(Order order, Order before) {
-    return !order.lines().equals(before.lines()) || !order.note().equals(before.note());
+    return !order.lines().equals(before.lines())
+        || !order.note().equals(before.note())
+        || order.paid() != before.paid();
   }
 
   /** Prints an order for the kitchen, however often it was printed. */

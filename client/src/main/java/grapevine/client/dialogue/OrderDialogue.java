@@ -5,13 +5,18 @@ import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.ProblemText;
 import grapevine.client.text.Screen;
+import grapevine.ordering.payments.PaymentMethod;
 
 /** The dialogue from postcode to a followed order. After a failed call, the user can try again. */
 public final class OrderDialogue {
   private Conversation conversation;
 
-  public OrderDialogue(Connection api, Prompt prompt, Screen screen) {
+  /**
+   * @param method how the first order is paid; null if the user has not said
+   */
+  public OrderDialogue(Connection api, Prompt prompt, Screen screen, PaymentMethod method) {
     this.conversation = new Conversation(api, prompt, screen, new OrderDraft());
+    conversation.draft().paymentMethod = method;
   }
 
   public ExitCode run() {

@@ -9,6 +9,7 @@ import grapevine.ordering.Service;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.payments.PaymentMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -34,6 +35,10 @@ final class OrderDraft {
   String voucher;
 
   long tipPence;
+
+  /** Null to pay at the door without saying how. */
+  PaymentMethod paymentMethod;
+
   Quote quote;
   String name = "";
   String line1 = "";
@@ -99,7 +104,9 @@ final class OrderDraft {
         deliverTo,
         nullIfEmpty(note),
         expectedTotalPence,
-        wantedAt);
+        wantedAt,
+        null,
+        paymentMethod);
   }
 
   private DeliverTo deliverTo() {

@@ -8,6 +8,9 @@ import grapevine.client.request.Requests;
 import grapevine.client.text.OrderText;
 import grapevine.client.text.ProblemText;
 import grapevine.client.text.Screen;
+import grapevine.ordering.payments.PaymentMethod;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Asks for confirmation and places the order. After an attempt without an answer, the user cannot
@@ -19,6 +22,10 @@ record PlaceStep(Conversation conversation) {
     Screen screen = conversation.screen();
     OrderDraft draft = conversation.draft();
     String total = screen.money(draft.quote.totalPence());
+    Optional<Reply> instead = askHowToPay();
+    if (instead.isPresent()) {
+      return conversation.backOrLeave(instead.get(), Step.DETAILS);
+    }
     while (!draft.outcomeUnknown) {
       Reply reply =
           conversation.ask("Place this order for " + total + "? (yes/no)", "Type yes to order.");
@@ -34,6 +41,39 @@ record PlaceStep(Conversation conversation) {
       }
     }
     return place();
+  }
+
+  /**
+   * Only people are asked: piped answers that were written for earlier releases have none for this.
+   * Returns the reply of somebody who goes back or leaves.
+   */
+  private Optional<Reply> askHowToPay() {
+    OrderDraft draft = conversation.draft();
+    List<String> words = PayWord.of(draft.quote.paymentMethods());
+    boolean isChosen =
+        draft.paymentMethod != null && words.contains(PayWord.of(draft.paymentMethod));
+    if (isChosen || words.isEmpty() || draft.outcomeUnknown || !conversation.prompt().isPerson()) {
+      return Optional.empty();
+    }
+    String choices = String.join(", ", words);
+    while (true) {
+      Reply reply =
+          conversation.ask(
+              Question.ofWords(
+                  "How do you pay? (" + choices + "; Enter for at the door)",
+                  "Cash and card are paid at the door. To pay online, you get a link.",
+                  words));
+      if (!reply.isText()) {
+        return Optional.of(reply);
+      }
+      Optional<PaymentMethod> method =
+          PayWord.parse(reply.text()).filter(it -> words.contains(PayWord.of(it)));
+      if (method.isPresent() || reply.text().isEmpty()) {
+        draft.paymentMethod = method.orElse(null);
+        return Optional.empty();
+      }
+      conversation.say("This restaurant takes: " + choices + ".");
+    }
   }
 
   private Step place() {
@@ -73,7 +113,7 @@ record PlaceStep(Conversation conversation) {
         .wrap("Placed: order " + draft.orderId)
         .forEach(line -> screen.line(screen.good(screen.bold(line))));
     screen.paragraph(OrderText.safety(order));
-    return Step.FOLLOW;
+    return order.isAwaitingPayment() ? new PayStep(conversation).run(order) : Step.FOLLOW;
   }
 
   /** After a refusal, shows the bill again, because the price may have changed. */

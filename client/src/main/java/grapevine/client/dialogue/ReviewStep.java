@@ -2,9 +2,11 @@ package grapevine.client.dialogue;
 
 import grapevine.client.json.Quote;
 import grapevine.client.request.Requests;
+import grapevine.client.text.PaymentText;
 import grapevine.client.text.QuoteText;
 import grapevine.client.text.Screen;
 import grapevine.client.text.WantedTime;
+import grapevine.ordering.payments.PaymentMethod;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Locale;
@@ -19,7 +21,8 @@ record ReviewStep(Conversation conversation) {
       This is your bill. Press Enter to continue.
       s switches between delivery and collection, b goes back to the basket.
       at tomorrow 18:30 sets the time when you want it, and at now means as soon as possible.
-      voucher CODE uses a voucher, and voucher - uses none. tip 1.50 adds a tip.\
+      voucher CODE uses a voucher, and voucher - uses none. tip 1.50 adds a tip.
+      pay cash, pay card or pay online says how you pay, and pay - leaves it open.\
       """;
 
   Step run() {
@@ -71,6 +74,14 @@ record ReviewStep(Conversation conversation) {
           conversation.say("Type the tip in pounds, like tip 1.50.");
         }
       }
+      case "pay" -> {
+        Optional<PaymentMethod> method = PayWord.parse(value);
+        if (method.isPresent() || value.equals("-")) {
+          draft.paymentMethod = method.orElse(null);
+        } else {
+          conversation.say("You can pay " + PayWord.ALL + ".");
+        }
+      }
       default -> conversation.say("Type ? for help.");
     }
   }
@@ -81,6 +92,9 @@ record ReviewStep(Conversation conversation) {
     String service = draft.collection ? "Collection from " : "Delivery by ";
     screen.heading("Review: " + service + draft.restaurant.name());
     QuoteText.lines(screen, draft.quote).forEach(screen::line);
+    if (draft.paymentMethod != null) {
+      screen.line("You pay " + PaymentText.way(draft.paymentMethod.name()) + ".");
+    }
     QuoteText.arrival(draft.quote).ifPresent(screen::line);
     QuoteText.issues(screen, draft.quote).forEach(screen::line);
     if (!draft.quote.orderable()) {

@@ -7,6 +7,7 @@ import java.util.Set;
  * An order. Its status is a string, so that one of a later release can be shown.
  *
  * @param deliverTo null if the user may not see it
+ * @param payment null if all that is known is that it is paid at the door
  * @param distanceMetres null except among the offers of an area
  */
 public record Order(
@@ -36,12 +37,21 @@ public record Order(
     List<Event> events,
     String courier,
     String courierName,
-    Long distanceMetres)
+    Long distanceMetres,
+    Payment payment,
+    long toCollectPence,
+    boolean paid,
+    long unpaidPence)
     implements Bill {
   private static final Set<String> CALLED_OFF = Set.of("REJECTED", "EXPIRED", "CANCELLED");
   private static final FreeText NONE = new FreeText("");
 
   public record Recipient(FreeText name, FreeText line1, FreeText line2, FreeText phone) {}
+
+  public record Payment(
+      String method, String online, String url, String payBy, List<Refund> refunds) {}
+
+  public record Refund(long pence, String state) {}
 
   /** Tells an empty note for the door from none, with which the courier gets the other note. */
   public record Notes(Object doorNote) {
@@ -67,6 +77,15 @@ public record Order(
 
   public boolean isDelivery() {
     return service.equals("DELIVERY");
+  }
+
+  public boolean isAwaitingPayment() {
+    return status.equals("AWAITING_PAYMENT");
+  }
+
+  /** Whether somebody has to collect money after all, as when a hold has lapsed. */
+  public boolean hasLostPaymentSince(Order before) {
+    return before.paid && !paid && toCollectPence > 0;
   }
 
   public boolean isForLater() {

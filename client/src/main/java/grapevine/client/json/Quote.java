@@ -13,7 +13,8 @@ public record Quote(
     long totalPence,
     Bill.Arrival arrival,
     boolean orderable,
-    List<Issue> issues)
+    List<Issue> issues,
+    List<String> paymentMethods)
     implements Bill {
   public record Issue(String code, String detail) {}
 }

@@ -5,6 +5,7 @@ import grapevine.api.Request;
 import grapevine.client.json.Codec;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
+import grapevine.ordering.payments.PaymentMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,11 @@ public final class Requests {
     return Request.post("/v1/orders")
         .withJson(Codec.writeBasket(order, order.tipPence()))
         .withKey(key);
+  }
+
+  public static Request payAtDoor(String orderId, PaymentMethod method) {
+    return Request.post("/v1/orders/{id}/pay-at-door", orderId)
+        .withJson(Codec.write("method", method));
   }
 
   public static Request order(String orderId) {

@@ -23,7 +23,7 @@ public final class OrderText {
         switch (order.status()) {
           case "CANCELLED" -> "Cancelled" + by;
           case "REJECTED" -> "Rejected" + by;
-          case "EXPIRED" -> "Not answered in time";
+          case "EXPIRED" -> step.reason().toString().isEmpty() ? "Not answered in time" : "Expired";
           case "DELIVERY_FAILED" -> "Could not be delivered";
           case "COMPLETED" -> order.isDelivery() ? "Delivered" : "Collected";
           default -> "No longer on the list";
@@ -191,6 +191,7 @@ public final class OrderText {
     QuoteText.arrival(order).ifPresent(lines::add);
     lines.add("");
     lines.addAll(QuoteText.lines(screen, order));
+    lines.addAll(PaymentText.lines(screen, order));
     if (!order.events().isEmpty()) {
       lines.add("");
       for (Order.Event event : order.events()) {

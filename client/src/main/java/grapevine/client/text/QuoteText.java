@@ -78,7 +78,7 @@ public final class QuoteText {
     return "%2d x %s%s".formatted(line.quantity(), OrderText.dish(line), chosen);
   }
 
-  private static void addAmount(List<String> lines, Screen screen, String label, long pence) {
+  static void addAmount(List<String> lines, Screen screen, String label, long pence) {
     if (pence != 0) {
       lines.add(screen.bill(label, screen.money(pence)));
     }

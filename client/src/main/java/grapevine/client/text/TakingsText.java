@@ -3,12 +3,13 @@ package grapevine.client.text;
 import grapevine.client.json.Answer;
 import grapevine.client.text.Table.Column;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
 /** Formats the takings of some days. */
 public final class TakingsText {
-  /** {@code serviceFeePence} is null in the answers of earlier releases. */
+  /** {@code serviceFeePence} and {@code money} are null in the answers of earlier releases. */
   private record Takings(
       String from,
       String to,
@@ -21,7 +22,19 @@ public final class TakingsText {
       int open,
       int lost,
       List<ByService> services,
-      List<Sold> dishes) {}
+      List<Sold> dishes,
+      Paid money) {}
+
+  private record Paid(
+      List<ByWay> ways,
+      long refundedPence,
+      long owedPence,
+      long overpaidPence,
+      List<Driver> drivers) {}
+
+  private record ByWay(String way, int orders, long totalPence) {}
+
+  private record Driver(String name, long cashPence, long cardPence, long notStatedPence) {}
 
   private record ByService(String service, int orders, long totalPence) {}
 
@@ -43,6 +56,10 @@ public final class TakingsText {
     }
     lines.addAll(parts(screen, takings));
     lines.add("%d not finished, %d lost".formatted(takings.open(), takings.lost()));
+    if (takings.money() != null) {
+      lines.addAll(ways(screen, takings.money()));
+      lines.addAll(drivers(screen, takings.money().drivers()));
+    }
     if (!takings.dishes().isEmpty()) {
       lines.add("");
       lines.addAll(dishes(screen, takings.dishes()));
@@ -68,6 +85,48 @@ public final class TakingsText {
     }
     lines.add(screen.bill("Tips", screen.money(tips)));
     lines.add(screen.bill("Vouchers", screen.money(-vouchers)));
+    return lines;
+  }
+
+  private static List<String> ways(Screen screen, Paid paid) {
+    List<String> lines = new ArrayList<>();
+    if (!paid.ways().isEmpty()) {
+      lines.addAll(List.of("", "How the total was paid:"));
+    }
+    for (ByWay part : paid.ways()) {
+      String way =
+          switch (part.way()) {
+            case "AT_DOOR" -> "at the door, not stated how";
+            case "UNPAID" -> "handed over without payment";
+            default -> PaymentText.way(part.way());
+          };
+      lines.add(screen.bill(part.orders() + " " + way, screen.money(part.totalPence())));
+    }
+    QuoteText.addAmount(lines, screen, "Refunded since", paid.refundedPence());
+    QuoteText.addAmount(lines, screen, "Owed, because refunds failed", paid.owedPence());
+    QuoteText.addAmount(lines, screen, "Overpaid for corrected orders", paid.overpaidPence());
+    return lines;
+  }
+
+  private static List<String> drivers(Screen screen, List<Driver> drivers) {
+    if (drivers.isEmpty()) {
+      return List.of();
+    }
+    Table table =
+        new Table(
+            Column.flexible("Driver"),
+            Column.right("Cash"),
+            Column.right("Card"),
+            Column.right("Not stated"));
+    for (Driver driver : drivers.stream().sorted(Comparator.comparing(Driver::name)).toList()) {
+      table.row(
+          driver.name().isEmpty() ? "Not known" : driver.name(),
+          screen.money(driver.cashPence()),
+          screen.money(driver.cardPence()),
+          screen.money(driver.notStatedPence()));
+    }
+    List<String> lines = new ArrayList<>(List.of("", "To hand in, with tips and fees:"));
+    lines.addAll(table.lines(screen.width()));
     return lines;
   }
 

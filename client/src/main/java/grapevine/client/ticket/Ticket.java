@@ -5,6 +5,7 @@ import grapevine.client.json.Dish;
 import grapevine.client.json.Order;
 import grapevine.client.text.LondonTime;
 import grapevine.client.text.OrderText;
+import grapevine.client.text.PaymentText;
 import grapevine.client.text.Screen;
 import grapevine.client.ticket.EscPos.Size;
 import java.util.LinkedHashMap;
@@ -12,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is printed of an order: large and without prices for the kitchen, with prices for the bag.
- * One object makes all tickets of a desk, on one thread at a time.
+ * What is printed of an order: large and without the dishes' prices for the kitchen, with them for
+ * the bag. One object makes all tickets of a desk, on one thread at a time.
  */
 public final class Ticket {
   private final Paper roll;
@@ -48,6 +49,9 @@ public final class Ticket {
     if (before != null) {
       String again = isSame(order, before) ? "AGAIN" : "CHANGED";
       paper.line(Size.LARGE, true, before.isCalledOff() ? "COOK AFTER ALL" : again);
+      if (order.hasLostPaymentSince(before)) {
+        paper.line(Size.LARGE, true, "NO LONGER PAID");
+      }
     }
     head(paper, order);
     paper.line(Size.TALL, order.recipient().name().toString());
@@ -65,6 +69,7 @@ public final class Ticket {
         (dish, quantity) ->
             dish(paper, dish, now.getOrDefault(dish, 0), now.containsKey(dish) ? -1 : quantity));
     paper.rule();
+    due(paper, order);
     paper.line(
         Size.NORMAL,
         "Placed "
@@ -93,6 +98,7 @@ public final class Ticket {
     amount(paper, "Service", order.serviceFeePence());
     amount(paper, "Tip", order.tipPence());
     paper.line(Size.TALL, bill("Total", order.totalPence()));
+    due(paper, order);
     return end(paper, order);
   }
 
@@ -137,6 +143,13 @@ public final class Ticket {
     }
   }
 
+  private static void due(EscPos paper, Order order) {
+    String due = PaymentText.due(order, "\u00a3");
+    if (!due.isEmpty()) {
+      paper.line(Size.TALL, true, due);
+    }
+  }
+
   private static void notes(EscPos paper, Order order, Order before) {
     List<String> note = order.note().lines();
     boolean isNew = before != null && !note.equals(before.note().lines());
@@ -163,7 +176,8 @@ public final class Ticket {
   }
 
   private boolean isSame(Order order, Order before) {
-    return dishes(order).equals(dishes(before))
+    return order.paid() == before.paid()
+        && dishes(order).equals(dishes(before))
         && order.note().lines().equals(before.note().lines());
   }
 

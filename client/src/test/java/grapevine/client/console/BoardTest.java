@@ -24,6 +24,24 @@ class BoardTest {
   private final Board board = new Board();
 
   @Test
+  void it_shows_what_to_collect_and_warns_when_an_order_is_no_longer_paid() {
+    board.update(SCREEN, "yours", paying("\"paid\":true"));
+    assertThat(board.lines(SCREEN)).contains("    PAID");
+
+    Page<Order> released = paying("\"toCollectPence\":950,\"payment\":{\"method\":\"CASH\"}");
+
+    assertThat(board.update(SCREEN, "yours", released))
+        .containsExactly("NO LONGER PAID 1: KD 471. COLLECT \u00a39.50 in cash");
+    assertThat(board.update(SCREEN, "yours", released)).isEmpty();
+    assertThat(board.lines(SCREEN)).contains("    COLLECT \u00a39.50 in cash");
+  }
+
+  private static Page<Order> paying(String fields) {
+    String order = "{\"id\":\"o-1\",\"number\":\"KD 471\",\"status\":\"READY\"," + fields + "}";
+    return new Answer("{\"items\":[" + order + "]}", false).asPageOf(Order.class);
+  }
+
+  @Test
   void an_order_keeps_its_number_from_one_list_to_another() {
     board.update(SCREEN, "offered", page(false, 2, 1));
     board.update(SCREEN, "yours", page(false));

@@ -65,6 +65,27 @@ class TicketDispatcherTest {
   }
 
   @Test
+  void a_ticket_that_said_paid_is_printed_again_when_the_money_is_released() throws IOException {
+    String released = "\"toCollectPence\":950,\"payment\":{\"method\":\"ONLINE\"}";
+    for (String status : List.of("PREPARING", "READY")) {
+      assertThat(
+              printed(
+                  page("PLACED", 1),
+                  paying("ACCEPTED", "\"paid\":true"),
+                  paying(status, released),
+                  paying(status, released)))
+          .containsSubsequence("PAID", "CHANGED", "NO LONGER PAID", "COLLECT ", "9.50 at the door")
+          .containsOnlyOnce("CHANGED");
+    }
+  }
+
+  private static Page<Order> paying(String status, String fields) {
+    String order =
+        "{\"id\":\"o-1\",\"number\":\"KD 471\",\"status\":\"" + status + "\"," + fields + "}";
+    return new Answer("{\"items\":[" + order + "]}", false).asPageOf(Order.class);
+  }
+
+  @Test
   void what_was_accepted_before_the_desk_opened_is_not_printed_again() throws IOException {
     assertThat(printed(page("ACCEPTED", 1), page("PREPARING", 1))).isEmpty();
   }

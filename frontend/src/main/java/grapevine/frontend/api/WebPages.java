@@ -39,6 +39,8 @@ public final class WebPages {
           "cluster.html",
           "/join",
           "join.html",
+          "/receipt",
+          "receipt.html",
           "/office",
           "office.html");
 

@@ -2,6 +2,7 @@ package grapevine.ordering.answer;
 
 import grapevine.ordering.places.ProviderFact;
 import grapevine.ordering.restaurants.KitchenEdit;
+import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -33,7 +34,8 @@ public final class LastRows {
             || kind == KitchenEdit.SetDrivers.KIND
             || kind == KitchenEdit.SetPaymentMethods.KIND
             || kind == KitchenEdit.SetStripeAccount.KIND
-            || kind == ProviderFact.PostcodeResolved.KIND;
+            || kind == ProviderFact.PostcodeResolved.KIND
+            || kind == SetVat.KIND;
     last.set(slot(isOfSubject ? row.indexEntry().subject() : row.callId().high()), row.sequence());
   }
 

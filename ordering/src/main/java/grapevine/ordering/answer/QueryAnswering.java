@@ -73,7 +73,8 @@ public record QueryAnswering(
    */
   public boolean readAhead(CommittedState state) throws CommittedState.Outdated {
     OrderReader orders = new OrderReader(state, new Safety(state.timestamps().settled(), 1));
+    FactReader facts = new FactReader(state, restaurants.facts(), catalogue.catalogue().isDemo());
     return new KitchenReader(state, restaurants, catalogue.catalogue()).readAhead()
-        || new TakingsReader(state, orders, restaurants.takings()).readAhead();
+        || new TakingsReader(state, orders, facts, restaurants.takings()).readAhead();
   }
 }

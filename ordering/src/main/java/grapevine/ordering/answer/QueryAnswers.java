@@ -36,7 +36,9 @@ import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.reviews.ReviewReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
+import grapevine.ordering.takings.ReceiptReader;
 import grapevine.ordering.takings.TakingsReader;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.ListVouchers;
@@ -85,7 +87,7 @@ record QueryAnswers(
     PlaceReader places = new PlaceReader(facts, catalogue, providers);
     ReviewReader reviews = new ReviewReader(committed, memory);
     VoucherReader vouchers = new VoucherReader(committed, facts, catalogue.catalogue());
-    TakingsReader takings = new TakingsReader(committed, reader, memory.takings());
+    TakingsReader takings = new TakingsReader(committed, reader, facts, memory.takings());
     if (query instanceof ReadWatched read) {
       return new WatchAnswers(lists, orders, areas, facts, this::answer).answer(read);
     }
@@ -135,6 +137,9 @@ record QueryAnswers(
     }
     if (query instanceof Settings.GetSettings) {
       return new Settings.FoundSettings(facts.settings());
+    }
+    if (query instanceof GetReceipt asked) {
+      return new ReceiptReader(committed, orders, kitchens, catalogue.catalogue()).answer(asked);
     }
     GetTakings get = (GetTakings) query;
     return facts.permits(get.viewer(), Permission.MANAGE, get.restaurantId())

@@ -91,14 +91,15 @@ public final class RestaurantMemory {
   private final UnreadCards unread = new UnreadCards();
   private Lexicon lexicon = new Lexicon();
   private int wordsMax = WORDS_MAX;
-  private final TakingsMemory takings = new TakingsMemory();
   private final LastRows lastRows = new LastRows();
+  private final TakingsMemory takings = new TakingsMemory(lastRows);
   private final OrderMemory orders = new OrderMemory(lastRows);
   private final FactMemory facts = new FactMemory(lastRows);
 
   public void executed(OperationRow row) {
-    takings.executed(row);
+    // In this order: see TakingsMemory.keep.
     lastRows.executed(row);
+    takings.executed(row);
     if (row.indexEntry().kind() == KitchenEdit.SetProfile.KIND) {
       changed.put(row.indexEntry().subject(), row.sequence());
       changed.put(row.indexEntry().audience(), row.sequence());

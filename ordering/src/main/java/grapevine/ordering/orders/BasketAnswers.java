@@ -17,6 +17,7 @@ import grapevine.ordering.restaurants.KitchenReader;
 import grapevine.ordering.restaurants.KitchenReader.Run;
 import grapevine.ordering.restaurants.PaymentTerms;
 import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.vouchers.VoucherReader;
 import grapevine.ordering.vouchers.VoucherUse;
@@ -84,6 +85,7 @@ public record BasketAnswers(
             pickedUpAt.isEmpty() ? null : position(pickedUpAt.get(), prepare.atMillis()),
             drivers(request),
             pickedUpAt.flatMap(Restaurant::postcode).map(Postcode::outcode).orElse(null),
+            restaurant.isEmpty() ? null : vat(restaurant.get(), request),
             PaymentTerms.of(request.restaurantId(), facts),
             WebhookFacts.isAnyFor(request.restaurantId(), facts) ? true : null);
     return awaiting(prepared, request, restaurant, prepare.atMillis());
@@ -115,6 +117,13 @@ public record BasketAnswers(
   private boolean isDecided(String orderId) throws CommittedState.Outdated {
     Optional<CallId> callId = CanonicalHash.callIdOf(orderId);
     return callId.isPresent() && facts.isDecided(callId.get());
+  }
+
+  private Vat vat(Restaurant restaurant, QuoteRequest request) throws CommittedState.Outdated {
+    return committed.level() < FeatureLevel.SIXTH
+        ? null
+        : Vat.of(restaurant.id(), facts)
+            .forOrder(restaurant, request.lines().stream().map(BasketLine::itemId).toList());
   }
 
   private Drivers drivers(QuoteRequest request) throws CommittedState.Outdated {

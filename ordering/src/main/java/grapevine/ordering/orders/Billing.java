@@ -3,13 +3,20 @@ package grapevine.ordering.orders;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.payments.Checkout;
 import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.restaurants.Vat;
 
 /**
- * How an order is to be paid, as the customer chose when it was placed. Needs feature level 6.
+ * How an order is to be paid and taxed, as it was when the order was placed. Needs feature level 6.
  *
  * @param method null if nobody has said how it is paid at the door
  * @param account as in {@link Checkout}; null unless it is paid online
  * @param returnUrl the same
+ * @param vat as {@link Vat#forOrder} gives it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Billing(PaymentMethod method, String account, String returnUrl) {}
+public record Billing(PaymentMethod method, String account, String returnUrl, Vat vat) {
+  /** For a restaurant without a VAT number. */
+  public Billing(PaymentMethod method, String account, String returnUrl) {
+    this(method, account, returnUrl, null);
+  }
+}

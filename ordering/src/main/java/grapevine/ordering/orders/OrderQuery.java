@@ -13,6 +13,7 @@ import grapevine.ordering.places.Position;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.restaurants.PaymentTerms;
+import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.vouchers.VoucherUse;
 import java.util.List;
 
@@ -81,6 +82,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param drivers who is offered the delivery; null, and then not written, below feature level 6
    * @param district where a courier picks the order up. Like {@code pickUp}, it is also null if it
    *     is not known
+   * @param vat as in {@link Billing}
    * @param payment as in {@link Quoted}
    * @param announced as in {@link PlaceOrder}
    */
@@ -95,6 +97,7 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       @JsonInclude(JsonInclude.Include.NON_NULL) Position pickUp,
       @JsonInclude(JsonInclude.Include.NON_NULL) Drivers drivers,
       @JsonInclude(JsonInclude.Include.NON_NULL) String district,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Vat vat,
       @JsonInclude(JsonInclude.Include.NON_NULL) PaymentTerms payment,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced)
       implements Answer {}

@@ -41,6 +41,9 @@ public record RestaurantAnswers(
     if (query instanceof RestaurantQuery.GetKitchen get) {
       return kitchen(get);
     }
+    if (query instanceof RestaurantQuery.GetVat get) {
+      return new RestaurantQuery.FoundVat(Vat.of(get.restaurantId(), facts));
+    }
     if (query instanceof RestaurantQuery.GetStock get) {
       return facts.stock(get.restaurantId(), get.itemIds());
     }

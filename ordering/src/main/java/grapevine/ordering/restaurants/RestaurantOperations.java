@@ -8,6 +8,7 @@ public final class RestaurantOperations {
   public static final List<OperationType> TYPES =
       List.of(
           SetStock.TYPE,
+          SetVat.TYPE,
           KitchenEdit.SetProfile.TYPE,
           KitchenEdit.SetListed.TYPE,
           KitchenEdit.SetMenu.TYPE,

@@ -89,6 +89,15 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
     }
   }
 
+  /** Needs feature level 6. */
+  record GetVat(String restaurantId) implements RestaurantQuery<FoundVat> {
+    public GetVat {
+      Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    }
+  }
+
+  record FoundVat(Vat vat) implements Answer {}
+
   /** How many portions are left of these dishes. Without ids: of all dishes that are limited. */
   record GetStock(String restaurantId, List<String> itemIds)
       implements RestaurantQuery<FoundStock> {

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param lost orders that expired, or were rejected, cancelled or not delivered
  * @param services one entry for each service with completed orders
  * @param dishes the dish that was sold most comes first
+ * @param money null, and then not written, below feature level 6
  */
 public record Takings(
     int orders,
@@ -34,11 +35,14 @@ public record Takings(
     int open,
     int lost,
     List<OfService> services,
-    List<Dish> dishes) {
+    List<Dish> dishes,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+        MoneyTaken money) {
   /** Menus can change every day, so their number is limited. */
   public static final int DISHES_MAX = 2_000;
 
-  public static final Takings NONE = new Takings(0, 0, 0, 0, 0L, 0, 0, 0, List.of(), List.of());
+  public static final Takings NONE =
+      new Takings(0, 0, 0, 0, 0L, 0, 0, 0, List.of(), List.of(), MoneyTaken.NONE);
 
   private static final Comparator<Dish> MOST_SOLD =
       Comparator.comparingLong(Dish::quantity).reversed().thenComparing(Dish::name);
@@ -99,6 +103,10 @@ public record Takings(
 
   /** The same with the first dishes only. */
   public Takings withTop(int count) {
+    return with(dishes.subList(0, Math.min(count, dishes.size())), money);
+  }
+
+  Takings with(List<Dish> newDishes, MoneyTaken newMoney) {
     return new Takings(
         orders,
         totalPence,
@@ -109,7 +117,8 @@ public record Takings(
         open,
         lost,
         services,
-        dishes.subList(0, Math.min(count, dishes.size())));
+        newDishes,
+        newMoney);
   }
 
   /**
@@ -119,6 +128,8 @@ public record Takings(
   public static final class Sum {
     private final Map<Service, long[]> services = new EnumMap<>(Service.class);
     private final Map<String, Dish> dishes = new TreeMap<>();
+    private final MoneyTaken.Sum money = new MoneyTaken.Sum();
+    private boolean isMoneyKnown = true;
     private long tipPence;
     private long deliveryFeePence;
     private Long serviceFeePence = 0L;
@@ -127,6 +138,7 @@ public record Takings(
     private int lost;
 
     public Sum add(Order order, OrderStatus status) {
+      money.add(order, status);
       if (status != OrderStatus.COMPLETED) {
         lost += status.isFinal() ? 1 : 0;
         open += status.isFinal() ? 0 : 1;
@@ -142,6 +154,8 @@ public record Takings(
     }
 
     public Sum add(Takings other) {
+      isMoneyKnown &= other.money != null;
+      money.add(other.money == null ? MoneyTaken.NONE : other.money);
       open += other.open;
       lost += other.lost;
       tipPence += other.tipPence;
@@ -184,7 +198,8 @@ public record Takings(
           open,
           lost,
           byService,
-          sold.subList(0, Math.min(DISHES_MAX, sold.size())));
+          sold.subList(0, Math.min(DISHES_MAX, sold.size())),
+          isMoneyKnown ? money.money() : null);
     }
   }
 }

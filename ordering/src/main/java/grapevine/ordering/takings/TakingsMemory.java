@@ -1,7 +1,18 @@
 package grapevine.ordering.takings;
 
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.answer.LastRows;
+import grapevine.ordering.orders.OrderChange;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.CallId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Remembers the takings of past days, because a year has too many orders to read them each time.
- * Two things can still change them. An order that is open or lost can be completed: that forgets
+ * Two things can still change them. An order can be completed, corrected or refunded: that forgets
  * its day. And an update that was made in those days can arrive late. That is rare, and forgets
  * everything.
  */
@@ -17,56 +28,70 @@ public final class TakingsMemory {
   /** How long after its end a day is remembered, so that today's work forgets nothing. */
   private static final long REST_MILLIS = TimeUnit.HOURS.toMillis(24);
 
-  /** The most dishes of all days together: about 30 MB. */
-  private static final int DISHES_MAX = 500_000;
+  /** The most dishes, drivers and orders of all days together: about 40 MB. */
+  private static final int ENTRIES_MAX = 500_000;
 
-  /** What a day without dishes counts. */
+  /** What a day without orders counts. */
   private static final int DAY = 5;
 
   private record Day(String restaurantId, BusinessDay date) {}
 
-  private final ConcurrentHashMap<Day, Takings> known = new ConcurrentHashMap<>();
-
   /**
-   * The days of open and lost orders, by the key under which the events of the order are indexed.
+   * @param orders the keys under which the events of its orders are indexed
    */
-  private final ConcurrentHashMap<Long, Day> unfinished = new ConcurrentHashMap<>();
+  private record Known(Takings takings, List<Long> orders) {
+    int entries() {
+      return DAY + takings.dishes().size() + takings.money().drivers().size() + orders.size();
+    }
+  }
 
+  private final ConcurrentHashMap<Day, Known> known = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<Long, Day> dayOfOrder = new ConcurrentHashMap<>();
   private final TakingsAhead ahead = new TakingsAhead();
-  private int dishes;
+  private final LastRows lastRows;
+  private int entries;
   private long restedUntil;
   private long forgotten;
+
+  public TakingsMemory(LastRows lastRows) {
+    this.lastRows = lastRows;
+  }
 
   /** Called by the writer for each row, before a view shows it. */
   public void executed(OperationRow row) {
     OperationKind kind = row.indexEntry().kind();
-    boolean isOfOrder = kind == OperationKind.ORDER || kind == OperationKind.ORDER_EVENT;
-    if (isOfOrder) {
+    if (kind == OperationKind.ORDER || kind == OperationKind.ORDER_EVENT) {
       forgetAfter(row.indexEntry().atMillis());
     }
-    Day day = kind == OperationKind.ORDER_EVENT ? unfinished.get(row.indexEntry().subject()) : null;
+    if (kind == OperationKind.ORDER_EVENT) {
+      forgetDayOf(row.indexEntry().subject());
+    } else if (kind == OperationKind.FACT && !dayOfOrder.isEmpty()) {
+      OrderChange.of(row).ifPresent(change -> forgetDayOf(Subjects.ofOrder(change.order())));
+    }
+  }
+
+  private void forgetDayOf(long order) {
+    Day day = dayOfOrder.get(order);
     if (day != null) {
       forget(day);
     }
   }
 
   private synchronized void forget(Day day) {
-    Takings takings = known.remove(day);
-    dishes -= takings == null ? 0 : weight(takings);
-    unfinished.values().removeIf(day::equals);
+    Known was = known.remove(day);
+    if (was != null) {
+      entries -= was.entries();
+      was.orders.forEach(dayOfOrder::remove);
+    }
     forgotten++;
-  }
-
-  private static int weight(Takings takings) {
-    return DAY + takings.dishes().size() + takings.open() + takings.lost();
   }
 
   private synchronized void forgetAfter(long atMillis) {
     if (atMillis < restedUntil) {
       known.clear();
-      unfinished.clear();
+      dayOfOrder.clear();
       ahead.forget();
-      dishes = 0;
+      entries = 0;
       restedUntil = 0;
       forgotten++;
     }
@@ -78,12 +103,12 @@ public final class TakingsMemory {
   }
 
   synchronized boolean isFull() {
-    return dishes >= DISHES_MAX;
+    return entries >= ENTRIES_MAX;
   }
 
   /** The takings of a day, if they are known. */
   Optional<Takings> find(String restaurantId, BusinessDay date) {
-    return Optional.ofNullable(known.get(new Day(restaurantId, date)));
+    return Optional.ofNullable(known.get(new Day(restaurantId, date))).map(Known::takings);
   }
 
   /** To be asked before reading, and given to {@link #keep}. */
@@ -94,25 +119,50 @@ public final class TakingsMemory {
   /**
    * Remembers the takings of a day if it has been over for long enough.
    *
-   * @param open the keys of its open and lost orders
+   * @param orders all its orders, also those that count nowhere
    * @param before how often everything had been forgotten before the day was read. What was read
    *     may lack a late update that arrived meanwhile
+   * @param readIn the state that was read
    */
-  synchronized void keep(
+  void keep(
       String restaurantId,
       BusinessDay date,
       Takings read,
-      List<Long> open,
+      List<CallId> orders,
       long nowMillis,
-      long before) {
-    boolean isOver = date.endMillis() + REST_MILLIS < nowMillis;
-    if (isOver && before == forgotten && !isFull()) {
-      Day day = new Day(restaurantId, date);
-      if (known.put(day, read) == null) {
-        dishes += weight(read);
-      }
-      open.forEach(key -> unfinished.put(key, day));
-      restedUntil = Math.max(restedUntil, date.endMillis());
+      long before,
+      CommittedState readIn) {
+    if (date.endMillis() + REST_MILLIS < nowMillis) {
+      Known day = new Known(read, orders.stream().map(Subjects::ofOrder).toList());
+      keep(new Day(restaurantId, date), day, rowKeys(orders), before, readIn);
     }
+  }
+
+  private synchronized void keep(
+      Day day, Known read, List<Long> rowKeys, long before, CommittedState readIn) {
+    if (before != forgotten || isFull() || known.containsKey(day)) {
+      return;
+    }
+    // The writer tells lastRows first and looks here afterwards. So one of us sees a new row.
+    read.orders.forEach(key -> dayOfOrder.put(key, day));
+    if (lastRows.areSame(rowKeys, readIn.sequence(), readIn)) {
+      known.put(day, read);
+      entries += read.entries();
+      restedUntil = Math.max(restedUntil, day.date.endMillis());
+    } else {
+      read.orders.forEach(dayOfOrder::remove);
+    }
+  }
+
+  /** The keys in {@link LastRows} of the orders' events, books and claims. */
+  private static List<Long> rowKeys(List<CallId> orders) {
+    List<Long> keys = new ArrayList<>();
+    for (CallId order : orders) {
+      String id = CanonicalHash.orderId(Hash128.of(order));
+      keys.add(Subjects.ofOrder(order));
+      keys.add(Fact.callId(Payment.key(id)).high());
+      keys.add(Fact.callId(OrderFacts.claimKey(id)).high());
+    }
+    return keys;
   }
 }

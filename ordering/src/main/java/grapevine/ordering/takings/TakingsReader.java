@@ -1,15 +1,19 @@
 package grapevine.ordering.takings;
 
 import grapevine.ordering.Answer;
+import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderReader.Found;
-import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
+import grapevine.protocol.CallId;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,16 +22,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** Adds up a restaurant's orders. It reads only the rows of the days that are asked for. */
-public record TakingsReader(CommittedState committed, OrderReader orders, TakingsMemory memory) {
+public record TakingsReader(
+    CommittedState committed, OrderReader orders, FactReader facts, TakingsMemory memory) {
   private static final int ROWS_AT_ONCE = 500;
 
   /** For one day, because most restaurants have few orders. */
   private static final int FEW_ROWS = 100;
 
   /**
-   * @param open the keys under which the events of open and lost orders are indexed
+   * @param orders the call ids of all its orders
    */
-  private record OfDay(Takings.Sum sum, List<Long> open) {
+  private record OfDay(Takings.Sum sum, List<CallId> orders) {
     OfDay() {
       this(new Takings.Sum(), new ArrayList<>());
     }
@@ -49,7 +54,18 @@ public record TakingsReader(CommittedState committed, OrderReader orders, Taking
       }
     }
     read(get.restaurantId(), get.atMillis(), unknown, sum);
-    return new GetTakings.FoundTakings(sum.takings());
+    return new GetTakings.FoundTakings(withNames(sum.takings()));
+  }
+
+  /** Names are not remembered, because an account can be deleted. */
+  private Takings withNames(Takings takings) throws CommittedState.Outdated {
+    List<MoneyTaken.Driver> named = new ArrayList<>();
+    for (MoneyTaken.Driver driver : takings.money().drivers()) {
+      Optional<Account> account =
+          driver.id() == null ? Optional.empty() : facts.account(driver.id());
+      named.add(driver.called(account.map(Account::name).orElse(null)));
+    }
+    return takings.with(takings.dishes(), takings.money().with(named));
   }
 
   /** A restaurant looks at its orders, so it may soon ask for its takings. */
@@ -111,7 +127,7 @@ public record TakingsReader(CommittedState committed, OrderReader orders, Taking
   private Takings keep(
       String restaurantId, BusinessDay day, OfDay ofDay, long nowMillis, long forgotten) {
     Takings takings = ofDay.sum.takings();
-    memory.keep(restaurantId, day, takings, ofDay.open, nowMillis, forgotten);
+    memory.keep(restaurantId, day, takings, ofDay.orders, nowMillis, forgotten, committed);
     return takings;
   }
 
@@ -120,12 +136,21 @@ public record TakingsReader(CommittedState committed, OrderReader orders, Taking
     Optional<Found> order = orders.of(row, Optional.empty());
     // Two restaurants can have the same fingerprint.
     if (order.isPresent() && order.get().order().restaurantId().equals(restaurantId)) {
-      ofDay.sum.add(order.get().order(), order.get().exactStatus());
-      // A merge can bring back an order that was lost.
-      if (order.get().exactStatus() != OrderStatus.COMPLETED) {
-        ofDay.open.add(Subjects.ofOrder(row.callId()));
+      ofDay.orders.add(row.callId());
+      if (!order.get().paying().isHidden()) {
+        ofDay.sum.add(withCourier(order.get().order()), order.get().exactStatus());
       }
     }
+  }
+
+  private Order withCourier(Order order) throws CommittedState.Outdated {
+    boolean hasCollected = order.service() == Service.DELIVERY && order.collectedPence() > 0;
+    return hasCollected && order.courier() == null
+        ? facts
+            .claimOf(order.id())
+            .map(claim -> order.withCourier(claim.courier(), null, false))
+            .orElse(order)
+        : order;
   }
 
   private List<OperationRow> rows(String restaurantId, ListCursor after, int limit)

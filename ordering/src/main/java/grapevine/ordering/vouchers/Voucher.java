@@ -42,6 +42,10 @@ public record Voucher(
         totalUses == null ? Long.MAX_VALUE : totalUses);
   }
 
+  public boolean freesDelivery() {
+    return type == Type.FREE_DELIVERY;
+  }
+
   /** Empty if there is no limit. */
   public Optional<VoucherUse> use() {
     boolean isLimited = oncePerCustomer || totalUses < Long.MAX_VALUE;

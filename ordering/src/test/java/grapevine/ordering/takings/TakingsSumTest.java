@@ -13,7 +13,8 @@ class TakingsSumTest {
         IntStream.range(0, dishes)
             .mapToObj(n -> new Takings.Dish("d" + n, "Dish " + n, null, 1, 100))
             .toList();
-    return new Takings(1, dishes * 100L + 50, 0, 0, serviceFeePence, 0, 0, 0, List.of(), sold);
+    return new Takings(
+        1, dishes * 100L + 50, 0, 0, serviceFeePence, 0, 0, 0, List.of(), sold, null);
   }
 
   private static Long serviceFees(Takings one, Takings other) {

@@ -18,6 +18,7 @@ import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.restaurants.Drivers;
 import grapevine.ordering.restaurants.PaymentTerms;
+import grapevine.ordering.restaurants.Vat;
 
 /**
  * An order that is about to be placed. Its id is derived from the customer and the idempotency key,
@@ -110,7 +111,7 @@ record Placement(
         prepared.district(),
         privacy(prepared.drivers()),
         byTelephone,
-        billing(prepared.payment()),
+        billing(prepared.payment(), prepared.vat()),
         prepared.announced());
   }
 
@@ -121,12 +122,12 @@ record Placement(
         : PaymentChoices.onTheTelephone(prepared.payment());
   }
 
-  private Billing billing(PaymentTerms terms) {
+  private Billing billing(PaymentTerms terms, Vat vat) {
     PaymentMethod method = request.paymentMethod();
     if (method == PaymentMethod.ONLINE) {
-      return new Billing(method, terms.account(), origin + "/#/order/" + orderId());
+      return new Billing(method, terms.account(), origin + "/#/order/" + orderId(), vat);
     }
-    return method == null ? null : new Billing(method, null, null);
+    return method == null && vat == null ? null : new Billing(method, null, null, vat);
   }
 
   /**

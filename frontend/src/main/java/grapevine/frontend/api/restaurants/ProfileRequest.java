@@ -123,7 +123,7 @@ public record ProfileRequest(
     return sent != null ? sent : now.orElse(first);
   }
 
-  private static String text(String pointer, String sent, Optional<String> now, int max) {
+  static String text(String pointer, String sent, Optional<String> now, int max) {
     if (sent == null) {
       return now.orElse(null);
     }

@@ -16,6 +16,7 @@ public final class RestaurantRoutes {
     new FavouriteApi(calls).addTo(router);
     new StockApi(calls, operators).addTo(router);
     new KitchenApi(calls).addTo(router);
+    new VatApi(calls).addTo(router);
     new HoursReadingApi(calls).addTo(router);
     new MenuFileApi(calls).addTo(router);
   }

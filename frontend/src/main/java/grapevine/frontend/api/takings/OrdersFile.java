@@ -6,7 +6,10 @@ import grapevine.ordering.Service;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.takings.MoneyTaken;
+import grapevine.ordering.takings.Way;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -14,6 +17,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -41,7 +45,15 @@ final class OrdersFile {
           "Total (\u00a3)",
           "Id",
           "Wanted (London)",
-          "By telephone");
+          "By telephone",
+          "Cash (\u00a3)",
+          "Card at the door (\u00a3)",
+          "Way not stated (\u00a3)",
+          "Online (\u00a3)",
+          "Not paid (\u00a3)",
+          "Refunded (\u00a3)",
+          "Owed (\u00a3)",
+          "Driver");
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT)
@@ -72,12 +84,31 @@ final class OrdersFile {
           order.tipPence(),
           order.totalPence()
         }) {
-      cells.add(BigDecimal.valueOf(pence, 2).toPlainString());
+      cells.add(pounds(pence));
     }
     cells.add(order.id());
     cells.add(order.wantedAt() == null ? "" : time(order.wantedAt()));
     cells.add(order.cameByTelephone() ? "Yes" : "");
+    addMoney(order, cells);
+    cells.add(text(order.courierName()));
     file.add(cells);
+  }
+
+  /**
+   * As in the takings, only completed orders are paid or refunded. So the columns give their sums.
+   */
+  private static void addMoney(Order order, List<String> cells) {
+    boolean isCompleted = order.status().equals(OrderStatus.COMPLETED.publicName());
+    Map<Way, Long> parts = isCompleted ? Way.partsOf(order) : Map.of();
+    for (Way way : List.of(Way.CASH, Way.CARD_AT_DOOR, Way.AT_DOOR, Way.ONLINE, Way.UNPAID)) {
+      cells.add(pounds(parts.getOrDefault(way, 0L)));
+    }
+    cells.add(pounds(isCompleted ? MoneyTaken.refundedPence(order) : 0));
+    cells.add(pounds(order.owedPence()));
+  }
+
+  private static String pounds(long pence) {
+    return BigDecimal.valueOf(pence, 2).toPlainString();
   }
 
   private static String time(String rfc3339) {

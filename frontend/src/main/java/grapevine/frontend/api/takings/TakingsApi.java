@@ -17,6 +17,7 @@ import grapevine.ordering.answer.ShownOrder;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPage;
 import grapevine.ordering.takings.BusinessDay;
+import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.takings.Takings;
 import java.time.format.DateTimeParseException;
@@ -24,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What a restaurant's owner looks up afterwards: past orders, takings, and both as files. */
+/** What people look up afterwards: past orders, takings, both as files, and receipts. */
 public record TakingsApi(CallHandler calls) {
   static final int DAYS_MAX = 366;
 
@@ -43,7 +44,14 @@ public record TakingsApi(CallHandler calls) {
     router
         .get(RESTAURANT + "/orders/search", this::search, "q", "to", "cursor")
         .get(RESTAURANT + "/orders/export", this::export, "from", "to")
-        .get(RESTAURANT + "/takings", this::takings, "from", "to");
+        .get(RESTAURANT + "/takings", this::takings, "from", "to")
+        .get("/v1/orders/{id}/receipt", calls.endpoint(TakingsApi::receipt));
+  }
+
+  private static CompletableFuture<Reply> receipt(ClusterCall call) {
+    GetReceipt query = new GetReceipt(PathIds.order(call.request()), call.viewer());
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.show(query, GetReceipt.FoundReceipt::receipt));
   }
 
   /** The days that are asked for, both included. */

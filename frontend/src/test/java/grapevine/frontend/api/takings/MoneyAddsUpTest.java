@@ -81,7 +81,7 @@ class MoneyAddsUpTest {
   }
 
   @Test
-  void the_last_columns_say_for_when_it_was_ordered_in_london_and_whether_by_telephone()
+  void two_columns_say_for_when_it_was_ordered_in_london_and_whether_by_telephone()
       throws IOException {
     shop.setClock("2027-07-02T12:00:00Z");
     String later = place(shop.basket(dishes.get(0)).put("wantedAt", "2027-07-04T18:00:00Z"));
@@ -94,8 +94,8 @@ class MoneyAddsUpTest {
     Map<String, List<String>> rows = export("from=2027-07-02&to=2027-07-04");
     assertThat(rows.get(later))
         .contains("2027-07-02 13:00", "1 x Tikka (Starters)")
-        .endsWith(later, "2027-07-04 19:00", "");
-    assertThat(rows.get(soon)).endsWith("Yes");
+        .containsSequence(later, "2027-07-04 19:00", "");
+    assertThat(rows.get(soon).get(WANTED + 1)).isEqualTo("Yes");
     assertThat(rows.get(soon).get(WANTED)).isEmpty();
   }
 
@@ -228,6 +228,8 @@ class MoneyAddsUpTest {
           }
         });
     JsonNode takings = shop.get("/takings?" + days);
+    assertThat(sum(takings.at("/money/ways").valueStream().toList(), "totalPence"))
+        .isEqualTo(sum(completed, "totalPence"));
     assertThat(completed).hasSize(takings.path("orders").asInt());
     assertThat(rows)
         .hasSize(completed.size() + takings.path("open").asInt() + takings.path("lost").asInt());
@@ -266,7 +268,7 @@ class MoneyAddsUpTest {
     Map<String, List<String>> rows = new LinkedHashMap<>();
     try (Response file = frontEnd.stream(path, "Authorization", shop.owner())) {
       List<String> lines = file.body().string().lines().toList();
-      assertThat(lines.get(0)).endsWith(",Id,Wanted (London),By telephone");
+      assertThat(lines.get(0)).contains(",Id,Wanted (London),By telephone,");
       for (String line : lines.subList(1, lines.size())) {
         List<String> row = List.of(BETWEEN_CELLS.split(line, -1));
         assertThat(rows.put(row.get(ID), row)).as("a second row of an order").isNull();

@@ -1,0 +1,91 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.client.endtoend.RunningCluster;
+import grapevine.ordering.Bounds;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An owner states VAT, prints a receipt, and reads what a driver has to hand in. */
+class ReceiptPageTest {
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
+
+  @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
+
+  @Test
+  void the_longest_order_prints_on_one_sheet_with_the_rates_that_the_owner_has_stated() {
+    String home = cluster.frontEnd(1);
+    Workers.owner(home, "Olga");
+    Workers.employ(home, "Dev", "DRIVER");
+    Workers.logIn(browser, home + "/kitchen", "Olga");
+
+    browser.visit(home + "/kitchen#/vat/" + Customer.RESTAURANT);
+    browser.type("#vat-number", "gb 123 4567 89");
+    browser.type("#vat-address", "1 Elvet Bridge, Durham DH1 3AA");
+    browser.click("#vat-all option[value='20']");
+    browser.click("#save-vat");
+    browser.awaitText("#vat-said", "Saved.");
+    assertThat(browser.text("#vat-said")).doesNotContain("No rate");
+    Workers.look(browser, "VAT");
+    browser.picture("vat");
+
+    String order = deliveredInCash(home);
+    browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
+    browser.awaitText("#ways", "Paid in cash");
+    browser.awaitText("#hand-in", "Dev (1)");
+    Workers.look(browser, "takings");
+
+    browser.visit(home + "/receipt#" + order);
+    browser.awaitText("#seller", "VAT number GB123456789");
+    browser.awaitText("#vat", "20%");
+    browser.awaitText("#paid", "Paid in cash");
+    assertThat(browser.count("#goods tbody tr")).isEqualTo(Bounds.LINES);
+    Workers.look(browser, "receipt");
+    assertThat(sheets()).isEqualTo(1);
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private static String deliveredInCash(String home) {
+    String[] owner = Workers.session(home, "Olga");
+    String line =
+        "{\"itemId\":\"%s\",\"quantity\":1}".formatted(Workers.dish(home).path("id").asText());
+    String body =
+        """
+        {"restaurantId":"%s","service":"DELIVERY","postcode":"%s","paymentMethod":"CASH","tipPence":150,
+        "lines":[%s],"deliverTo":{"name":"Ada King","line1":"1 North Road","phone":"0191 496 0000"}}"""
+            .formatted(
+                Customer.RESTAURANT,
+                Customer.POSTCODE,
+                String.join(",", Collections.nCopies(Bounds.LINES, line)));
+    String order = Customer.post(home + "/v1/orders", body, owner).path("id").asText();
+    List.of("accept", "prepare", "ready")
+        .forEach(command -> Workers.move(home, order, command, owner));
+    String[] driver = Workers.session(home, "Dev");
+    List.of("claim", "pick-up", "deliver")
+        .forEach(command -> Workers.move(home, order, command, driver));
+    return order;
+  }
+
+  private long sheets() {
+    Object pdf =
+        browser
+            .driver()
+            .executeCdpCommand("Page.printToPDF", Map.of("preferCSSPageSize", true))
+            .get("data");
+    String text = new String(Base64.getDecoder().decode((String) pdf), StandardCharsets.ISO_8859_1);
+    return Pattern.compile("/Type /Page\\b").matcher(text).results().count();
+  }
+}

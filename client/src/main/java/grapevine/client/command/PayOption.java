@@ -1,0 +1,54 @@
+package grapevine.client.command;
+
+import grapevine.api.GrapevineException;
+import grapevine.client.dialogue.PayWord;
+import grapevine.client.dialogue.PaymentWait;
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import grapevine.client.request.Connection;
+import grapevine.client.request.Requests;
+import grapevine.client.text.OrderText;
+import grapevine.client.text.Screen;
+import grapevine.ordering.payments.PaymentMethod;
+import picocli.CommandLine.Option;
+
+/** The option --pay of the commands that place an order. */
+final class PayOption {
+  @Option(
+      names = "--pay",
+      paramLabel = "WAY",
+      description = "How you pay: " + PayWord.ALL + ". Default: at the door.")
+  private String way;
+
+  /** Null if none is given. */
+  PaymentMethod method() {
+    return way == null ? null : method("--pay", way);
+  }
+
+  static PaymentMethod method(String argument, String typed) {
+    return PayWord.parse(typed)
+        .orElseThrow(() -> new UsageException(argument + " must be " + PayWord.ALL));
+  }
+
+  /** The order once it no longer waits for its payment. Fails if it has ended unpaid. */
+  static Answer whenPaid(Connection api, Screen screen, Answer answer) {
+    Order unpaid = answer.as(Order.class);
+    if (!unpaid.isAwaitingPayment()) {
+      return answer;
+    }
+    screen.notice(
+        "The restaurant sees your order when it is paid. To pay at the door instead, press Ctrl-C and type: grapevine pay %s cash (or card)"
+            .formatted(unpaid.id()));
+    new PaymentWait(api, screen.err()::println).await(unpaid, () -> false);
+    Answer now = api.send(Requests.order(unpaid.id()));
+    Order order = now.as(Order.class);
+    if (order.isAwaitingPayment() || order.isCalledOff()) {
+      throw new GrapevineException(
+          409,
+          "NOT_PAID",
+          "The order is not paid",
+          order.isCalledOff() ? OrderText.ending(order) : "To go on: grapevine pay " + order.id());
+    }
+    return now;
+  }
+}

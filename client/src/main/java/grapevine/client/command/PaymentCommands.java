@@ -1,0 +1,107 @@
+package grapevine.client.command;
+
+import grapevine.client.dialogue.PayWord;
+import grapevine.client.json.Codec;
+import grapevine.client.request.Requests;
+import grapevine.client.text.OrderText;
+import grapevine.client.text.PaymentText;
+import grapevine.ordering.payments.PaymentMethod;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands about money: paying, refunds, and a restaurant's ways of payment. */
+final class PaymentCommands {
+  private record Refund(Long pence, String reason) {}
+
+  private PaymentCommands() {}
+
+  @Command(
+      name = "pay",
+      description = "Pay an order that waits for it: online, or at the door instead.",
+      footer = {"  grapevine pay ORDER", "  grapevine pay ORDER cash"})
+  static void pay(
+      @Mixin OrderArgument order,
+      @Parameters(
+              index = "1",
+              arity = "0..1",
+              paramLabel = "WAY",
+              defaultValue = "online",
+              description = PayWord.ALL + ". Default: online.")
+          String way,
+      @Mixin ApiWrite call) {
+    PaymentMethod method = PayOption.method("WAY", way);
+    if (method == PaymentMethod.ONLINE) {
+      call.run(
+          api -> PayOption.whenPaid(api, call.screen(), api.send(Requests.order(order.id()))),
+          OrderText::answered);
+    } else {
+      call.write(Requests.payAtDoor(order.id(), method), OrderText::answered);
+    }
+  }
+
+  @Command(
+      name = "refund",
+      description = "Give back all or a part of what was paid for an order.",
+      footer = {
+        "  grapevine refund ORDER --pounds 4.50 --reason \"the rice was missing\"",
+        "  grapevine refund ORDER --all --reason \"it arrived cold\"",
+        "",
+        "Money that was paid online goes back by itself. Money that was paid at the",
+        "door you give back yourself, and this records it."
+      })
+  static void refund(
+      @Mixin OrderArgument order,
+      @Option(names = "--pounds", paramLabel = "AMOUNT", description = "How much: 4.50.")
+          String pounds,
+      @Option(names = "--all", description = "All that is not refunded yet.") boolean isAll,
+      @Option(
+              names = "--reason",
+              paramLabel = "TEXT",
+              required = true,
+              description = "The reason; the customer sees it.")
+          String reason,
+      @Mixin ApiWrite call) {
+    if (isAll == (pounds != null)) {
+      throw new UsageException("give either --pounds or --all");
+    }
+    Long pence =
+        isAll
+            ? null
+            : Long.valueOf(
+                AmountParser.pounds(pounds.strip())
+                    .orElseThrow(() -> new UsageException("--pounds must be like 4 or 4.50")));
+    call.write(
+        Requests.move(order.id(), "refunds", new Refund(pence, reason)), OrderText::answered);
+  }
+
+  @Command(
+      name = "payments",
+      description = "Show or set the ways in which your restaurant can be paid.",
+      footer = {
+        "  grapevine payments RESTAURANT",
+        "  grapevine payments RESTAURANT --take cash,card,online",
+        "",
+        "Give all ways at once, and at least one at the door."
+      })
+  static void payments(
+      @Option(names = "--take", paramLabel = "WAY", split = ",", description = PayWord.ALL + ".")
+          List<String> ways,
+      @Mixin RestaurantSetting setting) {
+    setting.showOrChange(
+        "payments",
+        now ->
+            Optional.ofNullable(ways)
+                .map(
+                    all ->
+                        all.stream()
+                            .map(way -> PayOption.method("--take", way))
+                            .distinct()
+                            .toList())
+                .map(methods -> Codec.write("methods", methods)),
+        PaymentText::ofRestaurant);
+  }
+}

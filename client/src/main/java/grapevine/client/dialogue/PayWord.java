@@ -1,0 +1,36 @@
+package grapevine.client.dialogue;
+
+import grapevine.ordering.payments.PaymentMethod;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The words for the ways of payment, in options and in answers. */
+public final class PayWord {
+  public static final String ALL = "cash, card (at the door) or online";
+
+  private PayWord() {}
+
+  /** Also takes the API's names. Empty for any other text. */
+  public static Optional<PaymentMethod> parse(String typed) {
+    return switch (typed.strip().toLowerCase(Locale.ROOT).replaceAll("[-_ ]+", " ")) {
+      case "cash" -> Optional.of(PaymentMethod.CASH);
+      case "card", "card at door", "card at the door" -> Optional.of(PaymentMethod.CARD_AT_DOOR);
+      case "online", "card online" -> Optional.of(PaymentMethod.ONLINE);
+      default -> Optional.empty();
+    };
+  }
+
+  /** The words for those of the API's names that this release knows. */
+  static List<String> of(List<String> methods) {
+    return methods.stream().flatMap(method -> parse(method).stream()).map(PayWord::of).toList();
+  }
+
+  static String of(PaymentMethod method) {
+    return switch (method) {
+      case CASH -> "cash";
+      case CARD_AT_DOOR -> "card";
+      case ONLINE -> "online";
+    };
+  }
+}

@@ -1,0 +1,89 @@
+package grapevine.client.text;
+
+import grapevine.client.json.Answer;
+import grapevine.client.json.Order;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats an order's money, and a restaurant's ways of payment. */
+public final class PaymentText {
+  private record Ways(List<String> methods, boolean onlinePossible, String whyNotOnline) {}
+
+  private PaymentText() {}
+
+  /** As in "in cash". An empty or unknown method is paid at the door. */
+  public static String way(String method) {
+    return switch (method) {
+      case "CASH" -> "in cash";
+      case "CARD_AT_DOOR" -> "by card at the door";
+      case "ONLINE" -> "online";
+      default -> "at the door";
+    };
+  }
+
+  /** PAID, or what to collect. Empty if nothing is due, or the front end does not say. */
+  public static String due(Order order, String poundSign) {
+    if (order.unpaidPence() > 0) {
+      return "NOT PAID: " + Screen.money(order.unpaidPence(), poundSign) + " is missing";
+    }
+    if (order.paid()) {
+      return "PAID";
+    }
+    return order.toCollectPence() == 0
+        ? ""
+        : "COLLECT " + Screen.money(order.toCollectPence(), poundSign) + " " + atDoor(order);
+  }
+
+  /** An order that has lost its online payment still has that method. */
+  private static String atDoor(Order order) {
+    String method = order.payment() == null ? "" : order.payment().method();
+    return way(method.equals("ONLINE") ? "" : method);
+  }
+
+  /** What stands below the bill of an order. */
+  public static List<String> lines(Screen screen, Order order) {
+    List<String> lines = new ArrayList<>();
+    if (order.isAwaitingPayment()) {
+      lines.add("Not paid yet. To pay: grapevine pay " + order.id());
+    } else if (order.paid() || order.unpaidPence() > 0) {
+      lines.add(due(order, screen.poundSign()));
+    } else if (order.toCollectPence() > 0) {
+      lines.add("To pay: " + screen.money(order.toCollectPence()) + " " + atDoor(order));
+    }
+    if (order.payment() != null) {
+      if (order.payment().online().equals("RELEASED")) {
+        lines.add("The money that was held online is released.");
+      }
+      order.payment().refunds().forEach(refund -> lines.add(refund(screen, refund)));
+    }
+    return lines.stream().flatMap(line -> screen.wrap(line).stream()).toList();
+  }
+
+  private static String refund(Screen screen, Order.Refund refund) {
+    String state =
+        switch (refund.state()) {
+          case "DONE" -> "paid back";
+          case "BY_HAND" -> "given back by the restaurant itself";
+          case "FAILED" -> "FAILED, so the restaurant owes it";
+          case "STOPPED" -> "not made";
+          default -> "on its way";
+        };
+    return "Refund of " + screen.money(refund.pence()) + ": " + state;
+  }
+
+  public static List<String> ofRestaurant(Screen screen, Answer answer) {
+    Ways ways = answer.as(Ways.class);
+    List<String> lines = new ArrayList<>();
+    lines.addAll(
+        screen.wrap(
+            ways.methods().isEmpty()
+                ? "No way of payment is stated. Customers pay at the door."
+                : "Customers pay "
+                    + String.join(" or ", ways.methods().stream().map(PaymentText::way).toList())
+                    + "."));
+    if (!ways.onlinePossible()) {
+      lines.addAll(screen.wrap("Paying online is not possible now. " + ways.whyNotOnline()));
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,93 @@
+package grapevine.frontend.api.restaurants;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.restaurants.Kitchen;
+import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.MenuOrder;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.SetVat;
+import grapevine.ordering.restaurants.Vat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** What a restaurant states about VAT. It is a causal update, so it works without a majority. */
+record VatApi(CallHandler calls) {
+  private static final String VAT = "/v1/restaurants/{id}/vat";
+
+  void addTo(Router router) {
+    router.get(VAT, calls.endpoint(VatApi::show)).put(VAT, calls.repeatableWrite(VatApi::change));
+  }
+
+  /**
+   * @param profileAddress what receipts have without {@code address}
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Shown(
+      String restaurantId,
+      String number,
+      String name,
+      String address,
+      String profileAddress,
+      Integer deliveryPercent,
+      List<Dish> dishes) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Dish(String id, String category, String name, Integer percent) {}
+
+  private record Stated(Kitchen kitchen, Vat vat) {
+    Reply reply() {
+      List<Dish> dishes =
+          MenuOrder.byHeading(kitchen.dishes(), KitchenDish::category).values().stream()
+              .flatMap(List::stream)
+              .map(it -> new Dish(it.id(), it.category(), it.name(), vat.percents().get(it.id())))
+              .toList();
+      return Reply.json(
+          200,
+          new Shown(
+              kitchen.restaurantId(),
+              vat.number(),
+              vat.name(),
+              vat.address(),
+              Vat.addressIn(kitchen.profile()),
+              vat.deliveryPercent(),
+              dishes));
+    }
+  }
+
+  private static CompletableFuture<Reply> show(ClusterCall call) {
+    return stated(call).thenApply(Stated::reply);
+  }
+
+  private static CompletableFuture<Reply> change(ClusterCall call) {
+    VatRequest body = call.body(VatRequest.class);
+    return stated(call)
+        .thenCompose(
+            now -> {
+              Vat vat = body.onto(now.vat, now.kitchen);
+              return call.update(
+                      body, new SetVat(now.kitchen.restaurantId(), vat, call.nowMillis()))
+                  .thenCompose(
+                      done -> call.readBack(new RestaurantQuery.GetVat(now.kitchen.restaurantId())))
+                  .thenApply(seen -> new Stated(now.kitchen, seen.answer().vat()).reply());
+            });
+  }
+
+  private static CompletableFuture<Stated> stated(ClusterCall call) {
+    String id = PathIds.restaurant(call.request());
+    return CallerRights.require(call, Permission.MANAGE, id)
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
+        .thenCompose(ready -> KitchenApi.kitchen(call, id))
+        .thenCompose(
+            kitchen ->
+                call.ask(new RestaurantQuery.GetVat(id))
+                    .thenApply(seen -> new Stated(kitchen, seen.answer().vat())));
+  }
+}

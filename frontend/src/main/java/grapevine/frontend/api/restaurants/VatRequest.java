@@ -1,0 +1,114 @@
+package grapevine.frontend.api.restaurants;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.restaurants.Kitchen;
+import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.MenuOrder;
+import grapevine.ordering.restaurants.Vat;
+import grapevine.ordering.text.TypedVatNumber;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The body of a change of VAT. Fields that are left out keep their value, and empty texts remove
+ * it.
+ *
+ * @param rates they are applied in their order, so that a later one can make an exception
+ */
+record VatRequest(String number, String name, String address, List<Rate> rates) {
+  VatRequest {
+    rates = Bounds.list("rates", rates, Bounds.MENU_DISHES + Bounds.DISHES_ADDED + 1);
+  }
+
+  enum Target {
+    ALL_DISHES,
+    HEADING,
+    DISH,
+    DELIVERY
+  }
+
+  /**
+   * @param which the heading, or the dish's id
+   * @param percent null takes the statement back
+   */
+  record Rate(Target of, String which, Integer percent) {
+    Rate {
+      Bounds.present("of", of);
+      Bounds.optional("which", which, Bounds.NAME_CHARS);
+    }
+  }
+
+  Vat onto(Vat now, Kitchen kitchen) {
+    Set<String> ids = new HashSet<>();
+    kitchen.dishes().forEach(dish -> ids.add(dish.id()));
+    Map<String, Integer> percents = new TreeMap<>(now.percents());
+    percents.keySet().retainAll(ids);
+    Map<String, List<KitchenDish>> headings =
+        MenuOrder.byHeading(kitchen.dishes(), KitchenDish::category);
+    Integer delivery = now.deliveryPercent();
+    for (int i = 0; i < rates.size(); i++) {
+      Rate rate = rates.get(i);
+      String pointer = "/rates/" + i;
+      check(rate, pointer);
+      if (rate.of == Target.DELIVERY) {
+        delivery = rate.percent;
+      } else {
+        for (String id : dishes(rate, headings, ids, pointer + "/which")) {
+          percents.compute(id, (any, before) -> rate.percent);
+        }
+      }
+    }
+    Vat vat =
+        new Vat(
+            number == null ? now.number() : typedNumber(),
+            ProfileRequest.text("/name", name, Optional.ofNullable(now.name()), Bounds.NAME_CHARS),
+            ProfileRequest.text(
+                "/address", address, Optional.ofNullable(now.address()), Bounds.NOTE_CHARS),
+            delivery,
+            percents);
+    EditRefused.unless(
+        vat.number() == null || vat.address() != null || kitchen.profile().address() != null,
+        "/address",
+        "A VAT receipt needs your address, and your profile has none. Give it here.");
+    return vat;
+  }
+
+  private static void check(Rate rate, String pointer) {
+    EditRefused.unless(
+        rate != null && (rate.percent == null || Vat.PERCENTS.contains(rate.percent)),
+        pointer + "/percent",
+        "A rate is 20, 5 or 0.");
+    EditRefused.unless(
+        (rate.which != null) == (rate.of == Target.HEADING || rate.of == Target.DISH),
+        pointer + "/which",
+        "Say which one for a heading or a dish, and only then.");
+  }
+
+  private static Collection<String> dishes(
+      Rate rate, Map<String, List<KitchenDish>> headings, Set<String> all, String pointer) {
+    if (rate.of == Target.ALL_DISHES) {
+      return all;
+    }
+    if (rate.of == Target.DISH) {
+      EditRefused.unless(all.contains(rate.which), pointer, "The menu has no dish with this id.");
+      return List.of(rate.which);
+    }
+    List<KitchenDish> found = headings.get(MenuOrder.key(rate.which));
+    EditRefused.unless(found != null, pointer, "The menu has no heading \"" + rate.which + "\".");
+    return found.stream().map(KitchenDish::id).toList();
+  }
+
+  private String typedNumber() {
+    Optional<String> parsed = TypedVatNumber.parse(number);
+    EditRefused.unless(
+        number.isBlank() || parsed.isPresent(),
+        "/number",
+        "A UK VAT number has 9 digits, or 12 for a branch. Write it like GB 123 4567 89.");
+    return parsed.orElse(null);
+  }
+}

@@ -1,0 +1,74 @@
+// What a restaurant states about VAT: its number, and a rate for all dishes, for a heading or for one dish.
+
+import {get, put} from '../shared/api.js';
+import {field, h, select} from '../shared/dom.js';
+import {plural, typed} from '../shared/format.js';
+import {saving} from './kitchen-form.js';
+
+const NOT_STATED = '';
+const MIXED = 'mixed';
+const RATES = [[NOT_STATED, 'Not stated'], ['20', '20%'], ['5', '5%'], ['0', '0%']];
+
+const valueOf = percent => String(percent ?? NOT_STATED);
+const percentOf = value => value === NOT_STATED ? undefined : Number(value);
+
+export async function vatView({argument: id, leaving}) {
+  const path = `/v1/restaurants/${encodeURIComponent(id)}/vat`;
+  const now = await get(path, {signal: leaving});
+  const number = field('VAT number', {id: 'vat-number', value: now.number ?? '', autocomplete: 'off'},
+    'Like GB 123 4567 89. Leave it empty if you are not registered: then receipts show no VAT.');
+  const name = field('Name on receipts', {id: 'vat-name', value: now.name ?? '', maxlength: 100},
+    'Only if you are registered under another name than the restaurant\'s.');
+  const address = field('Address on receipts', {id: 'vat-address', value: now.address ?? '', maxlength: 500},
+    now.profileAddress ? `Only if it is not ${typed(now.profileAddress)}.` : 'Needed with a VAT number, because your profile has no address.');
+  const delivery = select('Rate of the delivery fee', RATES, valueOf(now.deliveryPercent), null, {id: 'vat-delivery'});
+  const dishes = dishRates(now.dishes);
+  return [h('h1', {}, 'VAT'), saving({
+    id: 'vat', label: 'Save VAT',
+    fields: () => ({'/number': number, '/name': name, '/address': address}),
+    read: () => ({number: number.input.value, name: name.input.value, address: address.input.value,
+      rates: [...dishes.changes(), {of: 'DELIVERY', percent: percentOf(delivery.input.value)}]}),
+    save: async (wanted, key) => {
+      const saved = await put(path, wanted, {key});
+      dishes.saved(wanted.rates);
+      number.input.value = saved.number ?? '';
+      const missing = saved.dishes.filter(dish => dish.percent === undefined).length;
+      return `Saved. This applies to new orders.${saved.number && missing > 0 ? ` No rate is stated for ${plural(missing, 'dish', 'dishes')}.` : ''}`;
+    },
+  }, number, name, address, h('h2', {}, 'Rates'),
+  h('p', {class: 'hint'}, 'Your prices include VAT. A dish that you add later has no rate until you state one here.'), dishes, delivery)];
+}
+
+/** With changes(): the rates to send, and saved(those). Only changes are sent, so that a colleague's stay. */
+function dishRates(dishes) {
+  const groups = [];
+  const showGroups = () => groups.forEach(show => show());
+  const rows = dishes.map(dish => ({dish, saved: valueOf(dish.percent),
+    choice: select(h('bdi', {}, dish.name), RATES, valueOf(dish.percent), showGroups, {'data-dish': dish.id})}));
+  const forAll = (label, some, attributes) => {
+    const choice = select(label, [...RATES, [MIXED, 'Several rates']], MIXED, value => {
+      some.forEach(row => { row.choice.input.value = value; });
+      showGroups();
+    }, attributes);
+    choice.input.lastChild.disabled = true;
+    groups.push(() => {
+      const values = new Set(some.map(row => row.choice.input.value));
+      choice.input.value = values.size === 1 ? [...values][0] : MIXED;
+    });
+    return choice;
+  };
+  const element = h('div', {}, rows.length === 0 ? h('p', {}, 'Your menu has no dishes yet.') : forAll('All dishes', rows, {id: 'vat-all'}),
+    [...new Set(dishes.map(dish => dish.category))].map(heading => {
+      const some = rows.filter(row => row.dish.category === heading);
+      return h('fieldset', {}, h('legend', {}, h('bdi', {}, heading)), forAll('All under this heading', some, {'data-heading': heading}),
+        h('details', {}, h('summary', {}, `Each dish (${some.length})`), some.map(row => row.choice)));
+    }));
+  showGroups();
+  element.changes = () => rows.filter(row => row.choice.input.value !== row.saved)
+    .map(row => ({of: 'DISH', which: row.dish.id, percent: percentOf(row.choice.input.value)}));
+  element.saved = rates => {
+    const sent = new Map(rates.map(({which, percent}) => [which, valueOf(percent)]));
+    rows.forEach(row => { row.saved = sent.get(row.dish.id) ?? row.saved; });
+  };
+  return element;
+}

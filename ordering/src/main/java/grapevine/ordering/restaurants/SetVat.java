@@ -1,0 +1,23 @@
+package grapevine.ordering.restaurants;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.state.OperationKind;
+
+/** Replaces all that a restaurant states about VAT. Of concurrent updates, the newest counts. */
+public record SetVat(String restaurantId, Vat vat, long atMillis) implements Operation {
+  public static final OperationKind KIND = new OperationKind(57, "vat");
+  static final OperationType TYPE = RestaurantKeys.ofRestaurant("set-vat", SetVat.class, KIND);
+
+  public SetVat {
+    Bounds.required("restaurantId", restaurantId, Bounds.ID_CHARS);
+    Bounds.present("vat", vat);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+}

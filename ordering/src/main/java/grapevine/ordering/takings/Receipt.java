@@ -1,0 +1,227 @@
+package grapevine.ordering.takings;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.restaurants.Vat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An order's receipt, as API v1 shows it. It is a simplified VAT invoice only if it has all that
+ * regulation 16A of the VAT Regulations 1995 asks for.
+ *
+ * @param suppliedAt when the order was completed; null before that
+ * @param vat empty if the seller had no VAT number when the order was placed
+ * @param paid before refunds; empty until money is collected or taken
+ * @param refunds those that were made or are owed
+ * @param notes what a reader must know about this paper, in whole sentences
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Receipt(
+    Kind kind,
+    String orderId,
+    String number,
+    String status,
+    Seller seller,
+    String placedAt,
+    String suppliedAt,
+    List<Line> lines,
+    long subtotalPence,
+    long discountPence,
+    long deliveryFeePence,
+    long serviceFeePence,
+    long tipPence,
+    long totalPence,
+    List<VatShare> vat,
+    List<Paid> paid,
+    List<OrderPayment.Refunded> refunds,
+    List<String> notes) {
+  /** The most that a simplified VAT invoice may be for. */
+  private static final long SIMPLIFIED_PENCE_MAX = 25_000;
+
+  public enum Kind {
+    /** The order is not completed, or not paid. */
+    ORDER_SUMMARY,
+    RECEIPT,
+    /** A simplified VAT invoice. */
+    VAT_RECEIPT
+  }
+
+  /** Address and VAT number are null if the restaurant has stated none. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Seller(String name, String address, String vatNumber) {}
+
+  /**
+   * @param heading as in {@link QuotedLine}
+   * @param vatPercent null if none is stated
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Line(
+      String name,
+      String heading,
+      List<String> choices,
+      int quantity,
+      long linePence,
+      Integer vatPercent) {}
+
+  public record Paid(Way way, long pence) {}
+
+  /**
+   * @param vat as the order has kept it; {@link Vat#NONE} if it has none
+   * @param isFreeDelivery whether the discount is for the delivery fee
+   */
+  static Receipt of(Order order, Seller seller, Vat vat, boolean isFreeDelivery) {
+    List<Line> lines = lines(order, vat);
+    List<VatShare> shares =
+        seller.vatNumber == null ? List.of() : VatShare.of(order, vat, isFreeDelivery);
+    List<OrderPayment.Refunded> refunds = refunds(order);
+    Optional<String> noReceipt = whyNoReceipt(order);
+    Optional<String> noInvoice = whyNoInvoice(order, seller, lines);
+    List<String> notes = new ArrayList<>();
+    noReceipt.or(() -> noInvoice).ifPresent(notes::add);
+    if (MoneyTaken.overpaidPence(order) > 0) {
+      notes.add("The order was corrected after it was paid. The difference is not refunded yet.");
+    }
+    if (seller.vatNumber != null) {
+      explainVat(order, vat, isFreeDelivery, notes);
+    }
+    return new Receipt(
+        noReceipt.isPresent()
+            ? Kind.ORDER_SUMMARY
+            : noInvoice.isPresent() ? Kind.RECEIPT : Kind.VAT_RECEIPT,
+        order.id(),
+        OrderNumber.of(order.id()),
+        order.status(),
+        seller,
+        order.placedAt(),
+        suppliedAt(order),
+        lines,
+        order.subtotalPence(),
+        order.discountPence(),
+        order.deliveryFeePence(),
+        order.serviceFeePence(),
+        order.tipPence(),
+        order.totalPence(),
+        shares,
+        paid(order),
+        refunds,
+        notes);
+  }
+
+  private static List<Line> lines(Order order, Vat vat) {
+    return order.lines().stream()
+        .filter(line -> line.quantity() > 0)
+        .map(
+            line ->
+                new Line(
+                    line.name(),
+                    line.heading(),
+                    line.choices(),
+                    line.quantity(),
+                    line.linePence(),
+                    vat.percents().get(line.itemId())))
+        .toList();
+  }
+
+  private static List<OrderPayment.Refunded> refunds(Order order) {
+    return order.payment() == null
+        ? List.of()
+        : order.payment().refunds().stream()
+            .filter(refund -> refund.state() != Refund.State.STOPPED)
+            .toList();
+  }
+
+  private static boolean isCompleted(Order order) {
+    return order.status().equals(OrderStatus.COMPLETED.publicName());
+  }
+
+  private static String suppliedAt(Order order) {
+    return order.events().stream()
+        .filter(event -> isCompleted(order) && event.status().equals(order.status()))
+        .map(Order.Event::at)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** What has changed hands. Less the refunds, that is the total, unless a note says why not. */
+  private static List<Paid> paid(Order order) {
+    OrderPayment payment = order.payment();
+    long online = 0;
+    if (payment != null && payment.online() == OrderPayment.Online.TAKEN) {
+      online =
+          payment.onlinePence()
+              + refunds(order).stream()
+                  .filter(OrderPayment.Refunded::automatic)
+                  .mapToLong(OrderPayment.Refunded::pence)
+                  .sum();
+    }
+    return Stream.of(
+            new Paid(Way.atDoor(order), order.collectedPence()),
+            new Paid(Way.ONLINE, online),
+            new Paid(Way.UNPAID, order.unpaidPence()))
+        .filter(part -> part.pence > 0)
+        .toList();
+  }
+
+  private static Optional<String> whyNoReceipt(Order order) {
+    if (!isCompleted(order)) {
+      return Optional.of("This is not a receipt, because the order is not completed.");
+    }
+    if (order.unpaidPence() > 0) {
+      return Optional.of("This is not a receipt, because the order is not paid in full.");
+    }
+    boolean isOnlyHeld =
+        Way.partsOf(order).containsKey(Way.ONLINE)
+            && order.payment().online() != OrderPayment.Online.TAKEN;
+    return isOnlyHeld
+        ? Optional.of("This is not a receipt yet: the money is held, and has not been taken.")
+        : Optional.empty();
+  }
+
+  private static Optional<String> whyNoInvoice(Order order, Seller seller, List<Line> lines) {
+    if (seller.vatNumber == null) {
+      return Optional.of("This is not a VAT invoice. The restaurant has stated no VAT number.");
+    }
+    String ask = " Ask the restaurant if you need one.";
+    if (order.totalPence() > SIMPLIFIED_PENCE_MAX) {
+      // Regulation 14 wants a number from a series, and orders have none.
+      return Optional.of(
+          "This is not a full VAT invoice, which the law requires above \u00a3250." + ask);
+    }
+    if (seller.address == null) {
+      return Optional.of("This is not a VAT invoice: the seller's address is missing." + ask);
+    }
+    return lines.stream().anyMatch(line -> line.vatPercent == null)
+        ? Optional.of("This is not a VAT invoice: some dishes have no stated rate." + ask)
+        : Optional.empty();
+  }
+
+  private static void explainVat(Order order, Vat vat, boolean isFreeDelivery, List<String> notes) {
+    notes.add("Prices include VAT at the rates that the restaurant has stated.");
+    if (order.discountPence() > 0) {
+      notes.add(
+          isFreeDelivery
+              ? "The discount is taken off the delivery fee."
+              : "The discount is divided between the rates in proportion to the dishes' prices.");
+    }
+    if (order.deliveryFeePence() > 0) {
+      notes.add(
+          vat.deliveryPercent() == null
+              ? "No rate is stated for the delivery fee."
+              : "The delivery fee bears " + vat.deliveryPercent() + "%.");
+    }
+    if (order.serviceFeePence() + order.tipPence() > 0) {
+      notes.add("No rate is stated for service fees and tips.");
+    }
+    if (MoneyTaken.refundedPence(order) > 0) {
+      notes.add("The VAT is that of the total before refunds. This is not a credit note.");
+    }
+  }
+}

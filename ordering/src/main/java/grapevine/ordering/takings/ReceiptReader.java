@@ -1,0 +1,57 @@
+package grapevine.ordering.takings;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.orders.Billing;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderView;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.restaurants.Vat;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.vouchers.Voucher;
+import java.util.Optional;
+
+/** Reads what a receipt is made of, from one committed state. */
+public record ReceiptReader(
+    CommittedState committed, OrderAnswers orders, KitchenReader kitchens, Catalogue catalogue) {
+
+  public Answer answer(GetReceipt get) throws CommittedState.Outdated {
+    Optional<OrderAnswers.Part> part = orders.part(get.orderId(), get.viewer());
+    if (part.isEmpty()) {
+      return OrderAnswers.unknown();
+    }
+    if (part.get().view() == OrderView.COURIER) {
+      return new Answer.Invalid(
+          "NOT_ALLOWED", "", "A receipt is for the customer and the restaurant.");
+    }
+    Order order = part.get().view().show(part.get().found().order());
+    PlaceOrder placed =
+        committed
+            .operation(CanonicalHash.callIdOf(order.id()).orElseThrow())
+            .flatMap(row -> row.as(PlaceOrder.class))
+            .orElseThrow();
+    Vat vat = Optional.ofNullable(placed.billing()).map(Billing::vat).orElse(Vat.NONE);
+    boolean isFreeDelivery =
+        Optional.ofNullable(placed.voucher())
+            .flatMap(catalogue::voucher)
+            .filter(Voucher::freesDelivery)
+            .isPresent();
+    return new GetReceipt.FoundReceipt(Receipt.of(order, seller(order, vat), vat, isFreeDelivery));
+  }
+
+  /** An order without VAT has kept no address, so it gets today's. */
+  private Receipt.Seller seller(Order order, Vat vat) throws CommittedState.Outdated {
+    if (vat.number() != null) {
+      return new Receipt.Seller(vat.name(), vat.address(), vat.number());
+    }
+    String address =
+        kitchens
+            .find(order.restaurantId())
+            .map(run -> Vat.addressIn(run.restaurant().shownProfile()))
+            .orElse(null);
+    return new Receipt.Seller(order.restaurantName(), address, null);
+  }
+}

@@ -23,7 +23,8 @@ final class Campaign {
   /** At least half of the seeds have every kind of fault, so a rare kind does not work. */
   private static final Floor FAULT_FLOOR = new Floor(250);
 
-  private final long first;
+  private final Runs runs;
+  private final long all;
   private final long last;
   private final AtomicLong next;
   private final Consumer<Progress> onProgress;
@@ -42,6 +43,12 @@ final class Campaign {
   private long writes;
   private long reads;
   private long readsOfOthers;
+
+  /** Which runs of the seeds are made. */
+  enum Runs {
+    ALL,
+    PAYMENTS
+  }
 
   record Violation(long seed, String what) {}
 
@@ -76,8 +83,10 @@ final class Campaign {
     }
   }
 
-  private Campaign(long first, long last, Consumer<Progress> onProgress) {
-    this.first = first;
+  private Campaign(Runs runs, long first, long last, Consumer<Progress> onProgress) {
+    this.runs = runs;
+    int every = runs == Runs.ALL ? 1 : SeedRun.PAYMENTS_EVERY;
+    this.all = Math.floorDiv(last, every) - Math.floorDiv(first - 1, every);
     this.last = last;
     this.next = new AtomicLong(first);
     this.onProgress = onProgress;
@@ -87,9 +96,9 @@ final class Campaign {
    * Runs all seeds from {@code first} to {@code last}. Calls {@code onProgress} after every seed,
    * by one thread at a time.
    */
-  static Result run(long first, long last, int threads, Consumer<Progress> onProgress)
+  static Result run(Runs runs, long first, long last, int threads, Consumer<Progress> onProgress)
       throws InterruptedException {
-    Campaign campaign = new Campaign(first, last, onProgress);
+    Campaign campaign = new Campaign(runs, first, last, onProgress);
     List<Thread> workers = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
       Thread worker = new Thread(campaign::work, "seeds-" + i);
@@ -125,7 +134,11 @@ final class Campaign {
         seed <= last && !isAbandoned && !isHopeless();
         seed = next.getAndIncrement()) {
       long own = seed;
-      Replay.violationOf(() -> count(SeedRun.run(own))).ifPresent(what -> note(own, what));
+      if (runs == Runs.ALL || SeedRun.hasPayments(own)) {
+        Replay.violationOf(
+                () -> count(runs == Runs.ALL ? SeedRun.run(own) : SeedRun.runPayments(own)))
+            .ifPresent(what -> note(own, what));
+      }
     }
   }
 
@@ -157,7 +170,7 @@ final class Campaign {
 
   private void done() {
     seeds++;
-    onProgress.accept(new Progress(seeds, last - first + 1, elapsed(), List.copyOf(violations)));
+    onProgress.accept(new Progress(seeds, all, elapsed(), List.copyOf(violations)));
   }
 
   private Duration elapsed() {
@@ -177,13 +190,19 @@ final class Campaign {
         readsOfOthers,
         faults,
         marks.counts(),
-        belowFloor(capped, seeds - violations.size()));
+        belowFloor(runs, capped, seeds - violations.size()));
   }
 
-  static List<String> belowFloor(Map<Enum<?>, Long> capped, long seeds) {
+  static List<String> belowFloor(Runs runs, Map<Enum<?>, Long> capped, long done) {
+    // The floors of payments count the seeds without a payment run, too.
+    long seeds = runs == Runs.ALL ? done : done * SeedRun.PAYMENTS_EVERY;
     Map<Enum<?>, Floor> floors = new LinkedHashMap<>();
-    Stream.of(Mark.values()).forEach(mark -> floors.put(mark, Floor.of(mark)));
-    Stream.of(FaultKind.values()).forEach(kind -> floors.put(kind, FAULT_FLOOR));
+    Stream.of(Mark.values())
+        .filter(mark -> runs == Runs.ALL || mark.isOfPayments())
+        .forEach(mark -> floors.put(mark, Floor.of(mark)));
+    Stream.of(FaultKind.values())
+        .filter(kind -> runs == Runs.ALL)
+        .forEach(kind -> floors.put(kind, FAULT_FLOOR));
     List<String> below = new ArrayList<>();
     floors.forEach(
         (event, floor) -> {

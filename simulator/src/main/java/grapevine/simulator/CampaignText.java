@@ -47,12 +47,15 @@ final class CampaignText {
         "%.1f simulated hours, %,d events",
         result.virtual().toMillis() / 3_600_000.0,
         result.events());
-    add(
-        lines,
-        "%,d writes and %,d reads done, %,d reads of what others wrote",
-        result.writes(),
-        result.reads(),
-        result.readsOfOthers());
+    // Payment runs keep no history of reads and writes.
+    if (result.writes() > 0) {
+      add(
+          lines,
+          "%,d writes and %,d reads done, %,d reads of what others wrote",
+          result.writes(),
+          result.reads(),
+          result.readsOfOthers());
+    }
     lines.add("faults applied:");
     table(lines, result.faults());
     lines.add("marks reached:");

@@ -36,6 +36,9 @@ record Replay(long seed, Optional<String> violation, int steps, List<String> las
 
   private static void run(long seed, TextTrace trace) {
     Simulation.run(seed, MemoryDisk::new, trace);
+    if (SeedRun.hasPayments(seed)) {
+      PaymentSimulation.run(seed, MemoryDisk::new, trace);
+    }
     if (SeedRun.isRestored(seed)) {
       SeedRun.restore(seed, trace);
     }

@@ -16,6 +16,17 @@ public final class SeedPage implements LongFunction<String> {
     DiagramTrace trace = new DiagramTrace();
     Optional<String> violation =
         Replay.violationOf(() -> Simulation.run(seed, MemoryDisk::new, trace));
+    if (violation.isEmpty() && SeedRun.hasPayments(seed)) {
+      DiagramTrace paying = new DiagramTrace();
+      violation = Replay.violationOf(() -> PaymentSimulation.run(seed, MemoryDisk::new, paying));
+      if (violation.isPresent()) {
+        return page(seed, paying, violation);
+      }
+    }
+    return page(seed, trace, violation);
+  }
+
+  private static String page(long seed, DiagramTrace trace, Optional<String> violation) {
     Diagram diagram = trace.diagram(violation);
     String about =
         violation.isPresent()

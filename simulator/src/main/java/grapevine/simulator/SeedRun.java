@@ -1,6 +1,8 @@
 package grapevine.simulator;
 
+import grapevine.protocol.MemberId;
 import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.disk.Disk;
 import grapevine.simulator.disk.MemoryDisk;
 import grapevine.simulator.disk.SqliteDisk;
 import grapevine.simulator.world.Trace;
@@ -15,15 +17,20 @@ import java.util.stream.IntStream;
 /**
  * Runs a seed as campaigns do. Every seed runs in memory. Every twentieth runs once more with the
  * real SQLite code, and must take exactly the same steps. Another one of every twenty also restores
- * a cluster from a backup.
+ * a cluster from a backup. Every third has a second run, in which people pay online.
  */
 final class SeedRun {
   static final int SQLITE_EVERY = 20;
+  static final int PAYMENTS_EVERY = 3;
 
   /** Which one of every twenty seeds also restores a cluster from a backup. */
   private static final int RESTORED = 10;
 
   private SeedRun() {}
+
+  private interface Run {
+    Simulation.Result of(long seed, Function<MemberId, Disk> newDisk, Trace trace);
+  }
 
   /**
    * @throws InvariantViolated a promise was broken
@@ -32,20 +39,38 @@ final class SeedRun {
     if (isRestored(seed)) {
       restore(seed, Trace.OFF);
     }
+    Simulation.Result result = run(seed, Simulation::run);
+    if (hasPayments(seed)) {
+      result.marks().add(runPayments(seed).marks());
+    }
+    return result;
+  }
+
+  /** Only the second run of a seed that has one. */
+  static Simulation.Result runPayments(long seed) {
+    return run(seed, PaymentSimulation::run);
+  }
+
+  private static Simulation.Result run(long seed, Run run) {
     if (!isOnSqlite(seed)) {
-      return Simulation.run(seed, MemoryDisk::new, Trace.OFF);
+      return run.of(seed, MemoryDisk::new, Trace.OFF);
     }
     // A hash of each line is enough to compare two traces.
     IntStream.Builder inMemory = IntStream.builder();
     Simulation.Result result =
-        Simulation.run(seed, MemoryDisk::new, new TextTrace(line -> inMemory.add(line.hashCode())));
+        run.of(seed, MemoryDisk::new, new TextTrace(line -> inMemory.add(line.hashCode())));
     IntStream.Builder onSqlite = IntStream.builder();
-    runOnSqlite(seed, new TextTrace(line -> onSqlite.add(line.hashCode())));
+    Trace trace = new TextTrace(line -> onSqlite.add(line.hashCode()));
+    inDirectory(seed, directory -> run.of(seed, me -> new SqliteDisk(directory, me), trace));
     int first = Arrays.mismatch(inMemory.build().toArray(), onSqlite.build().toArray());
     if (first >= 0) {
       throw new InvariantViolated("same-on-sqlite", "the steps differ from line " + (first + 1));
     }
     return result;
+  }
+
+  static boolean hasPayments(long seed) {
+    return seed % PAYMENTS_EVERY == 0;
   }
 
   static boolean isOnSqlite(long seed) {
@@ -58,11 +83,6 @@ final class SeedRun {
 
   static RestoreSimulation.Result restore(long seed, Trace trace) {
     return inDirectory(seed, directory -> RestoreSimulation.run(seed, directory, trace));
-  }
-
-  static Simulation.Result runOnSqlite(long seed, Trace trace) {
-    return inDirectory(
-        seed, directory -> Simulation.run(seed, me -> new SqliteDisk(directory, me), trace));
   }
 
   private static <T> T inDirectory(long seed, Function<Path, T> run) {

@@ -1,7 +1,6 @@
 package grapevine.simulator;
 
 import grapevine.protocol.MemberId;
-import grapevine.protocol.ReplicaReport;
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.NothingOversold;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * One run of one seed. First there are faults and load, with every check after every step. Then all
@@ -88,13 +86,12 @@ public final class Simulation {
    */
   private static final long OLD_MESSAGES_MICROS = Network.REPLAYED_MICROS_MAX + Timeline.SECOND;
 
-  private static final long SLICE_MICROS = 100 * Timeline.MILLI;
-
   /** The share of runs with telephone orders, own drivers and an office. They cost time. */
   private static final double RESTAURANT_RUNS = 1.0 / 3;
 
   private final long seed;
   private final World world;
+  private final Waits waits;
   private final OrderWorkload orders;
   private final NameWorkload names;
   private final FeatureWorkloads features;
@@ -136,6 +133,7 @@ public final class Simulation {
             List.of(
                 checkers, reservations, office, new SameAsScan(marks::changed), marks, releases));
     this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
+    this.waits = new Waits(world);
     releases.begin(world);
     new LinkObserver(world, probes).begin();
     boolean isOneDiskEnough =
@@ -180,10 +178,11 @@ public final class Simulation {
     features.end();
     world.timeline().runFor(LINKS_MICROS);
     runUntilIdle("a client got no answer");
-    runUntil(
+    waits.runUntil(
         world.operator()::isIdle, MEMBERS_MICROS, "members-stuck", () -> world.states().values());
-    runUntil(releases::isDone, RISE_MICROS, "no-rise", () -> releases);
-    runUntil(this::isEqual, CONVERGENCE_MICROS, "convergence", () -> world.states().values());
+    waits.runUntil(releases::isDone, RISE_MICROS, "no-rise", () -> releases);
+    waits.runUntil(
+        waits::isEqual, CONVERGENCE_MICROS, "convergence", () -> world.states().values());
     orders.settle(() -> {});
     runUntilIdle("a client's last read got no answer");
     names.settle(() -> {});
@@ -217,18 +216,7 @@ public final class Simulation {
 
   private void runUntilIdle(String violation) {
     BooleanSupplier isIdle = () -> orders.isIdle() && names.isIdle() && features.isIdle();
-    runUntil(isIdle, CLIENTS_END_MICROS, "unanswered", () -> violation);
-  }
-
-  private void runUntil(
-      BooleanSupplier isReached, long limitMicros, String invariant, Supplier<Object> detail) {
-    long end = world.timeline().nowMicros() + limitMicros;
-    while (!isReached.getAsBoolean()) {
-      if (world.timeline().nowMicros() >= end) {
-        throw new InvariantViolated(invariant, detail.get().toString());
-      }
-      world.timeline().runFor(SLICE_MICROS);
-    }
+    waits.runUntil(isIdle, CLIENTS_END_MICROS, "unanswered", () -> violation);
   }
 
   /** Checks a call long after the faults: it must be fast, and on as many disks as possible. */
@@ -238,25 +226,5 @@ public final class Simulation {
     if (call.durability() < disks || call.micros() > FAIR_CALL_MICROS) {
       throw new InvariantViolated("fair-weather", call + ", although all faults have ended");
     }
-  }
-
-  /** Invariants 23 and 26: all replica managers are equal, hold no calls and have empty logs. */
-  private boolean isEqual() {
-    Map<String, ReplicaReport> states = world.states();
-    if (states.size() < world.replicaNames().size()) {
-      return false;
-    }
-    ReplicaReport first = states.values().iterator().next();
-    return states.values().stream()
-        .allMatch(
-            state ->
-                state.valueTimestamp().equals(first.valueTimestamp())
-                    && state.replicaTimestamp().equals(first.valueTimestamp().withForced(0))
-                    && state.digest() == first.digest()
-                    && state.logLength()
-                            + state.heldQueries()
-                            + state.heldUpdates()
-                            + state.heldForced()
-                        == 0);
   }
 }

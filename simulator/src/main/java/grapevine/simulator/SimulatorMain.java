@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {
       "  grapevine simulate --seeds 1..20000",
+      "  grapevine simulate --seeds 1..15000 --payments",
       "  grapevine simulate --seed 4711 --replay",
       "  grapevine simulate --seed 4711 --trace | less",
       "  grapevine simulate --seed 4711 --html run.html",
@@ -80,6 +81,12 @@ public final class SimulatorMain implements Callable<Integer> {
 
   @Option(names = "--json", description = "With --seeds: print the result as JSON.")
   private boolean isJson;
+
+  @Option(
+      names = "--payments",
+      description =
+          "With --seeds: make only the runs in which people pay. Every third seed has one.")
+  private boolean isOnlyPayments;
 
   @Option(
       names = "--project",
@@ -165,6 +172,9 @@ public final class SimulatorMain implements Callable<Integer> {
     if (isSavingSeeds && !what.mutants) {
       throw usage("--save-seeds needs --mutants");
     }
+    if (isOnlyPayments && what.seeds == null) {
+      throw usage("--payments needs --seeds");
+    }
     if (threads < 1) {
       throw usage("--threads must be at least 1");
     }
@@ -196,6 +206,7 @@ public final class SimulatorMain implements Callable<Integer> {
     ProgressLine progress = new ProgressLine(err(), PROGRESS_EVERY);
     Campaign.Result result =
         Campaign.run(
+            isOnlyPayments ? Campaign.Runs.PAYMENTS : Campaign.Runs.ALL,
             range.first(),
             range.last(),
             threads,

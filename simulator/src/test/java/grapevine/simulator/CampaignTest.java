@@ -16,7 +16,8 @@ class CampaignTest {
   void every_seed_of_the_range_is_run_once_and_reported() throws InterruptedException {
     List<Long> done = new ArrayList<>();
 
-    Campaign.Result result = Campaign.run(41, 44, 2, progress -> done.add(progress.done()));
+    Campaign.Result result =
+        Campaign.run(Campaign.Runs.ALL, 41, 44, 2, progress -> done.add(progress.done()));
 
     assertThat(done).containsExactly(1L, 2L, 3L, 4L);
     assertThat(result.seeds()).isEqualTo(4);
@@ -34,9 +35,9 @@ class CampaignTest {
 
   @Test
   void two_thousand_seeds_notice_every_mark_and_fault_that_no_longer_occurs() {
-    assertThat(Campaign.belowFloor(Map.of(), 2000))
+    assertThat(Campaign.belowFloor(Campaign.Runs.ALL, Map.of(), 2000))
         .hasSize(Mark.values().length + FaultKind.values().length);
-    assertThat(Campaign.belowFloor(Map.of(), 3)).isEmpty();
+    assertThat(Campaign.belowFloor(Campaign.Runs.ALL, Map.of(), 3)).isEmpty();
   }
 
   @Test

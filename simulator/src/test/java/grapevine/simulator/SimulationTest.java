@@ -18,7 +18,8 @@ class SimulationTest {
     long first = 1 + seeds * Sample.turn();
     int threads = Runtime.getRuntime().availableProcessors();
 
-    Campaign.Result result = Campaign.run(first, first + seeds - 1, threads, progress -> {});
+    Campaign.Result result =
+        Campaign.run(Campaign.Runs.ALL, first, first + seeds - 1, threads, progress -> {});
 
     assertThat(result.violations()).isEmpty();
     assertThat(result.belowFloor()).isEmpty();

@@ -6,7 +6,9 @@ import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.ShortenOrder;
 import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.CallId;
@@ -39,6 +41,7 @@ final class ExecutedOrders {
   private final Map<CallId, Row> rows = new LinkedHashMap<>();
   // By order id.
   private final Map<String, Claim> claims = new LinkedHashMap<>();
+  private final Map<String, ScannedOrder.Book> books = new LinkedHashMap<>();
   private final Set<CallId> decided = new LinkedHashSet<>();
 
   private final Map<String, ScannedOrder> orders = new LinkedHashMap<>();
@@ -56,6 +59,7 @@ final class ExecutedOrders {
     ExecutedOrders copy = new ExecutedOrders(changes);
     copy.rows.putAll(rows);
     copy.claims.putAll(claims);
+    copy.books.putAll(books);
     copy.decided.addAll(decided);
     orders.keySet().forEach(copy::scan);
     return copy;
@@ -66,11 +70,23 @@ final class ExecutedOrders {
     return lists.getOrDefault(list, List.of());
   }
 
+  /** The orders that were placed to be paid online. */
+  List<ScannedOrder> online() {
+    return orders.values().stream().filter(order -> order.facts().paysOnline()).toList();
+  }
+
+  void book(String orderId, ScannedOrder.Book book) {
+    books.put(orderId, book);
+    scan(orderId);
+  }
+
   /** Whether the operation can change a list. */
   static boolean isOfAnOrder(Operation operation) {
     return operation instanceof PlaceOrder
         || operation instanceof OrderCommand
         || operation instanceof ShortenOrder
+        || operation instanceof PayAtDoor
+        || operation instanceof RefundOrder
         || operation instanceof HandOver
         || operation instanceof AdjustReservation
         || operation instanceof ClaimDelivery
@@ -120,7 +136,7 @@ final class ExecutedOrders {
       }
     }
     if (placed != null) {
-      relist(new ScannedOrder(placed, events, claims.get(orderId)));
+      relist(new ScannedOrder(placed, events, claims.get(orderId), books.get(orderId)));
     }
   }
 

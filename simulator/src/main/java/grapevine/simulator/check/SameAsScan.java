@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  * and after every commit that changes a row or writes the tables.
  */
 public final class SameAsScan implements Probe {
-  private static final String NAME = "same-as-scan";
+  static final String NAME = "same-as-scan";
   private static final String VERSION = "order-version";
   private static final Payload DONE = Payload.of(Json.bytes(new ForcedResult.Done()));
   private static final int PAGE = 2;
@@ -48,6 +48,7 @@ public final class SameAsScan implements Probe {
   // By the hash of an order's content.
   private final Map<Long, Long> versions = new LinkedHashMap<>();
   private final Set<Long> usedVersions = new LinkedHashSet<>();
+  private final ScannedBooks books = new ScannedBooks();
   private int comparisons;
 
   private static final class Replica {
@@ -183,6 +184,8 @@ public final class SameAsScan implements Probe {
     comparisons++;
     replica.shown.read(
         state -> {
+          books.read(state, replica.orders);
+          books.requireListed(member, state, replica.orders);
           List<Long> longer = new ArrayList<>();
           for (long list : lists) {
             List<Entry> expected = replica.orders.list(list);

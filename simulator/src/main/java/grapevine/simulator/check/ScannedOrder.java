@@ -9,8 +9,11 @@ import grapevine.ordering.orders.HandOver;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.restaurants.Drivers;
@@ -21,17 +24,20 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * An order as a scan of all executed operations finds it. It follows the contract but does not use
  * the code that keeps the real lists, so that the two can be compared.
  *
- * @param events its commands, {@link HandOver}s, {@link ShortenOrder}s and refused {@link
- *     AdjustReservation}s
+ * @param events its commands, hand-overs, shortenings, choices of the door, granted refunds and
+ *     refused {@link AdjustReservation}s
  * @param claim null while no courier has it
+ * @param book null while it has none
  */
-public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
+public record ScannedOrder(Row placed, List<Row> events, Claim claim, Book book) {
   private static final long HASH_FACTOR = 0x9e3779b97f4a7c15L;
   private static final long HEAD_START_MILLIS = 15 * 60_000;
 
@@ -43,10 +49,13 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
    */
   public record Claim(String courier, long decision) {}
 
+  /** The fact of an online order's money, with the content hash of its row. */
+  public record Book(Payment payment, long contentHash) {}
+
   /**
    * A place at which the order must stand.
    *
-   * @param content a hash of what the order's version stands for: its rows and its claim
+   * @param content a hash of what the order's version stands for: its rows, its claim and its book
    */
   record Entry(String listName, long list, ListCursor place, Position pickUp, long content) {}
 
@@ -56,6 +65,11 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
 
   public OrderStatus status() {
     OrderStatus status = facts().firstStatus();
+    if (openedAtMillis() != null) {
+      status = OrderStatus.PLACED;
+    } else if (book != null && book.payment.endedAtMillis() != null) {
+      status = OrderStatus.EXPIRED;
+    }
     for (Row event : events) {
       if (event.operation instanceof OrderCommand command) {
         status = status.join(command.target());
@@ -64,6 +78,48 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
       }
     }
     return status;
+  }
+
+  /** When a choice of the door, or else a hold, let an online order into the kitchen; or null. */
+  private Long openedAtMillis() {
+    return choseTheDoorAtMillis().orElse(book == null ? null : book.payment.heldAtMillis());
+  }
+
+  private Optional<Long> choseTheDoorAtMillis() {
+    return events.stream()
+        .map(Row::operation)
+        .filter(PayAtDoor.class::isInstance)
+        .map(choice -> ((PayAtDoor) choice).atMillis())
+        .min(Long::compare);
+  }
+
+  /** Whether an online order has no book, or one that does not say what the order is worth. */
+  boolean isBookBehind() {
+    if (book == null) {
+      return true;
+    }
+    boolean isWorthless = status().isLost() || choseTheDoorAtMillis().isPresent();
+    if (!isWorthless && status().compareTo(OrderStatus.READY) < 0) {
+      return false;
+    }
+    Payment.Decision decision = book.payment.decision();
+    return decision == null || decision.duePence() != (isWorthless ? 0 : pricePence());
+  }
+
+  /** Online orders have no fees and no discount here. */
+  private long pricePence() {
+    List<QuotedLine> lines = facts().lines();
+    int[] left = lines.stream().mapToInt(QuotedLine::quantity).toArray();
+    for (Row event : events) {
+      if (event.operation instanceof ShortenOrder shorten) {
+        shorten
+            .lines()
+            .forEach(line -> left[line.line()] = Math.min(left[line.line()], line.quantity()));
+      }
+    }
+    return IntStream.range(0, left.length)
+        .mapToLong(i -> left[i] * lines.get(i).unitPricePence())
+        .sum();
   }
 
   public boolean isForLater() {
@@ -101,7 +157,7 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
 
   List<Entry> entries() {
     List<Entry> entries = new ArrayList<>();
-    if (status().isFinal()) {
+    if (status().isFinal() || (facts().paysOnline() && openedAtMillis() == null)) {
       return entries;
     }
     String restaurant = facts().restaurantId();
@@ -112,7 +168,9 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
             dueAtMillis(),
             null));
     if (status() == OrderStatus.PLACED) {
-      entries.add(entry("the unanswered orders", Subjects.ofUnanswered(), dueAtMillis(), null));
+      long since =
+          Math.max(dueAtMillis(), Objects.requireNonNullElse(openedAtMillis(), Long.MIN_VALUE));
+      entries.add(entry("the unanswered orders", Subjects.ofUnanswered(), since, null));
     }
     if (isHandedOver()) {
       HandOver to = handOver().orElseThrow();
@@ -215,6 +273,7 @@ public record ScannedOrder(Row placed, List<Row> events, Claim claim) {
 
   private long content() {
     long hash = claim == null ? 0 : Payload.of(claim.courier).fingerprint(claim.decision);
+    hash = HASH_FACTOR * hash + (book == null ? 0 : book.contentHash);
     hash = HASH_FACTOR * hash + placed.contentHash;
     for (long event : events.stream().mapToLong(Row::contentHash).sorted().toArray()) {
       hash = HASH_FACTOR * hash + event;

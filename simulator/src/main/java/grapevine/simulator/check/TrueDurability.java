@@ -52,11 +52,16 @@ public final class TrueDurability implements Probe {
 
   @Override
   public void acknowledged(String frontEnd, CallId callId, int durability) {
-    Set<MemberId> disks = holders.getOrDefault(callId, Set.of());
+    Set<MemberId> disks = holders(callId);
     if (disks.size() < durability) {
       throw new InvariantViolated(
           NAME,
           frontEnd + " reports " + callId + " on " + durability + " disks, but it is on " + disks);
     }
+  }
+
+  /** The disks that hold a record of this call id, or have held one. */
+  Set<MemberId> holders(CallId callId) {
+    return holders.getOrDefault(callId, Set.of());
   }
 }

@@ -3,9 +3,11 @@ package grapevine.simulator.client;
 import grapevine.common.Hash128;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
+import grapevine.ordering.orders.Billing;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Privacy;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.places.Position;
 import java.util.List;
 
@@ -35,6 +37,22 @@ public record Basket(
 
   public PlaceOrder order(
       String orderId, String customer, Hash128 hash, long atMillis, Extras extras) {
+    return order(orderId, customer, hash, atMillis, extras, null);
+  }
+
+  /** An order that is to be paid online, to the cluster's own account. */
+  PlaceOrder online(String orderId, String customer, Hash128 hash, long atMillis) {
+    Billing billing = new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/");
+    return order(orderId, customer, hash, atMillis, Extras.NONE, billing);
+  }
+
+  private PlaceOrder order(
+      String orderId,
+      String customer,
+      Hash128 hash,
+      long atMillis,
+      Extras extras,
+      Billing billing) {
     long subtotal = lines.stream().mapToLong(QuotedLine::linePence).sum();
     return new PlaceOrder(
         orderId,
@@ -61,7 +79,7 @@ public record Basket(
         extras.district,
         extras.privacy,
         extras.byTelephone,
-        null,
+        billing,
         null);
   }
 }

@@ -72,8 +72,20 @@ final class CommittedOrders {
   }
 
   /** Whether this class answers a query. The real readers answer all others. */
-  static boolean answers(Query<?> query) {
-    return query instanceof OrderQuery.GetOrder || query instanceof OrderQuery.ListOrders;
+  boolean answers(Query<?> query) {
+    if (query instanceof OrderQuery.GetOrder get) {
+      // It knows no books of money.
+      return !isPaidOnline(get.orderId());
+    }
+    return query instanceof OrderQuery.ListOrders;
+  }
+
+  private boolean isPaidOnline(String orderId) {
+    return CanonicalHash.callIdOf(orderId)
+        .map(facts::get)
+        .flatMap(Fact::operation)
+        .filter(operation -> operation instanceof PlaceOrder order && order.paysOnline())
+        .isPresent();
   }
 
   Answer answer(Query<?> query, Safety safety) {

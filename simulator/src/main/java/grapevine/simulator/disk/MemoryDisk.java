@@ -248,7 +248,7 @@ public final class MemoryDisk implements Disk {
       requireOpen();
       Query<?> query = Json.read(payload.bytes(), Query.class);
       Timestamps timestamps = saved.timestamps;
-      if (!CommittedOrders.answers(query)) {
+      if (!orders.answers(query)) {
         return rows.answer(payload, me, timestamps);
       }
       // R6a: the durability is 2 only if another member holds all own records that are shown.

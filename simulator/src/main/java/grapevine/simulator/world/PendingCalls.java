@@ -13,7 +13,11 @@ final class PendingCalls {
   /** The front end and connection that a call came from. After a restart the epoch differs. */
   record Origin(FrontEndMachine frontEnd, int epoch, int connection, long call) {
     /** A call that the replica manager made itself. Nobody waits for the answer. */
-    static final Origin OWN = new Origin(null, 0, 0, 0);
+    static final Origin OWN = own(0);
+
+    static Origin own(long call) {
+      return new Origin(null, 0, 0, call);
+    }
 
     boolean isOwn() {
       return frontEnd == null;

@@ -25,7 +25,10 @@ import grapevine.simulator.check.QuietTicks;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.disk.OpenDisk;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The machine of a replica manager. It runs the real core and group commit in the same way as the
@@ -57,6 +60,8 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private GroupCommit groupCommit;
   private ReplicaReport state;
   private boolean isWaitingForRoom;
+  // Who waits for the replies to its own calls, by their numbers.
+  private final Map<Long, Consumer<ReplicaReply>> ownCalls = new TreeMap<>();
   private final Backlog backlog = new Backlog();
   private final ResubmittedUpdates resubmitted = new ResubmittedUpdates();
 
@@ -128,6 +133,14 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     callItself(new ReplicaCall.ForcedCall(0, update, OWN_TICKS));
   }
 
+  /** The same, and passes the reply on, unless the process dies before. */
+  void force(Update update, Consumer<ReplicaReply> whenAnswered) {
+    long number = pendingCalls.newNumber();
+    ownCalls.put(number, whenAnswered);
+    Input call = new Input.Call(new ReplicaCall.ForcedCall(0, update, OWN_TICKS));
+    receive(new Arrival(call, PendingCalls.Origin.own(number)));
+  }
+
   void callItself(ReplicaCall call) {
     receive(new Arrival(new Input.Call(call), PendingCalls.Origin.OWN));
   }
@@ -170,6 +183,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   @Override
   void onDeath() {
     pendingCalls.clear();
+    ownCalls.clear();
     state = null;
     openDisk.close();
     probe.crashed(me);
@@ -385,6 +399,8 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
     PendingCalls.Origin origin = pendingCalls.remove(reply);
     if (!origin.isOwn()) {
       world.transport.reply(name, origin, reply.withCall(origin.call()));
+    } else if (ownCalls.containsKey(origin.call())) {
+      ownCalls.remove(origin.call()).accept(reply);
     }
   }
 

@@ -1,0 +1,105 @@
+package grapevine.simulator;
+
+import grapevine.protocol.MemberId;
+import grapevine.simulator.check.Probes;
+import grapevine.simulator.check.ReasonsOnTwoDisks;
+import grapevine.simulator.check.SameAsScan;
+import grapevine.simulator.client.PaymentWorkload;
+import grapevine.simulator.disk.Disk;
+import grapevine.simulator.history.HistoryChecker;
+import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.FaultKind;
+import grapevine.simulator.world.Faults;
+import grapevine.simulator.world.Releases;
+import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.Trace;
+import grapevine.simulator.world.WallClock;
+import grapevine.simulator.world.World;
+import grapevine.simulator.world.WorldSettings;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * One run of one seed in which people pay online. The cluster has the same faults and checks as in
+ * a {@link Simulation}, and its provider and its clocks have more. After them, every order and
+ * every action must end within a limited time. Then the money must be right.
+ */
+final class PaymentSimulation {
+  /** The provider and the clocks stay bad for so much longer than the cluster. */
+  private static final long LONGER_MICROS = 4 * Timeline.SECOND;
+
+  /**
+   * A change of the members may take 20 s. A late command or a late call takes up to 7 s, and an
+   * order can have a few of them in a row. Most runs need 3 s.
+   */
+  private static final long REST_MICROS = 60 * Timeline.SECOND;
+
+  private final long seed;
+  private final World world;
+  private final PaymentWorkload payments;
+  private final Faults faults;
+  private final Marks marks = new Marks();
+  private final long loadMicros;
+
+  private PaymentSimulation(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
+    Dice dice = new Dice(seed).fork("payments");
+    WorldSettings settings = WorldSettings.draw(dice.fork("settings"));
+    EnumSet<FaultKind> kinds = Faults.draw(dice.fork("fault kinds"));
+    // Payments need the newest feature level, and most upgrades end only after the load.
+    kinds.remove(FaultKind.OTHER_RELEASE);
+    WallClock clock = new WallClock(dice.fork("clock").pick(List.of(20, 50, 100)));
+    ReasonsOnTwoDisks reasons = new ReasonsOnTwoDisks(clock::latestMillis);
+    Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
+    Releases releases = new Releases(checkers, dice.fork("releases"), false);
+    Probes probes = new Probes(List.of(checkers, reasons, new SameAsScan((before, after) -> {})));
+    this.seed = seed;
+    this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
+    releases.begin(world);
+    boolean isOneDiskEnough =
+        !kinds.contains(FaultKind.DISK_LOSS) && !kinds.contains(FaultKind.WRONG_RETIREMENT);
+    this.payments =
+        new PaymentWorkload(world, clock, reasons::require, dice.fork("people"), isOneDiskEnough);
+    this.faults = new Faults(world, kinds, releases, dice.fork("faults"));
+    this.loadMicros = dice.fork("length").between(4, 8) * Timeline.SECOND;
+  }
+
+  /**
+   * @throws InvariantViolated a promise was broken
+   */
+  static Simulation.Result run(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
+    PaymentSimulation simulation = new PaymentSimulation(seed, newDisk, trace);
+    World world = simulation.world;
+    try (world) {
+      return simulation.run();
+    }
+  }
+
+  private Simulation.Result run() {
+    world.machineNames().forEach(world::start);
+    payments.begin();
+    // The first payments are under way when the first fault strikes.
+    world.timeline().runFor(2 * Timeline.SECOND);
+    faults.begin();
+    world.timeline().runFor(loadMicros);
+    faults.heal();
+    world.timeline().runFor(LONGER_MICROS);
+    payments.end();
+    Waits waits = new Waits(world);
+    waits.runUntil(
+        () -> world.operator().isIdle() && waits.isEqual() && payments.unrest().isEmpty(),
+        REST_MICROS,
+        "payments-stuck",
+        () -> payments.unrest().orElse(world.states().toString()));
+    payments.close();
+    payments.inspect();
+    payments.marks().forEach(marks::add);
+    return new Simulation.Result(
+        seed,
+        world.timeline().nowMicros(),
+        world.timeline().planned(),
+        new HistoryChecker().counts(),
+        faults.applied(),
+        marks);
+  }
+}

@@ -1,0 +1,113 @@
+package grapevine.simulator.check;
+
+import grapevine.common.Json;
+import grapevine.ordering.Operation;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PayAtDoor;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.ShortenOrder;
+import grapevine.protocol.CallId;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.ReplicaReport;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Invariant 35: each call that changes something at the provider has a reason in a record of the
+ * order, and two disks held that record before. It reads the records, and never the book.
+ */
+public final class ReasonsOnTwoDisks implements Probe {
+  private static final String NAME = "reason-on-two-disks";
+
+  private final TrueDurability disks = new TrueDurability();
+  private final LongSupplier latestMillis;
+  private final Set<CallId> known = new LinkedHashSet<>();
+  // By order id.
+  private final Map<String, List<Reason>> reasons = new LinkedHashMap<>();
+
+  private record Reason(CallId callId, Operation operation) {}
+
+  /**
+   * @param latestMillis the latest time that any clock has shown
+   */
+  public ReasonsOnTwoDisks(LongSupplier latestMillis) {
+    this.latestMillis = latestMillis;
+  }
+
+  /** The call leaves a replica manager now. */
+  public void require(ProviderCall call) {
+    boolean hasReason =
+        switch (call.kind()) {
+          case READ -> true;
+          case OPEN -> isSafe(call, PlaceOrder.class::isInstance);
+          case TAKE -> isSafe(call, ReasonsOnTwoDisks::isReady);
+          case RELEASE -> isSafe(call, ReasonsOnTwoDisks::lowersThePrice) || mayBeOverdue(call);
+          // A person's refund is a forced update, so a majority has it.
+          case REFUND ->
+              !call.refund().isAutomatic() || isSafe(call, ReasonsOnTwoDisks::lowersThePrice);
+        };
+    if (!hasReason) {
+      throw new InvariantViolated(NAME, "no record on two disks is a reason to " + call);
+    }
+  }
+
+  @Override
+  public void joined(MemberId donor, MemberId replica) {
+    disks.joined(donor, replica);
+  }
+
+  @Override
+  public void appended(MemberId replica, LogRecord record) {
+    disks.appended(replica, record);
+    if (known.add(record.callId())) {
+      Operation operation = Json.readOwn(record.update().operation().bytes(), Operation.class);
+      reasons
+          .computeIfAbsent(operation.orderId(), any -> new ArrayList<>())
+          .add(new Reason(record.callId(), operation));
+    }
+  }
+
+  @Override
+  public void committed(MemberId replica, ReplicaReport state) {
+    disks.committed(replica, state);
+  }
+
+  @Override
+  public void crashed(MemberId replica) {
+    disks.crashed(replica);
+  }
+
+  private boolean isSafe(ProviderCall call, Predicate<Operation> isReason) {
+    return reasons.getOrDefault(call.checkout().orderId(), List.of()).stream()
+        .anyMatch(
+            reason -> isReason.test(reason.operation) && disks.holders(reason.callId).size() >= 2);
+  }
+
+  /** An order that has reached the kitchen never ends for lack of payment. */
+  private boolean mayBeOverdue(ProviderCall call) {
+    return latestMillis.getAsLong() >= call.checkout().payByMillis()
+        && !isSafe(
+            call,
+            operation ->
+                operation instanceof OrderCommand command && command.by() == Actor.RESTAURANT);
+  }
+
+  private static boolean isReady(Operation operation) {
+    return operation instanceof OrderCommand command && command.target() == OrderStatus.READY;
+  }
+
+  private static boolean lowersThePrice(Operation operation) {
+    return operation instanceof PayAtDoor
+        || operation instanceof ShortenOrder
+        || (operation instanceof OrderCommand command && command.target().isLost());
+  }
+}

@@ -1,0 +1,113 @@
+package grapevine.simulator.client;
+
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.Rights;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.ShortenOrder;
+import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.history.Purchase;
+import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.Timeline;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * One tablet in the kitchen of a {@link PaymentWorkload}. It moves the orders that it sees, and
+ * collects what they say. Some of its commands arrive long after the order has changed, as from
+ * beyond a split network.
+ */
+final class CollectingCook {
+  private static final long LOOK_MICROS = 200 * Timeline.MILLI;
+  private static final long LATE_MICROS = 600 * Timeline.MILLI;
+  private static final Viewer COOK =
+      new Viewer(
+          "cook",
+          "cook",
+          Role.CUSTOMER,
+          new Rights(new TreeMap<>(Map.of(PaymentWorkload.RESTAURANT, Job.COOK)), false));
+
+  private final PaymentWorkload workload;
+  private final SequentialClient tablet;
+  private final Dice dice;
+  // The ids of the orders for which a command is on its way.
+  private final Set<String> busy = new TreeSet<>();
+
+  CollectingCook(String name, PaymentWorkload workload) {
+    this.workload = workload;
+    this.tablet = workload.client(name);
+    this.dice = tablet.dice();
+  }
+
+  void look() {
+    if (workload.isClosed()) {
+      return;
+    }
+    boolean isOpenOnly = !dice.chance(0.1);
+    tablet.check(
+        new OrderQuery.ListInbox(
+            PaymentWorkload.RESTAURANT, COOK, isOpenOnly, PaymentWorkload.ORDERS_MAX, null),
+        answer -> ((OrderQuery.FoundOrders) answer).page().items().forEach(this::see),
+        () -> tablet.after(LOOK_MICROS, this::look));
+  }
+
+  private void see(Order order) {
+    Purchase purchase = workload.purchase(order.id());
+    workload.checker(purchase).checkInKitchen();
+    if (workload.isClosed() || busy.contains(order.id()) || dice.chance(0.2)) {
+      return;
+    }
+    boolean fails = dice.chance(0.07);
+    switch (order.status()) {
+      case "PLACED" -> {
+        if (dice.chance(0.05)) {
+          workload.letExpire(order.id());
+        }
+        move(order, fails ? OrderMove.RESTAURANT_REJECTS : OrderMove.RESTAURANT_ACCEPTS);
+      }
+      case "ACCEPTED" -> move(order, OrderMove.KITCHEN_STARTS);
+      case "PREPARING" -> {
+        if (dice.chance(0.15)) {
+          shorten(order);
+        }
+        move(order, fails ? OrderMove.RESTAURANT_CANCELS : OrderMove.KITCHEN_IS_DONE);
+      }
+      case "READY" ->
+          move(
+              order, dice.chance(0.2) ? OrderMove.RESTAURANT_CANCELS : OrderMove.CUSTOMER_COLLECTS);
+      default -> {}
+    }
+  }
+
+  private void move(Order seen, OrderMove move) {
+    Purchase purchase = workload.purchase(seen.id());
+    boolean isPaidOnline =
+        move == OrderMove.CUSTOMER_COLLECTS && purchase.handOver(seen).isPaidOnline();
+    Boolean paidOnline = isPaidOnline ? true : null;
+    busy.add(seen.id());
+    send(hand -> workload.move(hand, purchase, move, paidOnline, () -> busy.remove(seen.id())));
+  }
+
+  private void shorten(Order seen) {
+    int pies = dice.chance(0.8) ? 1 : 0;
+    List<ShortenOrder.Left> left = List.of(new ShortenOrder.Left(0, pies));
+    Request request =
+        new Request(
+            CanonicalHash.callId(tablet.name, seen.id() + " has " + pies),
+            at -> new ShortenOrder(seen.id(), left, null, workload.nowMillis()));
+    send(hand -> hand.update(request, isDone -> {}));
+  }
+
+  private void send(Consumer<SequentialClient> command) {
+    SequentialClient hand = workload.beside(tablet);
+    workload.later(dice.chance(0.15) ? LATE_MICROS : 0, () -> command.accept(hand));
+  }
+}

@@ -1,0 +1,173 @@
+package grapevine.simulator.client;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Service;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PayAtDoor;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.history.Purchase;
+import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.Timeline;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Places one order to pay it online, and then pays, dithers, changes its mind or goes away. */
+final class PayingCustomer {
+  private static final long LOOK_MICROS = 120 * Timeline.MILLI;
+  private static final long DITHER_MICROS = 500 * Timeline.MILLI;
+  private static final long PIE_PENCE = 400;
+
+  /** Alone it costs less than the provider takes. */
+  private static final long MINT_PENCE = 20;
+
+  private final PaymentWorkload workload;
+  private final SequentialClient client;
+  private final Dice dice;
+  private final Hash128 hash;
+  private final Purchase purchase;
+  private final Habit habit;
+  private final Set<String> pages = new TreeSet<>();
+
+  private enum Habit {
+    PAYS,
+    PAYS_IN_TWO_TABS,
+    PAYS_LATE,
+    NEVER_PAYS,
+    CHOOSES_THE_DOOR,
+    PAYS_AND_CHOOSES_THE_DOOR,
+    PAYS_AND_CANCELS,
+    CANCELS_WHILE_PAYING
+  }
+
+  PayingCustomer(String name, PaymentWorkload workload) {
+    this.workload = workload;
+    this.client = workload.client(name);
+    this.dice = client.dice();
+    this.hash = CanonicalHash.callId(name, "pies");
+    this.purchase = new Purchase(CanonicalHash.orderId(hash), name);
+    this.habit = dice.chance(0.35) ? Habit.PAYS : dice.pick(List.of(Habit.values()));
+  }
+
+  Purchase purchase() {
+    return purchase;
+  }
+
+  /** The ids of the provider's pages that this customer was sent to. */
+  Set<String> pages() {
+    return pages;
+  }
+
+  void place() {
+    boolean isPriceChanging = dice.chance(0.2);
+    client.update(
+        new Request(
+            hash, at -> order(PIE_PENCE + (isPriceChanging ? 10L * dice.between(0, 3) : 0))),
+        isDone -> {
+          waitForPage(client);
+          if (habit == Habit.PAYS_IN_TWO_TABS) {
+            workload.later(DITHER_MICROS, () -> waitForPage(workload.beside(client)));
+          }
+        });
+  }
+
+  private PlaceOrder order(long piePence) {
+    List<QuotedLine> lines =
+        List.of(Basket.line("pie", "Pie", 2, piePence), Basket.line("mint", "Mint", 1, MINT_PENCE));
+    PlaceOrder order =
+        new Basket(PaymentWorkload.RESTAURANT, "The Pie Shop", Service.COLLECTION, lines)
+            .online(purchase.orderId(), client.name, hash, workload.nowMillis());
+    purchase.offered(order.totalPence());
+    return order;
+  }
+
+  private void waitForPage(SequentialClient tab) {
+    if (workload.isClosed()) {
+      return;
+    }
+    tab.ask(
+        new OrderQuery.GetOrder(purchase.orderId(), client.name),
+        answer -> {
+          if (answer.orElse(null) instanceof OrderQuery.FoundOrder found) {
+            see(tab, found);
+          } else if (!workload.isOver) {
+            tab.after(3 * LOOK_MICROS, () -> waitForPage(tab));
+          }
+        });
+  }
+
+  private void see(SequentialClient tab, OrderQuery.FoundOrder found) {
+    if (found.exactStatus() != OrderStatus.AWAITING_PAYMENT) {
+      return;
+    }
+    String url = found.order().payment().url();
+    if (url != null) {
+      String page = url.substring(url.lastIndexOf('/') + 1);
+      pages.add(page);
+      act(tab, page);
+    } else if (habit == Habit.CHOOSES_THE_DOOR && dice.chance(0.3)) {
+      chooseTheDoor();
+    } else {
+      tab.after(LOOK_MICROS, () -> waitForPage(tab));
+    }
+  }
+
+  private void act(SequentialClient tab, String page) {
+    switch (habit) {
+      case PAYS, PAYS_IN_TWO_TABS -> pay(tab, page, LOOK_MICROS);
+      case PAYS_LATE ->
+          pay(tab, page, Math.min(4 * DITHER_MICROS, workload.microsOf(Checkout.PAY_MILLIS_MAX)));
+      case NEVER_PAYS -> {}
+      case CHOOSES_THE_DOOR -> chooseTheDoor();
+      case PAYS_AND_CHOOSES_THE_DOOR -> {
+        pay(tab, page, LOOK_MICROS);
+        workload.later(dice.chance(0.5) ? LOOK_MICROS : 2 * DITHER_MICROS, this::chooseTheDoor);
+      }
+      case PAYS_AND_CANCELS -> {
+        pay(tab, page, LOOK_MICROS);
+        workload.later(DITHER_MICROS, this::cancel);
+      }
+      case CANCELS_WHILE_PAYING -> {
+        pay(tab, page, LOOK_MICROS);
+        workload.later(LOOK_MICROS, this::cancel);
+      }
+    }
+  }
+
+  private void pay(SequentialClient tab, String page, long meanMicros) {
+    workload.later(
+        meanMicros,
+        () -> {
+          if (!workload.provider().pay(page)) {
+            workload.reached(Mark.PAGE_WAS_CLOSED);
+          } else if (dice.chance(0.6)) {
+            // The customer comes back from the provider's page.
+            workload.askProvider(tab, purchase.orderId(), "return to " + page, isDone -> {});
+          }
+        });
+  }
+
+  private void chooseTheDoor() {
+    purchase.choseTheDoor();
+    workload
+        .beside(client)
+        .update(
+            new Request(
+                CanonicalHash.callId(client.name, "door"),
+                at -> new PayAtDoor(purchase.orderId(), PaymentMethod.CASH, workload.nowMillis())),
+            isDone -> {});
+  }
+
+  /** The front end has allowed it on what the customer saw last, which may be old by now. */
+  private void cancel() {
+    workload.move(workload.beside(client), purchase, OrderMove.CUSTOMER_CANCELS, null, () -> {});
+  }
+}

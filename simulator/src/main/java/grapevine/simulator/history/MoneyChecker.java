@@ -1,0 +1,182 @@
+package grapevine.simulator.history;
+
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.Statement.Refunded;
+import grapevine.ordering.payments.Statement.Stage;
+import grapevine.simulator.check.InvariantViolated;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Invariant 34, for one order. It judges by the provider's ledger and by what people have done. Of
+ * the cluster it uses only what the order shows them, and never the book.
+ *
+ * @param pages the provider's statement for each page that was opened for the order
+ */
+public record MoneyChecker(Purchase purchase, List<Statement> pages) {
+  private static final String PAID_TWICE = "paid-twice";
+  private static final String WITHOUT_FOOD = "paid-without-food";
+  private static final String DOUBLED = "refund-doubled";
+  private static final String LOST = "refund-lost";
+  private static final String UNPAID = "unpaid-not-shown";
+
+  /** Holds at all times. */
+  public void check() {
+    require(
+        pages.stream().filter(page -> page.paymentId() != null).count() <= 1,
+        PAID_TWICE,
+        "two pages were paid");
+    require(takenPence() <= purchase.prices().last(), PAID_TWICE, "more than the price is taken");
+    require(
+        made().map(Refunded::id).distinct().count() == made().count(),
+        DOUBLED,
+        "a refund is there twice");
+    for (Refunded made :
+        made().filter(each -> !isAutomatic(each) && !isByDashboard(each)).toList()) {
+      Purchase.AskedRefund asked = purchase.refunds().get(made.id());
+      require(
+          asked != null
+              && asked.pence() == made.pence()
+              && !Boolean.FALSE.equals(asked.isGranted()),
+          DOUBLED,
+          "nobody was granted " + made);
+    }
+  }
+
+  /** A cook sees the order now. */
+  public void checkInKitchen() {
+    require(
+        purchase.hasChosenTheDoor() || pages.stream().anyMatch(page -> page.paymentId() != null),
+        "unpaid-in-kitchen",
+        "a cook sees it without a hold");
+  }
+
+  /** The order is finished, and the cluster has nothing more to do about it. */
+  public void checkAtRest(Order order, OrderStatus status) {
+    check();
+    require(
+        pages.stream().noneMatch(page -> page.stage() == Stage.HELD),
+        WITHOUT_FOOD,
+        "money is still held");
+    purchase.refunds().forEach((id, asked) -> checkGranted(id, asked, order));
+    made().filter(made -> !isByDashboard(made)).forEach(made -> checkShown(made, order));
+    long keptPence = keptPence(order);
+    if (status != OrderStatus.COMPLETED) {
+      require(keptPence <= 0, WITHOUT_FOOD, keptPence + "p are kept for " + order);
+      return;
+    }
+    Purchase.HandedOver handed = purchase.handedOver().orElseThrow();
+    require(keptPence <= order.totalPence(), WITHOUT_FOOD, keptPence + "p are kept for " + order);
+    require(
+        keptPence + handed.collectedPence() <= handed.pricePence(),
+        PAID_TWICE,
+        keptPence + "p online, and " + handed);
+    require(
+        wasEverCheaper(order)
+            || takenPence() - automaticPence() >= Math.min(takenPence(), order.totalPence()),
+        DOUBLED,
+        "more than the surplus of " + order + " was refunded");
+    require(
+        unpaidPence(order) <= order.unpaidPence(),
+        UNPAID,
+        unpaidPence(order) + "p are missing for " + order);
+  }
+
+  /** For a completed order: the food that nobody has paid, because the cook saw it as paid. */
+  public long unpaidPence(Order order) {
+    return purchase.handedOver().filter(Purchase.HandedOver::isPaidOnline).isPresent()
+        ? Math.max(0, order.totalPence() - takenPence() + automaticPence())
+        : 0;
+  }
+
+  private void checkGranted(String id, Purchase.AskedRefund asked, Order order) {
+    if (!Boolean.TRUE.equals(asked.isGranted()) || made().anyMatch(made -> made.id().equals(id))) {
+      return;
+    }
+    Refund.State shown = shown(id, order);
+    boolean isAtTheDoor =
+        purchase.handedOver().filter(handed -> !handed.isPaidOnline()).isPresent();
+    require(
+        shown == Refund.State.FAILED
+            || shown == Refund.State.STOPPED
+            || (shown == Refund.State.BY_HAND && (purchase.isRepaid(id) || isAtTheDoor)),
+        LOST,
+        id + " was not made, and is shown as " + shown);
+  }
+
+  /** Otherwise somebody refunds it again, or nobody repays it. */
+  private void checkShown(Refunded made, Order order) {
+    Refund.State shown = shown(made.id(), order);
+    if (made.state() == Refund.State.FAILED) {
+      require(
+          shown == Refund.State.FAILED || purchase.isRepaid(made.id()),
+          LOST,
+          made + " is shown as " + shown);
+    } else {
+      require(
+          shown == made.state() && !purchase.isRepaid(made.id()),
+          DOUBLED,
+          made + " is shown as " + shown);
+    }
+  }
+
+  /** What the customer is without, and nobody is told to give back. */
+  private long keptPence(Order order) {
+    long refunded =
+        made().filter(made -> made.state() != Refund.State.FAILED).mapToLong(Refunded::pence).sum();
+    long repaid =
+        order.payment().refunds().stream()
+            .filter(shown -> shown.state() == Refund.State.BY_HAND && purchase.isRepaid(shown.id()))
+            .mapToLong(OrderPayment.Refunded::pence)
+            .sum();
+    return takenPence() - refunded - repaid - order.owedPence();
+  }
+
+  /** Whether less than its final price was ever due online. */
+  private boolean wasEverCheaper(Order order) {
+    List<String> lost = List.of("CANCELLED", "REJECTED", "EXPIRED");
+    return purchase.hasChosenTheDoor()
+        || purchase.prices().size() > 1
+        || order.events().stream().anyMatch(event -> lost.contains(event.status()));
+  }
+
+  private long takenPence() {
+    return pages.stream().mapToLong(Statement::takenPence).sum();
+  }
+
+  private long automaticPence() {
+    return made().filter(MoneyChecker::isAutomatic).mapToLong(Refunded::pence).sum();
+  }
+
+  private Stream<Refunded> made() {
+    return pages.stream().flatMap(page -> page.refunds().stream());
+  }
+
+  /** Null if the order does not show the refund. */
+  private static Refund.State shown(String id, Order order) {
+    return order.payment().refunds().stream()
+        .filter(shown -> shown.id().equals(id))
+        .map(OrderPayment.Refunded::state)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static boolean isAutomatic(Refunded made) {
+    return made.id().startsWith("auto-");
+  }
+
+  private static boolean isByDashboard(Refunded made) {
+    return made.id().startsWith("re_");
+  }
+
+  private void require(boolean isRight, String promise, String otherwise) {
+    if (!isRight) {
+      throw new InvariantViolated(
+          promise, purchase.orderId() + ": " + otherwise + "; the provider has " + pages);
+    }
+  }
+}

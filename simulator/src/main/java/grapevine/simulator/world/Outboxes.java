@@ -1,0 +1,227 @@
+package grapevine.simulator.world;
+
+import grapevine.common.Json;
+import grapevine.ordering.Causes;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.Outbox;
+import grapevine.ordering.outbox.OutboxEffect;
+import grapevine.ordering.outbox.OutboxInput;
+import grapevine.ordering.outbox.OutboxReader;
+import grapevine.ordering.outbox.OutboxSettings;
+import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.payments.PaymentProvider;
+import grapevine.protocol.Member;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Outcome;
+import grapevine.protocol.ReplicaReply;
+import grapevine.protocol.Update;
+import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.ProviderCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Runs the real {@link Outbox} and the real performers at each replica manager, as {@code
+ * OutboxJob} does in a real process. They stand still while it is paused, and end when it dies.
+ */
+public final class Outboxes {
+  private static final long LOOK_MICROS = 30 * Timeline.MILLI;
+
+  private final World world;
+  private final WallClock clock;
+  private final SimulatedProvider provider;
+  private final Function<PaymentProvider, Map<Task.Kind, Performer>> performers;
+  private final Consumer<ProviderCall> calls;
+  private final Consumer<Mark> reached;
+  private final Map<String, Job> jobs = new TreeMap<>();
+  // Each as the id of an action and a turn.
+  private final Set<String> begun = new TreeSet<>();
+  // By the id of the action: the jobs that have begun a try and not finished it.
+  private final Map<String, List<Job>> trying = new TreeMap<>();
+  private long runs;
+  private boolean isStopped;
+
+  /**
+   * @param performers makes the performers that call this provider
+   * @param calls gets each call of the provider as it leaves a replica manager
+   */
+  public Outboxes(
+      World world,
+      WallClock clock,
+      SimulatedProvider provider,
+      Function<PaymentProvider, Map<Task.Kind, Performer>> performers,
+      Consumer<ProviderCall> calls,
+      Consumer<Mark> reached) {
+    this.world = world;
+    this.clock = clock;
+    this.provider = provider;
+    this.performers = performers;
+    this.calls = calls;
+    this.reached = reached;
+  }
+
+  /** Gives each new process its job, from now on. */
+  public void begin() {
+    for (String name : world.replicaNames()) {
+      ReplicaMachine machine = world.replica(name);
+      if (machine.state() != null && !(jobs.containsKey(name) && jobs.get(name).isAlive())) {
+        Job job = new Job(machine);
+        jobs.put(name, job);
+        job.after(0, job::look);
+      }
+    }
+    if (!isStopped) {
+      world.timeline().after(LOOK_MICROS, this::begin);
+    }
+  }
+
+  public void stop() {
+    isStopped = true;
+  }
+
+  /** The outbox of one process. */
+  private final class Job implements CommittedStates {
+    private final ReplicaMachine machine;
+    private final int epoch;
+    private final Outbox outbox;
+    private final OutboxReader reader;
+
+    Job(ReplicaMachine machine) {
+      this.machine = machine;
+      this.epoch = machine.epoch();
+      this.outbox =
+          new Outbox(
+              machine.member(),
+              ++runs,
+              performers.apply(provider.model()).keySet(),
+              OutboxSettings.STANDARD);
+      this.reader = new OutboxReader(outbox, Causes.ALL);
+    }
+
+    @Override
+    public <T> T newest(Reading<T> reading) {
+      return machine.read(reading).orElseThrow();
+    }
+
+    @Override
+    public void close() {}
+
+    private boolean isAlive() {
+      return machine.isRunning() && machine.epoch() == epoch && !isStopped;
+    }
+
+    private void look() {
+      newest(state -> reader.look(state, there(), nowMillis()))
+          .ifPresentOrElse(
+              batch -> machine.force(batch, reply -> after(0, () -> answered(batch, reply))),
+              () -> after(LOOK_MICROS, this::look));
+    }
+
+    private List<MemberId> there() {
+      return machine.state().members().stream()
+          .filter(member -> member.state() == Member.State.ACTIVE)
+          .map(Member::id)
+          .filter(this::isHeard)
+          .toList();
+    }
+
+    private boolean isHeard(MemberId member) {
+      ReplicaMachine other = world.replica(member.name());
+      return other != null
+          && other.isRunning()
+          && !other.isPaused()
+          && !world.network().isCut(other.name, machine.name);
+    }
+
+    private void answered(Update batch, ReplicaReply reply) {
+      if (reply.outcome() == Outcome.DONE && reply instanceof ReplicaReply.ForcedReply forced) {
+        ForcedResult result = Json.read(forced.result().bytes(), ForcedResult.class);
+        step(new OutboxInput.Decided(nowMillis(), batch.callId(), result));
+      } else {
+        step(new OutboxInput.Undecided(batch.callId()));
+      }
+      after(outbox.isProposing() ? 5 * LOOK_MICROS : LOOK_MICROS, this::look);
+    }
+
+    private void step(OutboxInput input) {
+      outbox.step(input).forEach(effect -> perform(((OutboxEffect.Perform) effect).action()));
+    }
+
+    private void perform(Action action) {
+      machine.note("performs", action);
+      String id = action.task().id();
+      if (!begun.add(id + " " + action.turn())) {
+        throw new InvariantViolated(
+            "one-taker", machine.name + " is the second to perform " + action);
+      }
+      List<Job> earlier = trying.computeIfAbsent(id, any -> new ArrayList<>());
+      earlier.forEach(
+          job ->
+              reached.accept(
+                  job.isAlive() ? Mark.TAKEN_FROM_THE_LIVING : Mark.TAKEN_FROM_THE_DEAD));
+      earlier.removeIf(job -> !job.isAlive());
+      earlier.add(this);
+      long beganAtMillis = nowMillis();
+      Function<ReplayedTry, Attempt> performer =
+          replayed ->
+              performers
+                  .apply(replayed)
+                  .get(action.task().kind())
+                  .perform(action, replayed, beganAtMillis);
+      int day = provider.day();
+      ReplayedTry replayed = new ReplayedTry(performer, this);
+      after(0, () -> goOn(action, replayed, day));
+    }
+
+    private void goOn(Action action, ReplayedTry replayed, int day) {
+      Optional<Attempt> attempt = replayed.run();
+      if (attempt.isPresent()) {
+        machine.note("ends " + action.task().id(), attempt.get());
+        trying.get(action.task().id()).remove(this);
+        step(new OutboxInput.Performed(nowMillis(), action, attempt.get()));
+        return;
+      }
+      ProviderCall call = replayed.waitingFor();
+      machine.note("calls", call);
+      calls.accept(call);
+      provider.call(
+          call,
+          day,
+          answer -> {
+            replayed.answered(answer);
+            after(0, () -> goOn(action, replayed, day));
+          });
+    }
+
+    private long nowMillis() {
+      return clock.nowMillisAt(machine.name);
+    }
+
+    /** Runs the action when this process is not paused, and never if it dies before. */
+    private void after(long delayMicros, Runnable action) {
+      world
+          .timeline()
+          .after(
+              delayMicros,
+              () -> {
+                if (isAlive() && machine.isPaused()) {
+                  after(LOOK_MICROS, action);
+                } else if (isAlive()) {
+                  action.run();
+                }
+              });
+    }
+  }
+}

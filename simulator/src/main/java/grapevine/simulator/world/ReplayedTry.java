@@ -1,0 +1,131 @@
+package grapevine.simulator.world;
+
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.Extract;
+import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.Statement;
+import grapevine.simulator.check.ProviderCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * One try of a real performer, without a thread. A performer waits for the provider, but the
+ * simulator cannot. So it is stopped at each new call, and runs again from its start when the
+ * answer is there. It then gets the same readings and answers as before.
+ */
+final class ReplayedTry implements PaymentProvider, CommittedStates {
+  private final Function<ReplayedTry, Attempt> performer;
+  private final CommittedStates states;
+  // Readings, answers and failures, in the sequence in which the performer got them.
+  private final List<Object> got = new ArrayList<>();
+  private int next;
+  private ProviderCall waitingFor;
+
+  /** An error, so that no performer catches it. */
+  private static final class Suspended extends Error {
+    private static final long serialVersionUID = 1;
+
+    Suspended() {
+      super(null, null, false, false);
+    }
+  }
+
+  ReplayedTry(Function<ReplayedTry, Attempt> performer, CommittedStates states) {
+    this.performer = performer;
+    this.states = states;
+  }
+
+  /** Empty if the performer now waits for {@link #waitingFor}. */
+  Optional<Attempt> run() {
+    next = 0;
+    try {
+      return Optional.of(performer.apply(this));
+    } catch (Suspended waiting) {
+      return Optional.empty();
+    }
+  }
+
+  ProviderCall waitingFor() {
+    return waitingFor;
+  }
+
+  /**
+   * @param answer what the call returns, or the {@code Failure} that it throws
+   */
+  void answered(Object answer) {
+    got.add(answer);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // the same reading has put it there
+  public <T> T newest(Reading<T> reading) {
+    if (next == got.size()) {
+      got.add(states.newest(reading));
+    }
+    return (T) got.get(next++);
+  }
+
+  @Override
+  public Statement open(Checkout checkout, String key) throws Failure {
+    return (Statement) call(ProviderCall.Kind.OPEN, checkout, null, to -> to.open(checkout, key));
+  }
+
+  @Override
+  public Statement read(Checkout checkout, String checkoutId) throws Failure {
+    return (Statement)
+        call(ProviderCall.Kind.READ, checkout, null, to -> to.read(checkout, checkoutId));
+  }
+
+  @Override
+  public Statement release(Checkout checkout, Statement openOrHeld, String key) throws Failure {
+    return (Statement)
+        call(
+            ProviderCall.Kind.RELEASE, checkout, null, to -> to.release(checkout, openOrHeld, key));
+  }
+
+  @Override
+  public Statement take(Checkout checkout, Statement held, long pence, String key) throws Failure {
+    return (Statement)
+        call(ProviderCall.Kind.TAKE, checkout, null, to -> to.take(checkout, held, pence, key));
+  }
+
+  @Override
+  public Statement refund(Checkout checkout, Statement taken, Refund refund, String key)
+      throws Failure {
+    return (Statement)
+        call(
+            ProviderCall.Kind.REFUND,
+            checkout,
+            refund,
+            to -> to.refund(checkout, taken, refund, key));
+  }
+
+  @Override
+  public Extract list(String account, Extract.Of what, long sinceMillis, String after)
+      throws Failure {
+    return (Extract)
+        call(ProviderCall.Kind.READ, null, null, to -> to.list(account, what, sinceMillis, after));
+  }
+
+  @Override
+  public void close() {}
+
+  private Object call(
+      ProviderCall.Kind kind, Checkout checkout, Refund refund, ProviderCall.Body body)
+      throws Failure {
+    if (next == got.size()) {
+      waitingFor = new ProviderCall(kind, checkout, refund, body);
+      throw new Suspended();
+    }
+    Object answer = got.get(next++);
+    if (answer instanceof Failure failure) {
+      throw failure;
+    }
+    return answer;
+  }
+}

@@ -1,0 +1,212 @@
+package grapevine.simulator.world;
+
+import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.payments.ProviderInMemory;
+import grapevine.ordering.payments.ProviderInMemory.Mishap;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.Statement;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.ProviderCall;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The payment provider as replica managers and customers meet it: {@link ProviderInMemory} behind a
+ * bad network. It loses calls and answers, stores errors, stands still, and carries out calls long
+ * after their callers have given up. Holds lapse, refunds fail, and keys are forgotten.
+ */
+public final class SimulatedProvider {
+  private static final long DELAY_MICROS = 3 * Timeline.MILLI;
+  private static final long LATE_MICROS = 700 * Timeline.MILLI;
+  private static final long TIMEOUT_MILLIS = 20_000;
+  private static final long STILL_EVERY_MICROS = 8 * Timeline.SECOND;
+
+  private final ProviderInMemory model;
+  private final WallClock clock;
+  private final Dice dice;
+  private final Consumer<Mark> reached;
+  // How often a call goes wrong in each of the possible ways.
+  private double mishaps;
+  private World world;
+  private Webhooks webhooks;
+  private long stillUntilMicros;
+  private int days;
+  private int underWay;
+  private boolean isFailingARefund;
+
+  /** Gets the provider's events. */
+  public interface Webhooks {
+    /**
+     * @param isRetried true if the provider tries until the cluster has it
+     */
+    void changed(String orderId, boolean isRetried);
+  }
+
+  public SimulatedProvider(WallClock clock, Dice dice, Consumer<Mark> reached) {
+    this.model = new ProviderInMemory(clock::nowMillis);
+    this.clock = clock;
+    this.dice = dice;
+    this.reached = reached;
+    model.onChange(orderId -> webhooks.changed(orderId, isFailingARefund));
+  }
+
+  public ProviderInMemory model() {
+    return model;
+  }
+
+  /** Serves this cluster from now on. Calls of an earlier one are lost. */
+  public void serve(World next, Webhooks newWebhooks) {
+    world = next;
+    webhooks = newWebhooks;
+    mishaps = dice.pick(List.of(0.02, 0.05, 0.1));
+    stillUntilMicros = 0;
+    underWay = 0;
+    standStillLater();
+  }
+
+  /** From now on all calls go well. What is on its way still arrives. */
+  public void heal() {
+    mishaps = 0;
+  }
+
+  public boolean isIdle() {
+    return underWay == 0;
+  }
+
+  /** Lets a day pass, after which the provider has forgotten all keys. */
+  public void passADay() {
+    clock.jump(TimeUnit.DAYS.toMillis(1));
+    model.forgetKeys();
+    days++;
+  }
+
+  int day() {
+    return days;
+  }
+
+  /**
+   * @param day on which the try began. The product assumes that no try lasts as long as the
+   *     provider keeps its keys, so a call of an earlier day is lost
+   * @param whenDone gets the answer or a failure, once
+   */
+  void call(ProviderCall call, int day, Consumer<Object> whenDone) {
+    boolean isLate = dice.chance(mishaps);
+    long delay =
+        Math.max(0, stillUntilMicros - world.timeline().nowMicros())
+            + dice.around(isLate ? LATE_MICROS : DELAY_MICROS);
+    long timeoutMicros = clock.microsOf(TIMEOUT_MILLIS);
+    boolean isLost = dice.chance(mishaps / 2);
+    boolean isAnswered = !isLost && delay < timeoutMicros && !dice.chance(mishaps);
+    if (!isAnswered) {
+      world.timeline().after(timeoutMicros, () -> whenDone.accept(silence()));
+    }
+    if (!isLost) {
+      after(
+          delay,
+          () -> {
+            Object answer = day == days ? carryOut(call) : silence();
+            if (isAnswered) {
+              // Some answers trickle in for longer than a lease lasts.
+              long back = dice.around(dice.chance(mishaps / 2) ? LATE_MICROS : DELAY_MICROS);
+              after(back, () -> whenDone.accept(answer));
+            } else if (call.kind() != ProviderCall.Kind.READ && answer instanceof Statement) {
+              reached.accept(
+                  delay < timeoutMicros ? Mark.PROVIDER_ANSWER_LOST : Mark.DONE_AFTER_TIMEOUT);
+            }
+          });
+    }
+  }
+
+  /** The customer pays on a page. False if it is closed. */
+  public boolean pay(String checkoutId) {
+    boolean isPaid = model.pay(checkoutId);
+    if (isPaid && dice.chance(mishaps)) {
+      after(
+          dice.around(LATE_MICROS),
+          () -> {
+            if (model.lapse(checkoutId)) {
+              reached.accept(Mark.HOLD_LAPSED);
+            }
+          });
+    }
+    return isPaid;
+  }
+
+  private Object carryOut(ProviderCall call) {
+    Mishap mishap = mishapOf(call);
+    model.nextWrite(mishap);
+    try {
+      Object answer = call.body().at(model);
+      world.trace.note(world.timeline().nowMicros(), "bank", "answers " + call + ":", answer);
+      if (call.refund() != null) {
+        endLater((Statement) answer, call.refund());
+      }
+      return answer;
+    } catch (PaymentProvider.Failure failure) {
+      world.trace.note(
+          world.timeline().nowMicros(),
+          "bank",
+          "fails " + call + ":",
+          mishap + " " + failure.getMessage());
+      if (!failure.isRefusal() && mishap == Mishap.NONE) {
+        reached.accept(Mark.STORED_ERROR_REPEATED);
+      }
+      return failure;
+    }
+  }
+
+  private Mishap mishapOf(ProviderCall call) {
+    // The reason of a refusal, such as a dispute, lasts longer than any call.
+    if (call.refund() != null && dice.fork(call.toString()).chance(0.1)) {
+      return Mishap.REFUND_REFUSED;
+    }
+    if (dice.chance(mishaps)) {
+      return dice.chance(0.5) ? Mishap.ERROR_BEFORE : Mishap.ERROR_AFTER;
+    }
+    return call.refund() != null && dice.chance(0.3) ? Mishap.REFUND_PENDING : Mishap.NONE;
+  }
+
+  private void endLater(Statement taken, Refund refund) {
+    boolean fails = dice.chance(0.15);
+    after(
+        dice.around(LATE_MICROS / 2),
+        () -> {
+          // Nobody asks about a payment that is finished, so this event must not be lost.
+          isFailingARefund = fails;
+          model.endRefund(
+              taken.checkoutId(), refund.id(), fails ? Refund.State.FAILED : Refund.State.DONE);
+          isFailingARefund = false;
+        });
+  }
+
+  private void standStillLater() {
+    world
+        .timeline()
+        .after(
+            dice.around(STILL_EVERY_MICROS),
+            () -> {
+              if (mishaps > 0) {
+                reached.accept(Mark.PROVIDER_STOOD_STILL);
+                stillUntilMicros = world.timeline().nowMicros() + dice.around(LATE_MICROS);
+                standStillLater();
+              }
+            });
+  }
+
+  private void after(long delayMicros, Runnable action) {
+    underWay++;
+    world
+        .timeline()
+        .after(
+            delayMicros,
+            () -> {
+              underWay--;
+              action.run();
+            });
+  }
+
+  private static PaymentProvider.Failure silence() {
+    return new PaymentProvider.Failure("The provider has not answered.", false);
+  }
+}

@@ -1,4 +1,4 @@
-package grapevine.stripe;
+package grapevine.common.security;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A file of secrets, as editors and shells save it. No message quotes what it holds. */
-final class SecretFile {
+/** A file with Stripe's secrets, as editors and shells save it. No message quotes what it holds. */
+public final class SecretFile {
   private static final int BYTES_MAX = 16_384;
   private static final Pattern SECRET_AS_NAME = Pattern.compile("(?:[srp]k_(?:test|live)|whsec)_");
   private static final Pattern PADDING =
@@ -25,7 +25,7 @@ final class SecretFile {
    *
    * @throws IllegalArgumentException if the file cannot be read; the message is for people
    */
-  static List<String> lines(Path file, String flag) {
+  public static List<String> lines(Path file, String flag) {
     if (SECRET_AS_NAME.matcher(file.toString()).find() && !Files.exists(file)) {
       throw new IllegalArgumentException(
           flag + " takes the name of a file, not the secret itself: save the secret in a file");
@@ -39,7 +39,7 @@ final class SecretFile {
   }
 
   /** What a line is, for a message that says why it is the wrong thing. */
-  static String describe(String line) {
+  public static String describe(String line) {
     if (line.startsWith("pk_")) {
       return "a publishable key (pk_...)";
     }

@@ -1,0 +1,16 @@
+package grapevine.standin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.function.Supplier;
+
+/**
+ * An answer of the API.
+ *
+ * @param body always the same, because it reads only records. A stored answer shares them with the
+ *     ledger, and so needs far less memory than its text
+ */
+record Answer(int status, Supplier<JsonNode> body, boolean isReplayed) {
+  static Answer ok(Supplier<JsonNode> body) {
+    return new Answer(200, body, false);
+  }
+}

@@ -1,0 +1,73 @@
+package grapevine.standin;
+
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The first answer to each key of an account, for a day. A restart forgets them. Thread-safe. */
+final class IdempotencyKeys {
+  private static final int LENGTH_MAX = 255;
+
+  /** Beyond this, the oldest key is forgotten early. */
+  private static final int KEYS_MAX = 2 * Ledger.PAYMENTS_MAX;
+
+  private final Map<String, Use> uses = new LinkedHashMap<>();
+
+  private static final class Use {
+    final byte[] digest;
+    final long atMillis;
+
+    /** Null while the call is running. */
+    Answer answer;
+
+    Use(byte[] digest, long atMillis) {
+      this.digest = digest;
+      this.atMillis = atMillis;
+    }
+  }
+
+  /**
+   * Returns the stored answer, or null if the caller is to do the work and then call {@link #end}.
+   *
+   * @param digest of path and parameters
+   */
+  synchronized Answer begin(String account, String key, byte[] digest, long nowMillis) {
+    if (key.isEmpty() || key.length() > LENGTH_MAX) {
+      throw Refusal.invalid(null, "A key of idempotency has 1 to " + LENGTH_MAX + " characters.");
+    }
+    forgetOld(nowMillis);
+    Use first = uses.putIfAbsent(account + " " + key, new Use(digest, nowMillis));
+    if (first == null) {
+      return null;
+    }
+    if (!Arrays.equals(first.digest, digest)) {
+      throw new Refusal(
+          400, "idempotency_error", null, "This key was first used with other parameters.");
+    }
+    if (first.answer == null) {
+      throw Refusal.of(409, "idempotency_key_in_use", "A call with this key is still running.");
+    }
+    return new Answer(first.answer.status(), first.answer.body(), true);
+  }
+
+  /**
+   * @param answer null if nothing is to be stored
+   */
+  synchronized void end(String account, String key, Answer answer) {
+    uses.computeIfPresent(
+        account + " " + key,
+        (name, use) -> {
+          use.answer = answer;
+          return answer == null ? null : use;
+        });
+  }
+
+  private void forgetOld(long nowMillis) {
+    for (Iterator<Use> oldest = uses.values().iterator(); oldest.hasNext(); oldest.remove()) {
+      if (oldest.next().atMillis > nowMillis - Ledger.DAY_MILLIS && uses.size() < KEYS_MAX) {
+        return;
+      }
+    }
+  }
+}

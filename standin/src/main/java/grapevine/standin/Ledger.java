@@ -1,0 +1,272 @@
+package grapevine.standin;
+
+import grapevine.standin.Payment.State;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * All payments, and Stripe's rules for them. The public methods do what customers, banks and people
+ * in the dashboard do. Their {@code id} is that of a session, of a PaymentIntent, or of Grapevine's
+ * order. They throw a {@link Refusal} if the payment does not allow it. Any thread may call it.
+ */
+public final class Ledger {
+  /** Beyond this, the oldest payment is forgotten. */
+  static final int PAYMENTS_MAX = 150_000;
+
+  static final long DAY_MILLIS = 24 * 60 * 60 * 1_000L;
+  private static final int REFUNDS_MAX = 200;
+
+  private final SecureRandom random = new SecureRandom();
+  private final LongSupplier clockMillis;
+  private final Events events;
+  private final Shelf shelf;
+  private final Journal journal;
+  private int opened;
+  private volatile long leadMillis;
+  private boolean isBalanceLow;
+
+  /** An object in a list, and the payment that it belongs to. */
+  record Listed(String id, Payment payment) {}
+
+  /**
+   * @param file null if the ledger is kept in memory only
+   */
+  Ledger(LongSupplier clockMillis, Events events, Path file, int paymentsMax) throws IOException {
+    this.clockMillis = clockMillis;
+    this.events = events;
+    shelf = new Shelf(paymentsMax);
+    journal = file == null ? null : new Journal(file, shelf);
+  }
+
+  /** The customer's card is accepted. */
+  public synchronized Payment pay(String id) {
+    Payment held = in(State.OPEN, id).tried(nowMillis(), true);
+    Payment paid = held.terms().holds() ? held : held.ended(State.CAPTURED, held.terms().pence());
+    return keep(
+        paid,
+        paid.terms().holds()
+            ? "payment_intent.amount_capturable_updated"
+            : "payment_intent.succeeded",
+        "checkout.session.completed");
+  }
+
+  /** The customer's card is declined. The page stays open. */
+  public synchronized Payment decline(String id) {
+    return keep(in(State.OPEN, id).tried(nowMillis(), false), "payment_intent.payment_failed");
+  }
+
+  /** The bank ends a hold before its time. */
+  public synchronized Payment lapse(String id) {
+    return keep(in(State.HELD, id).ended(State.LAPSED, 0), "payment_intent.canceled");
+  }
+
+  /** Takes a second payment with the same metadata, which Grapevine has not asked for. */
+  public synchronized Payment duplicate(String id) {
+    Payment first = payment(id);
+    Payment second = unpaid(first.account(), first.terms()).tried(nowMillis(), true);
+    return keep(second.ended(State.CAPTURED, first.terms().pence()), "payment_intent.succeeded");
+  }
+
+  public synchronized Payment refundInDashboard(String id, long pence) {
+    return refund(id, pence, Map.of());
+  }
+
+  /** While the balance is low, new refunds stay pending. */
+  public synchronized void setBalanceLow(boolean isLow) {
+    isBalanceLow = isLow;
+  }
+
+  /** The newest refund that has not failed yet fails. One that has succeeded can fail too. */
+  public synchronized Payment failRefund(String id) {
+    return endRefund(id, status -> !status.equals("failed"), "failed", "refund.failed");
+  }
+
+  /** The newest pending refund succeeds. */
+  public synchronized Payment finishRefund(String id) {
+    return endRefund(id, "pending"::equals, "succeeded", "refund.updated");
+  }
+
+  public synchronized Payment dispute(String id) {
+    Payment payment = in(State.CAPTURED, id);
+    require(payment.dispute() == null, "charge_disputed", "The charge was disputed before.");
+    return keep(
+        payment.with(new Payment.Dispute("needs_response", nowMillis())), "charge.dispute.created");
+  }
+
+  /**
+   * @param isWon whether the restaurant keeps the money
+   */
+  public synchronized Payment closeDispute(String id, boolean isWon) {
+    Payment payment = payment(id);
+    Payment.Dispute open = payment.dispute();
+    require(open != null && open.status().equals("needs_response"), null, "No dispute is open.");
+    return keep(
+        payment.with(new Payment.Dispute(isWon ? "won" : "lost", open.atMillis())),
+        "charge.dispute.closed");
+  }
+
+  /** Puts the clock forward: pages expire, holds lapse, and keys of idempotency are forgotten. */
+  public synchronized void skip(Duration time) {
+    leadMillis += time.toMillis();
+    endOverdue();
+  }
+
+  public synchronized Payment payment(String id) {
+    endOverdue();
+    Payment payment = shelf.find(id);
+    if (payment == null) {
+      throw Refusal.missing(id);
+    }
+    return payment;
+  }
+
+  /** The oldest first. */
+  public synchronized List<Payment> payments() {
+    endOverdue();
+    return List.copyOf(shelf.all());
+  }
+
+  /** The oldest first. It reads the whole ledger. */
+  public List<Payment> paymentsOf(String orderId) {
+    return payments().stream().filter(payment -> orderId.equals(payment.orderId())).toList();
+  }
+
+  /** How many payments were dropped since the start, because the ledger was full. */
+  public synchronized long forgotten() {
+    return shelf.forgotten();
+  }
+
+  long nowMillis() {
+    return clockMillis.getAsLong() + leadMillis;
+  }
+
+  synchronized Payment open(String account, Payment.Terms terms) {
+    return keep(unpaid(account, terms));
+  }
+
+  synchronized Payment expire(String id) {
+    return keep(in(State.OPEN, id).ended(State.EXPIRED, 0), "checkout.session.expired");
+  }
+
+  /**
+   * @param pence null for all
+   */
+  synchronized Payment capture(String id, Long pence) {
+    Payment held = in(State.HELD, id);
+    long captured = pence == null ? held.terms().pence() : pence;
+    require(captured <= held.terms().pence(), "amount_too_large", "So much is not held.");
+    return keep(held.ended(State.CAPTURED, captured), "payment_intent.succeeded");
+  }
+
+  synchronized Payment cancel(String id) {
+    return keep(in(State.HELD, id).ended(State.CANCELLED, 0), "payment_intent.canceled");
+  }
+
+  /**
+   * @param pence null for all that is left
+   */
+  synchronized Payment refund(String id, Long pence, Map<String, String> metadata) {
+    Payment payment = in(State.CAPTURED, id);
+    long left = payment.capturedPence() - payment.refundedPence();
+    long wanted = pence == null ? left : pence;
+    require(
+        payment.dispute() == null || payment.dispute().status().equals("won"),
+        "charge_disputed",
+        "The charge is disputed, and cannot be refunded.");
+    require(left > 0, "charge_already_refunded", "The charge has already been refunded.");
+    require(wanted > 0 && wanted <= left, "amount_too_large", "Only " + left + "p are left.");
+    require(payment.refunds().size() < REFUNDS_MAX, null, "The charge has too many refunds.");
+    List<Payment.Refund> all = new ArrayList<>(payment.refunds());
+    String refundId = "re_%s_%03d".formatted(payment.token(), all.size());
+    String status = isBalanceLow ? "pending" : "succeeded";
+    all.add(new Payment.Refund(refundId, wanted, status, nowMillis(), metadata));
+    return keep(payment.with(all), "refund.created", "charge.refunded");
+  }
+
+  /** As {@link Shelf#page}. */
+  synchronized List<Listed> list(
+      String account, Shelf.Kind kind, Payment only, String after, long sinceMillis, int size) {
+    endOverdue();
+    return shelf
+        .page(account, kind, only, after, entry -> entry.atMillis() >= sinceMillis, size)
+        .stream()
+        .map(entry -> new Listed(entry.id(), shelf.find(entry.id())))
+        .toList();
+  }
+
+  synchronized void endOverdue() {
+    for (Payment due = shelf.overdue(nowMillis()); due != null; due = shelf.overdue(nowMillis())) {
+      if (due.state() == State.OPEN) {
+        keep(due.ended(State.EXPIRED, 0), "checkout.session.expired");
+      } else {
+        keep(due.ended(State.LAPSED, 0), "payment_intent.canceled");
+      }
+    }
+  }
+
+  synchronized void close() throws IOException {
+    if (journal != null) {
+      journal.close();
+    }
+  }
+
+  private Payment endRefund(String id, Predicate<String> mayEnd, String status, String event) {
+    Payment payment = payment(id);
+    List<Payment.Refund> all = new ArrayList<>(payment.refunds());
+    int last = all.size() - 1;
+    while (last >= 0 && !mayEnd.test(all.get(last).status())) {
+      last--;
+    }
+    require(last >= 0, null, "The payment has no such refund.");
+    Payment.Refund old = all.get(last);
+    all.set(
+        last, new Payment.Refund(old.id(), old.pence(), status, old.atMillis(), old.metadata()));
+    Payment after = keep(payment.with(all));
+    events.publish(event, after, all.get(last), nowMillis());
+    return after;
+  }
+
+  /** A token begins with a number, which orders the payments of one millisecond in a list. */
+  private Payment unpaid(String account, Payment.Terms terms) {
+    HexFormat hex = HexFormat.of();
+    String token = hex.toHexDigits(opened++) + hex.toHexDigits(random.nextLong());
+    return new Payment(
+        token, account, terms, nowMillis(), State.OPEN, null, null, 0, List.of(), null);
+  }
+
+  private Payment in(State state, String id) {
+    Payment payment = payment(id);
+    require(
+        payment.state() == state,
+        state == State.OPEN ? null : "payment_intent_unexpected_state",
+        "The payment is " + payment.state() + ", and this needs it to be " + state + ".");
+    return payment;
+  }
+
+  private Payment keep(Payment payment, String... eventTypes) {
+    if (journal != null) {
+      journal.add(payment);
+    }
+    shelf.put(payment);
+    List<Payment.Refund> refunds = payment.refunds();
+    for (String type : eventTypes) {
+      Payment.Refund newest = refunds.isEmpty() ? null : refunds.get(refunds.size() - 1);
+      events.publish(type, payment, newest, nowMillis());
+    }
+    return payment;
+  }
+
+  private static void require(boolean isRight, String code, String otherwise) {
+    if (!isRight) {
+      throw Refusal.invalid(code, otherwise);
+    }
+  }
+}

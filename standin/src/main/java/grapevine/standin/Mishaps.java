@@ -1,0 +1,130 @@
+package grapevine.standin;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+
+/** What goes wrong with calls of the API. The hosted page goes on working. Thread-safe. */
+public final class Mishaps {
+  private static final int WAITING_MAX = 1_000;
+
+  private final Map<Call, Queue<Mishap>> planned = new EnumMap<>(Call.class);
+  private final Map<Call, Long> counts = new EnumMap<>(Call.class);
+  private final List<Runnable> stalled = new ArrayList<>();
+  private final Set<String> disconnected = new HashSet<>();
+  private Service service = Service.UP;
+
+  public enum Mishap {
+    NONE,
+    /** The work is done, and the connection breaks during the answer. */
+    LOSE_ANSWER,
+    /** Nothing is done. The answer is 500, and it is stored under the key. */
+    ERROR_BEFORE,
+    /** The work is done. The answer is 500 all the same, and it is stored under the key. */
+    ERROR_AFTER,
+    /** 429. Nothing is done or stored. */
+    TOO_MANY,
+    /** The call keeps its key, and does its work only at {@link #resume}. */
+    STALL
+  }
+
+  public enum Service {
+    UP,
+    /** Every call's connection is closed at once. */
+    DOWN,
+    /** Every call stalls. */
+    STILL
+  }
+
+  Mishaps() {}
+
+  /** Several mishaps for one kind of call happen in turn. A replayed answer uses up none. */
+  public synchronized void next(Call call, Mishap mishap) {
+    Queue<Mishap> queue = planned.computeIfAbsent(call, kind -> new ArrayDeque<>());
+    requireRoom(queue.size());
+    queue.add(mishap);
+  }
+
+  /** Coming up also resumes the stalled calls. */
+  public void setService(Service next) {
+    synchronized (this) {
+      service = next;
+    }
+    if (next == Service.UP) {
+      resume();
+    }
+  }
+
+  /** The stalled calls do their work now, even if their callers have given up. */
+  public void resume() {
+    List<Runnable> calls;
+    synchronized (this) {
+      calls = List.copyOf(stalled);
+      stalled.clear();
+    }
+    calls.forEach(Runnable::run);
+  }
+
+  /** Every account is connected to the key, until this is called for it. */
+  public synchronized void disconnect(String account) {
+    requireRoom(disconnected.size());
+    disconnected.add(account);
+  }
+
+  /** Forgets what is planned, connects all accounts, and comes up. */
+  public void heal() {
+    synchronized (this) {
+      planned.clear();
+      disconnected.clear();
+    }
+    setService(Service.UP);
+  }
+
+  public synchronized int stalled() {
+    return stalled.size();
+  }
+
+  /** How many calls of this kind have arrived with the right key. */
+  public synchronized long count(Call call) {
+    return counts.getOrDefault(call, 0L);
+  }
+
+  synchronized void arrived(Call call) {
+    counts.merge(call, 1L, Long::sum);
+  }
+
+  synchronized boolean isDown() {
+    return service == Service.DOWN;
+  }
+
+  synchronized boolean isConnected(String account) {
+    return !disconnected.contains(account);
+  }
+
+  synchronized Mishap take(Call call) {
+    Queue<Mishap> queue = planned.get(call);
+    return queue == null || queue.isEmpty() ? Mishap.NONE : queue.remove();
+  }
+
+  /** Runs the work now or at {@link #resume}. Returns false if too many calls wait already. */
+  boolean runOrStall(Mishap mishap, Runnable work) {
+    synchronized (this) {
+      if (mishap == Mishap.STALL || service == Service.STILL) {
+        return stalled.size() < WAITING_MAX && stalled.add(work);
+      }
+    }
+    work.run();
+    return true;
+  }
+
+  private static void requireRoom(int size) {
+    if (size >= WAITING_MAX) {
+      throw Refusal.invalid(null, "No more than " + WAITING_MAX + " of these are kept.");
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package grapevine.standin;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One Checkout Session with its PaymentIntent, charge, refunds and dispute.
+ *
+ * @param token what the ids of all these have in common
+ * @param account empty for the key's own
+ * @param triedAtMillis when the PaymentIntent was made; null until the customer tries to pay
+ * @param paidAtMillis null until a card is accepted
+ * @param dispute null if there is none
+ */
+public record Payment(
+    String token,
+    String account,
+    Terms terms,
+    long openedAtMillis,
+    State state,
+    Long triedAtMillis,
+    Long paidAtMillis,
+    long capturedPence,
+    List<Refund> refunds,
+    Dispute dispute) {
+  static final long HOLD_MILLIS = 7 * Ledger.DAY_MILLIS;
+
+  public enum State {
+    OPEN,
+    /** The page was closed before anybody paid. */
+    EXPIRED,
+    HELD,
+    CAPTURED,
+    CANCELLED,
+    /** Nobody has captured or cancelled the hold in time. */
+    LAPSED
+  }
+
+  /** What the session was made with. {@code description} and {@code cancelUrl} may be null. */
+  public record Terms(
+      long pence,
+      String name,
+      String description,
+      boolean holds,
+      String successUrl,
+      String cancelUrl,
+      long expiresAtMillis,
+      Map<String, String> metadata,
+      Map<String, String> intentMetadata) {}
+
+  /**
+   * @param status pending, succeeded or failed
+   */
+  public record Refund(
+      String id, long pence, String status, long atMillis, Map<String, String> metadata) {}
+
+  /**
+   * @param status needs_response, won or lost
+   */
+  public record Dispute(String status, long atMillis) {}
+
+  public Payment {
+    refunds = List.copyOf(refunds);
+  }
+
+  public String sessionId() {
+    return "cs_test_" + token;
+  }
+
+  public String intentId() {
+    return "pi_" + token;
+  }
+
+  /** Grapevine's order; null if the metadata names none. */
+  public String orderId() {
+    return terms.metadata().get("grapevine_order");
+  }
+
+  /** Failed refunds do not count. */
+  public long refundedPence() {
+    return refunds.stream()
+        .filter(refund -> !refund.status().equals("failed"))
+        .mapToLong(Refund::pence)
+        .sum();
+  }
+
+  String disputeId() {
+    return "dp_" + token;
+  }
+
+  /** When the page or the hold ends by itself; null if there is neither. */
+  Long endsAtMillis() {
+    return switch (state) {
+      case OPEN -> terms.expiresAtMillis();
+      case HELD -> paidAtMillis + HOLD_MILLIS;
+      default -> null;
+    };
+  }
+
+  Payment tried(long nowMillis, boolean isAccepted) {
+    return new Payment(
+        token,
+        account,
+        terms,
+        openedAtMillis,
+        isAccepted ? State.HELD : State.OPEN,
+        triedAtMillis == null ? Long.valueOf(nowMillis) : triedAtMillis,
+        isAccepted ? nowMillis : null,
+        0,
+        refunds,
+        dispute);
+  }
+
+  Payment ended(State end, long pence) {
+    return changed(end, pence, refunds, dispute);
+  }
+
+  Payment with(List<Refund> all) {
+    return changed(state, capturedPence, all, dispute);
+  }
+
+  Payment with(Dispute next) {
+    return changed(state, capturedPence, refunds, next);
+  }
+
+  private Payment changed(State next, long pence, List<Refund> all, Dispute disputed) {
+    return new Payment(
+        token,
+        account,
+        terms,
+        openedAtMillis,
+        next,
+        triedAtMillis,
+        paidAtMillis,
+        pence,
+        all,
+        disputed);
+  }
+}

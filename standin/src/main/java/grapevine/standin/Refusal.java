@@ -1,0 +1,44 @@
+package grapevine.standin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Json;
+
+/** An error as Stripe answers it. The controls throw it too, if a payment is in the wrong state. */
+public final class Refusal extends RuntimeException {
+  private static final long serialVersionUID = 1;
+  private static final String INVALID = "invalid_request_error";
+
+  private final int status;
+  private final String type;
+  private final String code;
+
+  Refusal(int status, String type, String code, String message) {
+    super(message, null, false, false);
+    this.status = status;
+    this.type = type;
+    this.code = code;
+  }
+
+  static Refusal of(int status, String code, String message) {
+    return new Refusal(status, INVALID, code, message);
+  }
+
+  static Refusal invalid(String code, String message) {
+    return of(400, code, message);
+  }
+
+  static Refusal missing(String id) {
+    return of(404, "resource_missing", "No such object: '" + id + "'");
+  }
+
+  Answer answer() {
+    return new Answer(status, this::json, false);
+  }
+
+  private JsonNode json() {
+    ObjectNode body = Json.mapper().createObjectNode();
+    body.putObject("error").put("type", type).put("code", code).put("message", getMessage());
+    return body;
+  }
+}

@@ -1,0 +1,349 @@
+package grapevine.stripe;
+
+import com.stripe.Stripe;
+import com.stripe.StripeClient;
+import com.stripe.exception.StripeException;
+import com.stripe.model.Charge;
+import com.stripe.model.Dispute;
+import com.stripe.model.HasId;
+import com.stripe.model.PaymentIntent;
+import com.stripe.model.RefundCollection;
+import com.stripe.model.StripeCollection;
+import com.stripe.model.checkout.Session;
+import com.stripe.net.LiveStripeResponseGetter;
+import com.stripe.net.RequestOptions;
+import com.stripe.param.DisputeListParams;
+import com.stripe.param.PaymentIntentCancelParams;
+import com.stripe.param.PaymentIntentCaptureParams;
+import com.stripe.param.PaymentIntentListParams;
+import com.stripe.param.RefundCreateParams;
+import com.stripe.param.RefundListParams;
+import com.stripe.param.checkout.SessionCreateParams;
+import com.stripe.param.checkout.SessionCreateParams.LineItem;
+import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
+import com.stripe.param.checkout.SessionRetrieveParams;
+import com.stripe.service.V1Services;
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.Extract;
+import grapevine.ordering.payments.PaymentProvider;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.Statement.Stage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * Stripe's hosted Checkout with a hold on a card. In a marketplace, each call names the
+ * restaurant's account (Connect's direct charges). Each method makes one call, unless the payment
+ * is disputed or has more than ten refunds. The outbox retries, so the library does not.
+ */
+public final class StripeProvider implements PaymentProvider {
+  /** A try reads, settles, refunds and may read again. That fits in the outbox's minute. */
+  private static final Duration CALL_MAX = Duration.ofSeconds(10);
+
+  private static final String REFUNDS = "latest_charge.refunds";
+  private static final String INTENT_AND_REFUNDS = "payment_intent." + REFUNDS;
+  private static final long PAGE = Extract.LINES_MAX;
+  private static final int OPEN_KEYS_MAX = 3;
+
+  private final V1Services stripe;
+  private final StripeAccess access;
+  private final String cluster;
+
+  private interface Calls<T> {
+    T make() throws StripeException, Failure;
+  }
+
+  /**
+   * @param cluster tells our payments and keys from those of other clusters in the same account
+   */
+  public StripeProvider(StripeAccess access, String cluster) {
+    this(access, cluster, CALL_MAX);
+  }
+
+  StripeProvider(StripeAccess access, String cluster, Duration callMax) {
+    this.cluster = cluster;
+    Stripe.enableTelemetry = false;
+    this.access = access;
+    stripe =
+        new StripeClient(new LiveStripeResponseGetter(new Transport(access.url(), callMax))).v1();
+  }
+
+  /**
+   * An error that Stripe has stored under the key would block the order. Nobody has seen the page
+   * of that call, so the next key is safe. All tries use the same keys, and so get the same page.
+   */
+  @Override
+  public Statement open(Checkout checkout, String key) throws Failure {
+    return call(
+        () -> {
+          SessionCreateParams session = session(checkout);
+          for (int turn = 1; ; turn++) {
+            try {
+              RequestOptions options = write(checkout, turn == 1 ? key : key + "/" + turn);
+              return statement(checkout, stripe.checkout().sessions().create(session, options));
+            } catch (StripeException e) {
+              if (turn == OPEN_KEYS_MAX || !Failures.isStoredError(e)) {
+                throw e;
+              }
+            }
+          }
+        });
+  }
+
+  @Override
+  public Statement read(Checkout checkout, String checkoutId) throws Failure {
+    SessionRetrieveParams all =
+        SessionRetrieveParams.builder().addExpand(INTENT_AND_REFUNDS).build();
+    RequestOptions options = in(checkout.account()).build();
+    return call(
+        () -> statement(checkout, stripe.checkout().sessions().retrieve(checkoutId, all, options)));
+  }
+
+  @Override
+  public Statement release(Checkout checkout, Statement openOrHeld, String key) throws Failure {
+    String id = openOrHeld.checkoutId();
+    RequestOptions options = write(checkout, key);
+    if (openOrHeld.stage() == Stage.OPEN) {
+      return call(() -> statement(checkout, stripe.checkout().sessions().expire(id, options)));
+    }
+    PaymentIntentCancelParams none = PaymentIntentCancelParams.builder().build();
+    return call(
+        () ->
+            statement(
+                checkout,
+                id,
+                stripe.paymentIntents().cancel(openOrHeld.paymentId(), none, options)));
+  }
+
+  @Override
+  public Statement take(Checkout checkout, Statement held, long pence, String key) throws Failure {
+    PaymentIntentCaptureParams capture =
+        PaymentIntentCaptureParams.builder().setAmountToCapture(pence).addExpand(REFUNDS).build();
+    return call(
+        () ->
+            statement(
+                checkout,
+                held.checkoutId(),
+                stripe.paymentIntents().capture(held.paymentId(), capture, write(checkout, key))));
+  }
+
+  @Override
+  public Statement refund(Checkout checkout, Statement taken, Refund refund, String key)
+      throws Failure {
+    RefundCreateParams wanted =
+        RefundCreateParams.builder()
+            .setPaymentIntent(taken.paymentId())
+            .setAmount(refund.pence())
+            .putAllMetadata(metadata(checkout))
+            .putMetadata(Metadata.REFUND, refund.id())
+            .addExpand(INTENT_AND_REFUNDS)
+            .build();
+    return call(
+        () ->
+            statement(
+                checkout,
+                taken.checkoutId(),
+                stripe.refunds().create(wanted, write(checkout, key)).getPaymentIntentObject()));
+  }
+
+  @Override
+  public Extract list(String account, Extract.Of what, long sinceMillis, String after)
+      throws Failure {
+    RequestOptions options = in(account).build();
+    long since = Math.max(0, sinceMillis / 1_000);
+    return call(
+        () ->
+            switch (what) {
+              case PAYMENTS -> payments(since, after, options);
+              case REFUNDS -> refunds(since, after, options);
+              case DISPUTES -> disputes(since, after, options);
+            });
+  }
+
+  private Extract payments(long since, String after, RequestOptions options)
+      throws StripeException {
+    PaymentIntentListParams page =
+        PaymentIntentListParams.builder()
+            .setCreated(PaymentIntentListParams.Created.builder().setGte(since).build())
+            .setLimit(PAGE)
+            .setStartingAfter(after)
+            .build();
+    return extract(stripe.paymentIntents().list(page, options), intent -> line(intent, null, null));
+  }
+
+  private Extract refunds(long since, String after, RequestOptions options) throws StripeException {
+    RefundListParams page =
+        RefundListParams.builder()
+            .setCreated(RefundListParams.Created.builder().setGte(since).build())
+            .setLimit(PAGE)
+            .setStartingAfter(after)
+            .addExpand("data.payment_intent")
+            .build();
+    return extract(
+        stripe.refunds().list(page, options),
+        refund -> line(refund.getPaymentIntentObject(), Readings.refunded(refund), null));
+  }
+
+  private Extract disputes(long since, String after, RequestOptions options)
+      throws StripeException {
+    DisputeListParams page =
+        DisputeListParams.builder()
+            .setCreated(DisputeListParams.Created.builder().setGte(since).build())
+            .setLimit(PAGE)
+            .setStartingAfter(after)
+            .addExpand("data.payment_intent")
+            .build();
+    return extract(
+        stripe.disputes().list(page, options),
+        dispute -> line(dispute.getPaymentIntentObject(), null, dispute.getStatus()));
+  }
+
+  private static <T extends HasId> Extract extract(
+      StripeCollection<T> page, Function<T, Extract.Line> line) {
+    List<T> all = page.getData();
+    return new Extract(
+        all.stream().map(line).filter(Objects::nonNull).toList(),
+        page.getHasMore() ? all.get(all.size() - 1).getId() : null);
+  }
+
+  /** Null if the payment is not this cluster's. Payments of other programs may have no intent. */
+  private Extract.Line line(PaymentIntent intent, Statement.Refunded refund, String dispute) {
+    Map<String, String> metadata = intent == null ? null : intent.getMetadata();
+    String orderId = Readings.value(metadata, Metadata.ORDER);
+    if (orderId == null || !cluster.equals(Readings.value(metadata, Metadata.CLUSTER))) {
+      return null;
+    }
+    return new Extract.Line(
+        orderId, intent.getId(), Readings.stage(intent), Readings.pence(intent), refund, dispute);
+  }
+
+  /** It has no {@code expires_at}: that would differ between two tries with the same key. */
+  private SessionCreateParams session(Checkout checkout) {
+    LineItem.PriceData price =
+        LineItem.PriceData.builder()
+            .setCurrency("gbp")
+            .setUnitAmount(checkout.pence())
+            .setProductData(
+                LineItem.PriceData.ProductData.builder().setName(checkout.title()).build())
+            .build();
+    return SessionCreateParams.builder()
+        .setMode(SessionCreateParams.Mode.PAYMENT)
+        .addPaymentMethodType(SessionCreateParams.PaymentMethodType.CARD)
+        .addLineItem(LineItem.builder().setQuantity(1L).setPriceData(price).build())
+        .setPaymentIntentData(
+            PaymentIntentData.builder()
+                .setCaptureMethod(PaymentIntentData.CaptureMethod.MANUAL)
+                .setDescription(checkout.title())
+                .putAllMetadata(metadata(checkout))
+                .build())
+        .putAllMetadata(metadata(checkout))
+        .setSuccessUrl(checkout.returnUrl())
+        .setCancelUrl(checkout.returnUrl())
+        .build();
+  }
+
+  private Statement statement(Checkout checkout, Session session) throws Failure {
+    PaymentIntent intent = session.getPaymentIntentObject();
+    if (intent != null && Readings.stage(intent) != Stage.OPEN) {
+      return statement(checkout, session.getId(), intent);
+    }
+    boolean isExpired = session.getStatus().equals("expired");
+    return new Statement(
+        session.getId(),
+        isExpired ? Stage.RELEASED : Stage.OPEN,
+        isExpired ? null : session.getUrl(),
+        session.getPaymentIntent(),
+        0,
+        null,
+        List.of(),
+        null);
+  }
+
+  private Statement statement(Checkout checkout, String checkoutId, PaymentIntent intent)
+      throws Failure {
+    Stage stage = Readings.stage(intent);
+    if (stage != Stage.TAKEN) {
+      Long endsAt = stage == Stage.HELD ? Readings.holdEndsAtMillis(intent) : null;
+      return new Statement(checkoutId, stage, null, intent.getId(), 0, endsAt, List.of(), null);
+    }
+    RequestOptions options = in(checkout.account()).build();
+    try {
+      return new Statement(
+          checkoutId,
+          stage,
+          null,
+          intent.getId(),
+          Readings.pence(intent),
+          null,
+          refundsOf(intent, options),
+          disputeOf(intent, options));
+    } catch (StripeException e) {
+      // The write before these calls was made, so it must not look refused.
+      throw new Failure(Failures.of(e).getMessage(), false);
+    }
+  }
+
+  /** The oldest first. A list that lacks one could cause a second refund, so it is all or none. */
+  private List<Statement.Refunded> refundsOf(PaymentIntent intent, RequestOptions options)
+      throws StripeException, Failure {
+    StripeCollection<com.stripe.model.Refund> all = intent.getLatestChargeObject().getRefunds();
+    if (all == null || all.getHasMore()) {
+      RefundListParams page =
+          RefundListParams.builder().setPaymentIntent(intent.getId()).setLimit(PAGE).build();
+      all = stripe.refunds().list(page, options);
+    }
+    if (all.getHasMore()) {
+      throw new Failure("The payment has more than " + PAGE + " refunds at Stripe.", false);
+    }
+    List<Statement.Refunded> refunds = new ArrayList<>();
+    all.getData().forEach(refund -> refunds.add(Readings.refunded(refund)));
+    Collections.reverse(refunds);
+    return refunds;
+  }
+
+  private String disputeOf(PaymentIntent intent, RequestOptions options) throws StripeException {
+    Charge charge = intent.getLatestChargeObject();
+    if (!Boolean.TRUE.equals(charge.getDisputed())) {
+      return null;
+    }
+    DisputeListParams newest =
+        DisputeListParams.builder().setPaymentIntent(intent.getId()).setLimit(1L).build();
+    return stripe.disputes().list(newest, options).getData().stream()
+        .map(Dispute::getStatus)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private Map<String, String> metadata(Checkout checkout) {
+    return Map.of(Metadata.CLUSTER, cluster, Metadata.ORDER, checkout.orderId());
+  }
+
+  private RequestOptions write(Checkout checkout, String key) {
+    return in(checkout.account()).setIdempotencyKey(cluster + "/" + key).build();
+  }
+
+  private RequestOptions.RequestOptionsBuilder in(String account) {
+    return RequestOptions.builder()
+        .setApiKey(access.key())
+        .setBaseUrl(access.url())
+        .setMaxNetworkRetries(0)
+        .setStripeAccount(account.isEmpty() ? null : account);
+  }
+
+  private static <T> T call(Calls<T> calls) throws Failure {
+    try {
+      return calls.make();
+    } catch (StripeException e) {
+      throw Failures.of(e);
+    } catch (RuntimeException e) {
+      // The library checks no answer: one that lacks a field ends like this.
+      throw Failures.unreadable(" (" + e.getClass().getSimpleName() + ")");
+    }
+  }
+}

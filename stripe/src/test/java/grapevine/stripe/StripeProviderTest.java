@@ -1,0 +1,329 @@
+package grapevine.stripe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.tuple;
+
+import grapevine.ordering.payments.Checkout;
+import grapevine.ordering.payments.Extract;
+import grapevine.ordering.payments.PaymentProvider.Failure;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.Statement.Refunded;
+import grapevine.ordering.payments.Statement.Stage;
+import grapevine.standin.Call;
+import grapevine.standin.Ledger;
+import grapevine.standin.Mishaps.Mishap;
+import grapevine.standin.Mishaps.Service;
+import grapevine.standin.Payment;
+import grapevine.standin.StandIn;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The provider against the stand-in, through Stripe's own library. */
+class StripeProviderTest {
+  private static final long NOW = 1_800_000_000_000L;
+  private static final Checkout ORDER = checkout("order-1", "acct_roma", 2_450);
+
+  private StandIn standIn;
+  private Ledger ledger;
+  private StripeProvider provider;
+
+  @BeforeEach
+  void start() throws IOException {
+    standIn = new StandIn(() -> NOW);
+    ledger = standIn.ledger();
+    provider = provider(standIn.key(), "c1", Duration.ofMinutes(1));
+  }
+
+  @AfterEach
+  void stop() {
+    standIn.close();
+  }
+
+  @Test
+  void money_is_held_then_taken_in_part_then_refunded_with_one_call_for_each_step() throws Failure {
+    Statement open = provider.open(ORDER, "open");
+    assertThat(open.stage()).isEqualTo(Stage.OPEN);
+    assertThat(open.url()).startsWith(standIn.url());
+    assertThat(open.paymentId()).isNull();
+
+    Payment paid = ledger.pay("order-1");
+    Statement held = provider.read(ORDER, open.checkoutId());
+    long endsAt = NOW + Duration.ofDays(7).toMillis();
+    assertThat(held)
+        .isEqualTo(
+            new Statement(
+                open.checkoutId(), Stage.HELD, null, paid.intentId(), 0, endsAt, List.of(), null));
+
+    Statement taken = provider.take(ORDER, held, 2_000, "take");
+    assertThat(taken.stage()).isEqualTo(Stage.TAKEN);
+    assertThat(taken.takenPence()).isEqualTo(2_000);
+    assertThat(taken.refunds()).isEmpty();
+
+    Statement refunded = provider.refund(ORDER, taken, refund("r1", 300), "refund");
+    assertThat(refunded.refunds()).containsExactly(new Refunded("r1", 300, Refund.State.DONE, NOW));
+    assertThat(refunded.takenPence()).isEqualTo(2_000);
+    assertThat(List.of(Call.values()))
+        .filteredOn(call -> standIn.mishaps().count(call) > 0)
+        .containsExactly(Call.OPEN, Call.READ, Call.CAPTURE, Call.REFUND)
+        .allMatch(call -> standIn.mishaps().count(call) == 1);
+  }
+
+  @Test
+  void session_and_intent_name_cluster_and_order_in_the_account_of_the_restaurant() throws Failure {
+    provider.open(ORDER, "open");
+    provider.open(checkout("order-2", "", 30), "open");
+
+    Payment payment = ledger.payment("order-1");
+    Map<String, String> ids = Map.of("grapevine_cluster", "c1", "grapevine_order", "order-1");
+    assertThat(payment.terms().metadata()).isEqualTo(ids);
+    assertThat(payment.terms().intentMetadata()).isEqualTo(ids);
+    assertThat(payment.terms().name()).isEqualTo(ORDER.title());
+    assertThat(payment.terms().successUrl()).isEqualTo(ORDER.returnUrl());
+    assertThat(payment.account()).isEqualTo("acct_roma");
+    assertThat(ledger.payment("order-2").account()).isEmpty();
+  }
+
+  @Test
+  void a_declined_card_leaves_the_page_open_until_it_is_closed() throws Failure {
+    Statement open = provider.open(ORDER, "open");
+    ledger.decline("order-1");
+
+    Statement declined = provider.read(ORDER, open.checkoutId());
+    assertThat(declined.stage()).isEqualTo(Stage.OPEN);
+    assertThat(declined.url()).isEqualTo(open.url());
+
+    assertThat(provider.release(ORDER, declined, "release").stage()).isEqualTo(Stage.RELEASED);
+    assertThat(provider.read(ORDER, open.checkoutId()).stage()).isEqualTo(Stage.RELEASED);
+  }
+
+  @Test
+  void a_page_that_was_paid_meanwhile_is_not_closed_but_its_hold_can_be_released() throws Failure {
+    Statement open = provider.open(ORDER, "open");
+    ledger.pay("order-1");
+
+    assertThat(failure(() -> provider.release(ORDER, open, "release/1")).isRefusal()).isTrue();
+    Statement held = provider.read(ORDER, open.checkoutId());
+    assertThat(provider.release(ORDER, held, "release/2").stage()).isEqualTo(Stage.RELEASED);
+    assertThat(ledger.payment("order-1").state()).isEqualTo(Payment.State.CANCELLED);
+  }
+
+  @Test
+  void a_hold_lapses_after_seven_days_and_cannot_be_taken_then() throws Failure {
+    Statement held = held(ORDER);
+    ledger.skip(Duration.ofDays(7));
+
+    assertThat(failure(() -> provider.take(ORDER, held, 100, "take")).isRefusal()).isTrue();
+    assertThat(provider.read(ORDER, held.checkoutId()).stage()).isEqualTo(Stage.RELEASED);
+  }
+
+  @Test
+  void a_refund_whose_answer_was_lost_is_made_once() throws Failure {
+    Statement taken = taken(ORDER);
+    standIn.mishaps().next(Call.REFUND, Mishap.LOSE_ANSWER);
+
+    assertThat(failure(() -> provider.refund(ORDER, taken, refund("r1", 300), "k")).isRefusal())
+        .isFalse();
+    assertThat(provider.refund(ORDER, taken, refund("r1", 300), "k").refunds()).hasSize(1);
+    assertThat(ledger.payment("order-1").refundedPence()).isEqualTo(300);
+  }
+
+  @Test
+  void a_stored_error_never_makes_a_refund_try_another_key() throws Failure {
+    Statement taken = taken(ORDER);
+    standIn.mishaps().next(Call.REFUND, Mishap.ERROR_AFTER);
+
+    for (int tries = 0; tries < 3; tries++) {
+      assertThat(failure(() -> provider.refund(ORDER, taken, refund("r1", 300), "k")).isRefusal())
+          .isFalse();
+    }
+    assertThat(provider.read(ORDER, taken.checkoutId()).refunds()).hasSize(1);
+  }
+
+  @Test
+  void after_a_stored_error_all_later_tries_get_one_new_page() throws Failure {
+    standIn.mishaps().next(Call.OPEN, Mishap.ERROR_BEFORE);
+
+    assertThat(failure(() -> provider.open(ORDER, "open")).isRefusal()).isFalse();
+    assertThat(provider.open(ORDER, "open")).isEqualTo(provider.open(ORDER, "open"));
+    assertThat(ledger.payments()).hasSize(1);
+  }
+
+  @Test
+  void a_call_that_timed_out_may_still_take_the_money() throws Failure {
+    Statement held = held(ORDER);
+    standIn.mishaps().next(Call.CAPTURE, Mishap.STALL);
+    StripeProvider impatient = provider(standIn.key(), "c1", Duration.ofMillis(200));
+
+    // On a busy machine, a call can run out of time before it has arrived.
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> {
+              assertThat(failure(() -> impatient.take(ORDER, held, 900, "k")).isRefusal())
+                  .isFalse();
+              return standIn.mishaps().stalled() == 1;
+            });
+    Failure inUse = failure(() -> provider.take(ORDER, held, 900, "k"));
+    assertThat(inUse).hasMessageContaining("409");
+    assertThat(inUse.isRefusal()).isFalse();
+
+    standIn.mishaps().resume();
+    assertThat(provider.take(ORDER, held, 900, "k").takenPence()).isEqualTo(900);
+  }
+
+  @Test
+  void overload_an_outage_and_a_reused_key_are_not_refusals() throws Failure {
+    standIn.mishaps().next(Call.OPEN, Mishap.TOO_MANY);
+    assertThat(failure(() -> provider.open(ORDER, "open")).isRefusal()).isFalse();
+
+    standIn.mishaps().setService(Service.DOWN);
+    assertThat(failure(() -> provider.open(ORDER, "open")).isRefusal()).isFalse();
+
+    standIn.mishaps().heal();
+    provider.open(ORDER, "open");
+    assertThat(
+            failure(() -> provider.open(checkout("order-1", "acct_roma", 99), "open")).isRefusal())
+        .isFalse();
+  }
+
+  @Test
+  void a_small_sum_an_unknown_page_and_the_page_of_another_account_are_refused() throws Failure {
+    String id = provider.open(ORDER, "open").checkoutId();
+
+    assertThat(failure(() -> provider.open(checkout("o", "", 29), "k")).isRefusal()).isTrue();
+    assertThat(failure(() -> provider.read(ORDER, "cs_test_0")).isRefusal()).isTrue();
+    assertThat(failure(() -> provider.read(checkout("order-1", "", 2_450), id)).isRefusal())
+        .isTrue();
+  }
+
+  @Test
+  void no_failure_shows_a_part_of_the_key() {
+    StripeProvider stranger = provider("sk_test_wrongWXYZ", "c1", Duration.ofMinutes(1));
+    Failure wrongKey = failure(() -> stranger.open(ORDER, "open"));
+    assertThat(wrongKey)
+        .hasMessage("Stripe does not accept the key. Check --stripe-key-file.")
+        .hasNoCause();
+    assertThat(wrongKey.isRefusal()).isFalse();
+
+    standIn.mishaps().disconnect("acct_roma");
+    Failure noAccess = failure(() -> provider.open(ORDER, "open"));
+    assertThat(noAccess)
+        .hasMessageContaining("key '[key]' does not have access to account 'acct_roma'")
+        .hasNoCause();
+    assertThat(noAccess.isRefusal()).isTrue();
+  }
+
+  @Test
+  void refunds_of_the_dashboard_pending_ones_and_failed_ones_are_all_read() throws Failure {
+    Statement taken = taken(ORDER);
+    provider.refund(ORDER, taken, refund("r1", 100), "k1");
+    ledger.failRefund("order-1");
+    String theirs = ledger.refundInDashboard("order-1", 200).refunds().get(1).id();
+    ledger.setBalanceLow(true);
+
+    assertThat(provider.refund(ORDER, taken, refund("r2", 300), "k2").refunds())
+        .extracting(Refunded::id, Refunded::state)
+        .containsExactly(
+            tuple("r1", Refund.State.FAILED),
+            tuple(theirs, Refund.State.DONE),
+            tuple("r2", Refund.State.PENDING));
+    assertThat(failure(() -> provider.refund(ORDER, taken, refund("r3", 1_951), "k3")).isRefusal())
+        .isTrue();
+  }
+
+  @Test
+  void more_refunds_than_a_charge_shows_are_listed() throws Failure {
+    Statement taken = taken(ORDER);
+    IntStream.rangeClosed(1, 12).forEach(pence -> ledger.refundInDashboard("order-1", pence));
+
+    assertThat(provider.read(ORDER, taken.checkoutId()).refunds())
+        .extracting(Refunded::pence)
+        .containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L, 11L, 12L);
+  }
+
+  @Test
+  void a_dispute_is_read_and_prevents_refunds_until_it_is_won() throws Failure {
+    Statement taken = taken(ORDER);
+    ledger.dispute("order-1");
+
+    assertThat(provider.read(ORDER, taken.checkoutId()).dispute()).isEqualTo("needs_response");
+    assertThat(failure(() -> provider.refund(ORDER, taken, refund("r1", 1), "k1")).isRefusal())
+        .isTrue();
+    assertThat(provider.list("acct_roma", Extract.Of.DISPUTES, 0, null).lines())
+        .containsExactly(
+            new Extract.Line(
+                "order-1", taken.paymentId(), Stage.TAKEN, 2_450, null, "needs_response"));
+
+    ledger.closeDispute("order-1", true);
+    assertThat(provider.refund(ORDER, taken, refund("r2", 1), "k2").dispute()).isEqualTo("won");
+  }
+
+  @Test
+  void lists_come_in_pages_and_leave_out_what_is_older_or_of_other_clusters() throws Failure {
+    taken(checkout("old", "acct_roma", 500));
+    ledger.skip(Duration.ofHours(1));
+    Statement taken = taken(ORDER);
+    provider.refund(ORDER, taken, refund("r1", 300), "k");
+    List<String> expected = new ArrayList<>(List.of(taken.paymentId()));
+    for (int i = 0; i < Extract.LINES_MAX; i++) {
+      expected.add(0, ledger.duplicate("order-1").intentId());
+    }
+    held(checkout("elsewhere", "acct_other", 500));
+    provider(standIn.key(), "c2", Duration.ofMinutes(1))
+        .open(checkout("foreign", "acct_roma", 500), "order-1/open");
+    ledger.pay("foreign");
+
+    long since = NOW + 1_000;
+    Extract first = provider.list("acct_roma", Extract.Of.PAYMENTS, since, null);
+    Extract second = provider.list("acct_roma", Extract.Of.PAYMENTS, since, first.next());
+
+    assertThat(first.lines())
+        .extracting(Extract.Line::paymentId)
+        .isEqualTo(expected.subList(0, 99));
+    assertThat(second.lines())
+        .extracting(Extract.Line::paymentId)
+        .isEqualTo(expected.subList(99, 101));
+    assertThat(second.next()).isNull();
+    assertThat(provider.list("acct_roma", Extract.Of.REFUNDS, since, null).lines())
+        .extracting(Extract.Line::orderId, line -> line.refund().id())
+        .containsExactly(tuple("order-1", "r1"));
+  }
+
+  private StripeProvider provider(String key, String cluster, Duration callMax) {
+    return new StripeProvider(new StripeAccess(key, standIn.url()), cluster, callMax);
+  }
+
+  private Statement held(Checkout checkout) throws Failure {
+    String id = provider.open(checkout, checkout.orderId() + "/open").checkoutId();
+    ledger.pay(id);
+    return provider.read(checkout, id);
+  }
+
+  private Statement taken(Checkout checkout) throws Failure {
+    return provider.take(checkout, held(checkout), checkout.pence(), checkout.orderId() + "/take");
+  }
+
+  private static Failure failure(ThrowingCallable call) {
+    return catchThrowableOfType(Failure.class, call);
+  }
+
+  private static Refund refund(String id, long pence) {
+    return new Refund(id, pence, Refund.State.WANTED, "cold", NOW);
+  }
+
+  static Checkout checkout(String orderId, String account, long pence) {
+    return new Checkout(
+        orderId, account, pence, "Café <Roma> & Sons", "http://127.0.0.1:1/#/orders/1", NOW, NOW);
+  }
+}

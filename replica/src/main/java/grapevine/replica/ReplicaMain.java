@@ -5,12 +5,15 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.DiskRoom;
+import grapevine.ordering.payments.PaymentProvider;
 import grapevine.replica.link.PeerTargets;
 import grapevine.replica.opendata.ProviderOptions;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.provider.ProviderSettings;
+import grapevine.stripe.StripeAccess;
+import grapevine.stripe.StripeProvider;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -174,6 +177,18 @@ public final class ReplicaMain implements Callable<Integer> {
 
   @Mixin private ProviderOptions providers;
 
+  @Option(
+      names = "--stripe-key-file",
+      paramLabel = "FILE",
+      description = "Stripe's secret key, for online payments; give it to all replica managers")
+  private Path stripeKeyFile;
+
+  @Option(
+      names = "--stripe-url",
+      paramLabel = "URL",
+      description = "calls a stand-in at this address in place of Stripe; only with a test key")
+  private String stripeUrl;
+
   @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli
   @Option(names = "--help", usageHelp = true, description = "this text")
   private boolean isHelpWanted;
@@ -240,6 +255,7 @@ public final class ReplicaMain implements Callable<Integer> {
       TreeMap<String, HostPort> targets,
       ReplicaConfiguration.Membership membership,
       ProviderSettings settings) {
+    Optional<StripeAccess> stripe = stripeAccess();
     ReplicaConfiguration configuration =
         new ReplicaConfiguration(
             name,
@@ -255,11 +271,15 @@ public final class ReplicaMain implements Callable<Integer> {
             levelMax,
             isChaosAllowed ? Optional.of(ReplicaMain::halt) : Optional.empty(),
             showsDemo());
+    stripe.ifPresent(access -> LOG.info("{} takes online payments through {}", name, access));
+    Optional<PaymentProvider> payments =
+        stripe.map(access -> new StripeProvider(access, configuration.clusterKey().clusterId()));
     AtomicReference<Replica> running = new AtomicReference<>();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(running.get()), name + "-stop"));
     for (int starts = 1; ; starts++) {
       Replica replica = Replica.listen(configuration);
       running.set(replica);
+      payments.ifPresent(replica::payThrough);
       replica.start(targets);
       LOG.info("{} ready at {} in {} ms", name, replica.url(), millisSinceProcessStart());
       ReplicaFailure failure = replica.failure().join();
@@ -299,6 +319,17 @@ public final class ReplicaMain implements Callable<Integer> {
   private ProviderSettings providerSettings() {
     try {
       return providers.settings();
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  private Optional<StripeAccess> stripeAccess() {
+    if (stripeKeyFile == null && stripeUrl != null) {
+      throw wrong("--stripe-url needs --stripe-key-file");
+    }
+    try {
+      return Optional.ofNullable(stripeKeyFile).map(file -> StripeAccess.read(file, stripeUrl));
     } catch (IllegalArgumentException e) {
       throw wrong(e.getMessage());
     }

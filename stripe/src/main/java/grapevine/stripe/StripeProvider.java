@@ -7,7 +7,6 @@ import com.stripe.model.Charge;
 import com.stripe.model.Dispute;
 import com.stripe.model.HasId;
 import com.stripe.model.PaymentIntent;
-import com.stripe.model.RefundCollection;
 import com.stripe.model.StripeCollection;
 import com.stripe.model.checkout.Session;
 import com.stripe.net.LiveStripeResponseGetter;
@@ -51,6 +50,10 @@ public final class StripeProvider implements PaymentProvider {
   private static final long PAGE = Extract.LINES_MAX;
   private static final int OPEN_KEYS_MAX = 3;
 
+  static {
+    Stripe.enableTelemetry = false;
+  }
+
   private final V1Services stripe;
   private final StripeAccess access;
   private final String cluster;
@@ -68,7 +71,7 @@ public final class StripeProvider implements PaymentProvider {
 
   StripeProvider(StripeAccess access, String cluster, Duration callMax) {
     this.cluster = cluster;
-    Stripe.enableTelemetry = false;
+
     this.access = access;
     stripe =
         new StripeClient(new LiveStripeResponseGetter(new Transport(access.url(), callMax))).v1();

@@ -22,7 +22,7 @@ class StripeEventsTest {
   private static final StripeEvents EVENTS = new StripeEvents(List.of("whsec_old", "whsec_new"));
   private static final byte[] BODY =
       """
-      {"type": "charge.refunded", "api_version": "2019-02-19", "data": {"object": {
+      {"id": "evt_1", "type": "charge.refunded", "api_version": "2019-02-19", "data": {"object": {
         "description": "Café", "metadata": {"grapevine_cluster": "c1", "grapevine_order": "o1"}}}}
       """
           .getBytes(UTF_8);
@@ -31,15 +31,15 @@ class StripeEventsTest {
   @ValueSource(strings = {"whsec_old", "whsec_new"})
   void an_event_of_any_version_gives_its_ids_under_either_secret(String secret) throws Refused {
     assertThat(EVENTS.check(BODY, Signature.header(secret, BODY, NOW), NOW))
-        .isEqualTo(new Event("charge.refunded", "c1", "o1"));
+        .isEqualTo(new Event("evt_1", "charge.refunded", "c1", "o1"));
   }
 
   @Test
   void an_event_without_our_metadata_names_no_order() throws Refused {
-    byte[] body = "{\"type\": \"payout.paid\"}".getBytes(UTF_8);
+    byte[] body = "{\"id\": \"evt_1\", \"type\": \"payout.paid\"}".getBytes(UTF_8);
 
     assertThat(EVENTS.check(body, Signature.header("whsec_new", body, NOW), NOW))
-        .isEqualTo(new Event("payout.paid", null, null));
+        .isEqualTo(new Event("evt_1", "payout.paid", null, null));
   }
 
   @Test

@@ -24,6 +24,10 @@ import grapevine.replica.forced.RatisForcedLog;
 import grapevine.replica.opendata.LiveProviders;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.provider.ProviderSettings;
+import grapevine.standin.StandIn;
+import grapevine.stripe.StripeAccess;
+import grapevine.stripe.StripeEvents;
+import grapevine.stripe.StripeProvider;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -80,6 +84,8 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private final Map<String, RatisForcedLog> forcedLogs = new ConcurrentHashMap<>();
   private volatile Duration frontEndsLead = Duration.ZERO;
   private Optional<PaymentProvider> payments = Optional.empty();
+  private StandIn stripe;
+  private boolean ownsStripe;
   private boolean isPlayground;
   private boolean showsDemo = true;
   private boolean checksStreams = true;
@@ -171,6 +177,25 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     return this;
   }
 
+  /**
+   * Gives the cluster a stand-in for Stripe, with its key and its webhook. Call it before the
+   * cluster starts.
+   */
+  public RunningCluster withStripe() {
+    ownsStripe = true;
+    return this;
+  }
+
+  /** The same with a stand-in that outlives this cluster, as Stripe outlives a restore. */
+  public RunningCluster withStripe(StandIn running) {
+    stripe = running;
+    return this;
+  }
+
+  public StandIn stripe() {
+    return stripe;
+  }
+
   @Override
   public void beforeAll(ExtensionContext context) throws Exception {
     start();
@@ -183,6 +208,13 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   }
 
   private void start() throws Exception {
+    if (ownsStripe) {
+      stripe = new StandIn(() -> System.currentTimeMillis() + frontEndsLead.toMillis());
+    }
+    if (stripe != null) {
+      withPayments(
+          new StripeProvider(new StripeAccess(stripe.key(), stripe.url()), key.clusterId()));
+    }
     boolean isNewMajority = replicaCount > 2 && Files.notExists(directory.get().resolve("rm1"));
     // All must listen before the first one starts, because each needs the addresses of its peers.
     for (int i = 1; i <= replicaCount; i++) {
@@ -191,6 +223,14 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     replicas.keySet().forEach(this::start);
     for (int i = 1; i <= frontEndCount; i++) {
       frontEnds.add(startFrontEnd("fe" + i, key));
+    }
+    if (stripe != null) {
+      stripe
+          .events()
+          .sendTo(
+              frontEnds.stream()
+                  .map(each -> URI.create(each.url() + "/v1/stripe/events"))
+                  .toList());
     }
     if (isNewMajority) {
       await()
@@ -400,7 +440,11 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
     int fanOut = Math.min(FAN_OUT, names.size());
     return FrontEndProcess.start(
         new FrontEndProcess.Identity(name, new HostPort("127.0.0.1", 0), Optional.empty()),
-        new Access(Optional.empty(), proxies, isPlayground),
+        new Access(
+            Optional.empty(),
+            proxies,
+            isPlayground,
+            stripe == null ? StripeEvents.NONE : new StripeEvents(List.of(stripe.webhookSecret()))),
         isPlayground ? FrontEndSettings.standard(names, fanOut) : Patient.frontEnd(names, fanOut),
         new LinkedReplicas(name, addresses, own),
         own,
@@ -409,6 +453,9 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
 
   @Override
   public void close() {
+    if (ownsStripe && stripe != null) {
+      stripe.close();
+    }
     stopTogether(frontEnds.stream().filter(Objects::nonNull).toList(), RunningCluster::stop);
     stopTogether(replicas.values(), Replica::close);
   }

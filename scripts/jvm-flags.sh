@@ -13,6 +13,8 @@ find_flags() { # part; sets flags
     replica) flags="-Xms320m -Xmx512m -Xmn128m $(server_flags) -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000" ;;
     # With as little inlining as a replica manager, a front end would stay a tenth slower.
     frontend) flags="-Xms256m -Xmx256m $(server_flags) -XX:FreqInlineSize=200 -XX:InlineSmallCode=1500" ;;
+    # Enough for a full ledger. It takes only what it needs.
+    standin) flags="-Xms16m -Xmx640m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -XX:+ExitOnOutOfMemoryError" ;;
     # A client runs for seconds: the JVM's first compiler is enough and starts sooner.
     client) flags="-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto" ;;
   esac

@@ -1,5 +1,6 @@
 package grapevine.launcher;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -88,6 +89,9 @@ final class Options {
       case "--tls-certificate" -> set("tls_certificate", file(option));
       case "--tls-key" -> set("tls_key", file(option));
       case "--trusted-proxy" -> set("trusted_proxy", line(option));
+      case "--stripe-key-file" -> set("stripe_key_file", secretFile(option));
+      case "--stripe-webhook-secret-file" -> set("stripe_webhook_secret_file", secretFile(option));
+      case "--stripe-url" -> set("stripe_url", line(option));
       default -> throw wrong("unknown option " + option);
     }
   }
@@ -163,6 +167,15 @@ final class Options {
   private String file(String option) {
     String file = line(option);
     return file.equals("none") ? file : workingDirectory.resolve(file).toString();
+  }
+
+  /** A secret that was given in place of its file must reach neither the settings nor a log. */
+  private String secretFile(String option) {
+    String file = file(option);
+    if (file.matches(".*([srp]k_(test|live)|whsec)_.*") && !Files.exists(Path.of(file))) {
+      throw wrong(option + " takes the name of a file, not the secret: save the secret in a file");
+    }
+    return file;
   }
 
   private static int number(String what, String text, int least, int most) {

@@ -43,11 +43,11 @@ final class Processes {
     return folder.resolve("logs/" + name + ".log");
   }
 
-  /** Every front end and replica manager with a pid file. Front ends come first. */
+  /** Every front end, replica manager and stand-in with a pid file. Front ends come first. */
   List<String> known() {
     String[] files = folder.resolve("run").toFile().list();
     return Stream.of(files == null ? new String[0] : files)
-        .filter(file -> file.matches("(fe|rm).*\\.pid"))
+        .filter(file -> file.matches("(fe|rm|standin).*\\.pid"))
         .map(file -> file.replace(".pid", ""))
         .sorted()
         .toList();

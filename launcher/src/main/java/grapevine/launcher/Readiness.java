@@ -102,7 +102,7 @@ final class Readiness {
     for (String name : List.copyOf(awaited.keySet())) {
       Optional<String> state = Optional.empty();
       if (cluster.processes.isRunning(name)) {
-        state = Settings.isReplica(name) ? replicaState(name, views) : frontEndState(name);
+        state = state(name, views);
       } else {
         ended.add(name);
       }
@@ -116,6 +116,15 @@ final class Readiness {
         report();
       }
     }
+  }
+
+  private Optional<String> state(String name, Map<String, ClusterView> views) {
+    if (name.equals(Settings.STAND_IN)) {
+      return Http.get(cluster.settings.url(name)).isPresent()
+          ? Optional.empty()
+          : Optional.of(UNUSED);
+    }
+    return Settings.isReplica(name) ? replicaState(name, views) : frontEndState(name);
   }
 
   private Optional<String> replicaState(String name, Map<String, ClusterView> views) {

@@ -19,6 +19,13 @@ final class Settings {
   static final String HOST = "127.0.0.1";
   static final int FRONT_ENDS_MAX = 9;
   static final int REPLICAS_MAX = 99;
+
+  /** The playground's stand-in for Stripe: its process, its part, and its folder in the data. */
+  static final String STAND_IN = "standin";
+
+  static final String STAND_IN_KEY = STAND_IN + "/key";
+  static final String STAND_IN_SECRET = STAND_IN + "/webhook-secret";
+  private static final int STAND_IN_PORT_OFFSET = 99;
   private static final int REPLICA_PORT_OFFSET = 100;
   static final int PORT_MAX = 65_535 - REPLICA_PORT_OFFSET - REPLICAS_MAX;
 
@@ -43,7 +50,14 @@ final class Settings {
       tls_certificate=
       tls_key=
       trusted_proxy=
+      stripe_key_file=
+      stripe_webhook_secret_file=
+      stripe_url=
+      stripe_stand_in=
       """;
+
+  /** Settings that begin with this are written only if they are set. */
+  private static final String STRIPE = "stripe_";
 
   private final Map<String, String> values = new LinkedHashMap<>();
 
@@ -76,12 +90,50 @@ final class Settings {
     } else if (next.values.get("tls_key").isEmpty()) {
       throw Options.wrong("--tls-certificate needs --tls-key");
     }
+    if (!next.hasStripeKey() && given.containsKey("stripe_key_file")) {
+      // Otherwise a later key would go to the address of another.
+      next.values.put("stripe_url", "");
+      next.values.put("stripe_webhook_secret_file", "");
+    }
+    if (!next.hasStripeKey() && !next.values.get("stripe_url").isEmpty()) {
+      throw Options.wrong("--stripe-url needs --stripe-key-file");
+    }
     return next;
+  }
+
+  /**
+   * A playground gets its stand-in, or loses it, only while nothing runs. So all processes agree on
+   * it.
+   */
+  void chooseStandIn(boolean isRunning) {
+    if (!isRunning) {
+      values.put("stripe_stand_in", isPlayground() ? "1" : "");
+    }
+    if (!hasStripeKey() && values.get("stripe_webhook_secret_file").isEmpty()) {
+      return;
+    }
+    if (isPlayground()) {
+      throw Options.wrong(
+          "everybody can break a playground, so it pays through a stand-in and takes no secrets of Stripe: give --no-chaos, or --stripe-key-file none");
+    }
+    if (hasStandIn()) {
+      throw Options.wrong(
+          "the running cluster pays through a stand-in: stop it before it gets secrets of Stripe");
+    }
+  }
+
+  boolean hasStandIn() {
+    return values.get("stripe_stand_in").equals("1");
   }
 
   String text() {
     StringBuilder text = new StringBuilder("# Written by launch.sh.\n");
-    values.forEach((name, value) -> text.append(name + "=" + value + "\n"));
+    values.forEach(
+        (name, value) -> {
+          if (!value.isEmpty() || !name.startsWith(STRIPE)) {
+            text.append(name + "=" + value + "\n");
+          }
+        });
     return text.toString();
   }
 
@@ -140,13 +192,19 @@ final class Settings {
     return Stream.concat(replicas().stream(), frontEnds().stream()).toList();
   }
 
+  /** The cluster's processes, and its stand-in if it has one. */
+  List<String> processesAndStandIn() {
+    return Stream.concat(processes().stream(), Stream.of(STAND_IN).filter(name -> hasStandIn()))
+        .toList();
+  }
+
   static boolean isReplica(String name) {
     return name.startsWith("rm");
   }
 
   /** The command of {@code ./grapevine} that runs this process, and the module of its jar. */
   static String partOf(String name) {
-    return isReplica(name) ? "replica" : "frontend";
+    return name.equals(STAND_IN) ? STAND_IN : isReplica(name) ? "replica" : "frontend";
   }
 
   static int numberOf(String name) {
@@ -158,6 +216,9 @@ final class Settings {
   }
 
   int port(String name) {
+    if (name.equals(STAND_IN)) {
+      return number("port") + STAND_IN_PORT_OFFSET;
+    }
     return number("port") + (isReplica(name) ? REPLICA_PORT_OFFSET : 0) + numberOf(name) - 1;
   }
 
@@ -178,6 +239,9 @@ final class Settings {
 
   /** The arguments of {@code ./grapevine} that start this process. */
   List<String> arguments(String name, Path data) {
+    if (name.equals(STAND_IN)) {
+      return standInArguments(data);
+    }
     List<String> words =
         new ArrayList<>(List.of(partOf(name), "--name", name, "--listen", address(name)));
     BiConsumer<String, String> option =
@@ -195,6 +259,8 @@ final class Settings {
       option.accept("--providers", number("live") == 1 ? "auto" : "offline");
       option.accept("--catalogue", number("demo") == 0 ? "none" : "");
       words.addAll(number("chaos") == 0 ? List.of() : List.of("--chaos"));
+      option.accept("--stripe-key-file", stripe("key_file", data.resolve(STAND_IN_KEY)));
+      option.accept("--stripe-url", stripe("url", url(STAND_IN)));
     } else {
       option.accept("--replicas", addresses(replicas()));
       option.accept("--url", publicUrl(name));
@@ -202,8 +268,29 @@ final class Settings {
       option.accept("--tls-key", values.get("tls_key"));
       option.accept("--trusted-proxy", values.get("trusted_proxy"));
       words.addAll(isPlayground() ? List.of("--playground") : List.of());
+      option.accept(
+          "--stripe-webhook-secret-file",
+          stripe("webhook_secret_file", data.resolve(STAND_IN_SECRET)));
     }
     return words;
+  }
+
+  private List<String> standInArguments(Path data) {
+    return List.of(
+        STAND_IN,
+        "--port=" + port(STAND_IN),
+        "--key-file=" + data.resolve(STAND_IN_KEY),
+        "--webhook-secret-file=" + data.resolve(STAND_IN_SECRET),
+        "--webhook=" + list(frontEnds(), name -> url(name) + "/v1/stripe/events"),
+        "--ledger=" + data.resolve(STAND_IN + "/ledger.jsonl"));
+  }
+
+  private String stripe(String name, Object ofStandIn) {
+    return hasStandIn() ? ofStandIn.toString() : values.get(STRIPE + name);
+  }
+
+  private boolean hasStripeKey() {
+    return !values.get("stripe_key_file").isEmpty();
   }
 
   private boolean hasTls() {
@@ -237,6 +324,7 @@ final class Settings {
   private static String formOf(String name) {
     return switch (name) {
       case "tls_certificate", "tls_key", "trusted_proxy" -> ".*";
+      case "stripe_key_file", "stripe_webhook_secret_file", "stripe_url" -> ".*";
       case "added", "retired", "frontend_gaps" -> "( *[0-9]{1,2}\\b)* *";
       default -> "[0-9]{1,5}";
     };

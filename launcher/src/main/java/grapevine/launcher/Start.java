@@ -16,7 +16,7 @@ final class Start {
   private static final int PLAYGROUND_SECONDS = 10;
 
   private static final String OWN_FILES =
-      "rm[1-9][0-9]?|run|logs|archives|cluster\\.key|cluster\\.(key|conf)\\.new";
+      "rm[1-9][0-9]?|run|logs|archives|standin|cluster\\.key|cluster\\.(key|conf)\\.new";
 
   private final Cluster cluster;
   private final Options options;
@@ -34,7 +34,9 @@ final class Start {
     chooseSettings();
     Settings settings = cluster.settings;
     List<String> missing =
-        settings.processes().stream().filter(name -> !cluster.processes.isRunning(name)).toList();
+        settings.processesAndStandIn().stream()
+            .filter(name -> !cluster.processes.isRunning(name))
+            .toList();
     if (missing.isEmpty()) {
       throw new Failure(
           "the cluster in %s already runs at %s; to stop it: %s"
@@ -43,7 +45,8 @@ final class Start {
     // A process that starts again gets the same program as those that still run.
     Path root = cluster.installation.root();
     if (!cluster.installation.isPackage() && cluster.runningFrom(root).isEmpty()) {
-      cluster.installation.build(root.resolve("scripts/build.sh"));
+      String[] more = settings.hasStandIn() ? new String[] {Settings.STAND_IN} : new String[0];
+      cluster.installation.build(root.resolve("scripts/build.sh"), more);
     }
     prepareData();
     cluster.lock();
@@ -56,7 +59,7 @@ final class Start {
       cluster.start(name);
     }
     boolean isForeground = options.mode.equals("foreground");
-    Readiness readiness = new Readiness(cluster, settings.processes(), false);
+    Readiness readiness = new Readiness(cluster, settings.processesAndStandIn(), false);
     if (!readiness.await()) {
       throw readiness.giveUp(isForeground);
     }
@@ -91,6 +94,7 @@ final class Start {
     }
     Settings stored = options.isFresh ? new Settings("") : cluster.settings;
     Settings wanted = stored.with(options.settings);
+    wanted.chooseStandIn(isRunning);
     if (options.isFresh && cluster.exists()) {
       List<Path> own =
           files().stream().filter(file -> file.matches(OWN_FILES)).map(data::resolve).toList();
@@ -125,20 +129,35 @@ final class Start {
     try {
       Files.createDirectories(data.resolve("run"));
       Files.createDirectories(data.resolve("logs"));
+      if (cluster.settings.hasStandIn()) {
+        Files.createDirectories(data.resolve(Settings.STAND_IN));
+      }
     } catch (IOException e) {
       throw new Failure("cannot write to " + data + "; choose another directory with --data");
     }
     cluster.saveSettings();
-    if (cluster.key().toFile().length() == 0) {
-      Cluster.writeWhole(cluster.key(), newKey());
+    writeOnce(cluster.key(), newKey());
+    if (cluster.settings.hasStandIn()) {
+      writeOnce(data.resolve(Settings.STAND_IN_KEY), newSecret("sk_test_"));
+      writeOnce(data.resolve(Settings.STAND_IN_SECRET), newSecret("whsec_"));
+    }
+  }
+
+  private static void writeOnce(Path file, String text) {
+    if (file.toFile().length() == 0) {
+      Cluster.writeWhole(file, text);
     }
   }
 
   /** The word in front rules plain text out between the processes of a new cluster. */
   static String newKey() {
+    return newSecret("encrypted-");
+  }
+
+  private static String newSecret(String prefix) {
     byte[] secret = new byte[32];
     new SecureRandom().nextBytes(secret);
-    return "encrypted-" + HexFormat.of().formatHex(secret) + "\n";
+    return prefix + HexFormat.of().formatHex(secret) + "\n";
   }
 
   private void announce() {
@@ -158,6 +177,12 @@ final class Start {
         settings.publicUrl(first),
         settings.url(first),
         cluster.command("--status"));
+    if (settings.hasStandIn()) {
+      System.out.println(
+          "  pay     online payments go to a stand-in for Stripe at "
+              + settings.url(Settings.STAND_IN)
+              + "; no money moves");
+    }
     // Users should know what one or two cannot guarantee before they rely on it.
     if (replicas == 1) {
       System.out.println(
@@ -208,7 +233,8 @@ final class Start {
   private void startAgain(String name) throws IOException {
     if (cluster.tryLock()) {
       cluster.readSettings();
-      if (cluster.settings.processes().contains(name) && !cluster.processes.isRunning(name)) {
+      if (cluster.settings.processesAndStandIn().contains(name)
+          && !cluster.processes.isRunning(name)) {
         System.err.println(name + " has stopped and starts again");
         cluster.start(name);
       }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /** One process in the output of {@code --status}. Its pid is null if it does not run. */
 record Status(String name, Long pid, String url, String status) {
-  private static final String LINE = "%-6s %-9s %-8s %-10s %s%n";
+  private static final String LINE = "%-7s %-9s %-8s %-10s %s%n";
 
   static void print(Cluster cluster, boolean isJson) {
     List<Status> all = of(cluster);
@@ -46,11 +46,13 @@ record Status(String name, Long pid, String url, String status) {
             .findFirst()
             .orElse(new ClusterView(""));
     List<Status> all = new ArrayList<>();
-    for (String name : settings.processes()) {
+    for (String name : settings.processesAndStandIn()) {
       Long pid = cluster.processes.find(name).map(ProcessHandle::pid).orElse(null);
       String status = "OFFLINE";
       if (pid != null && Settings.isReplica(name)) {
         status = view.status(name);
+      } else if (pid != null && name.equals(Settings.STAND_IN)) {
+        status = cluster.isListening(name) ? "ACTIVE" : "NOT_READY";
       } else if (pid != null) {
         status = cluster.isServing(name) ? "ACTIVE" : "NOT_READY";
       }

@@ -81,6 +81,7 @@ final class Upgrade {
       }
       replace(name);
     }
+    replaceStandIn();
     cluster.startArchiver();
     System.out.printf(
         "Every process now runs the release in %s; to check: %s%n",
@@ -239,6 +240,19 @@ final class Upgrade {
             + (Settings.isReplica(name)
                 ? "every front end uses it"
                 : "uses every replica manager"));
+  }
+
+  /** Otherwise it would go on running from the folder of the old release. */
+  private void replaceStandIn() throws IOException {
+    if (!settings.hasStandIn()) {
+      return;
+    }
+    processes.stop(List.of(Settings.STAND_IN));
+    cluster.start(Settings.STAND_IN, release);
+    readiness = new Readiness(cluster, List.of(Settings.STAND_IN), true);
+    if (!readiness.await()) {
+      throw readiness.giveUp(false);
+    }
   }
 
   /** If the new release does not start, the old one runs again, so the cluster keeps its member. */

@@ -37,7 +37,8 @@ class LauncherTest {
         IntStream.generate(() -> ThreadLocalRandom.current().nextInt(10_000, 13_800))
             .filter(
                 base ->
-                    IntStream.of(0, 1, 100, 101, 102).noneMatch(n -> Http.isListening(base + n)))
+                    IntStream.of(0, 1, 99, 100, 101, 102)
+                        .noneMatch(n -> Http.isListening(base + n)))
             .findFirst()
             .orElseThrow();
   }
@@ -77,6 +78,39 @@ class LauncherTest {
     assertThat(all).hasSize(3);
     assertThat(launch(0, "--stop")).startsWith("Stopped fe1 rm1 rm2;");
     assertThat(all).allMatch(process -> process.info().commandLine().isEmpty());
+  }
+
+  @Test
+  void a_playground_pays_through_a_stand_in_that_is_one_more_process() throws Exception {
+    String url = "http://127.0.0.1:" + (port + 99);
+    assertThat(launch(0, "--detach", "--playground", "--port", port, 1, 1))
+        .contains(
+            "Starting rm1 fe1 standin ...", "stand-in for Stripe at " + url + "; no money moves");
+    String key = Files.readString(data.resolve("standin/key"));
+    assertThat(key).startsWith("sk_test_");
+    assertThat(processes.log("rm1"))
+        .content()
+        .contains("--stripe-key-file " + data + "/standin/key --stripe-url " + url);
+    assertThat(processes.log("fe1"))
+        .content()
+        .contains("--stripe-webhook-secret-file " + data + "/standin/webhook-secret");
+    assertThat(launch(0, "--status")).containsPattern("standin +standin +\\d+ +ACTIVE +" + url);
+
+    processes.stop(List.of("standin"));
+    assertThat(launch(0, "--detach")).contains("Starting standin ...");
+    assertThat(data.resolve("standin/key")).hasContent(key);
+
+    long before = processes.find("standin").orElseThrow().pid();
+    release.writeJar("frontend", StandIn.class.getName());
+    launch(0, "--upgrade");
+    assertThat(processes.find("standin").orElseThrow().pid()).isNotEqualTo(before);
+    assertThat(launch(0, "--stop")).startsWith("Stopped fe1 rm1 standin;");
+
+    assertThat(launch(2, "--detach", "--stripe-key-file", "real.key"))
+        .contains("takes no secrets of Stripe");
+    assertThat(launch(2, "--detach", "--no-chaos", "--stripe-key-file", "sk_live_hidden"))
+        .contains("not the secret")
+        .doesNotContain("hidden");
   }
 
   @Test

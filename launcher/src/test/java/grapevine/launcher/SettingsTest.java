@@ -75,6 +75,34 @@ class SettingsTest {
             "--url https://127.0.0.1:9001 --tls-certificate /a=b/chain.pem --tls-key /key.pem --trusted-proxy 10.0.0.0/8 --playground");
   }
 
+  @Test
+  void only_replica_managers_get_stripes_key_and_only_front_ends_its_webhook_secret() {
+    Map<String, String> given =
+        Map.of(
+            "stripe_key_file", "/k", "stripe_webhook_secret_file", "/w", "stripe_url", "http://s");
+    Settings paying = new Settings(new Settings("").with(given).text());
+
+    assertThat(paying.arguments("rm1", Path.of("/data")))
+        .endsWith("--stripe-key-file", "/k", "--stripe-url", "http://s")
+        .doesNotContain("/w");
+    assertThat(paying.arguments("fe1", Path.of("/data")))
+        .endsWith("--stripe-webhook-secret-file", "/w")
+        .doesNotContain("/k");
+    assertThat(paying.with(Map.of("stripe_key_file", "none")).text()).doesNotContain("stripe");
+  }
+
+  @Test
+  void a_released_playground_gets_its_stand_in_only_while_nothing_runs() {
+    changed.chooseStandIn(true);
+    assertThat(changed.processesAndStandIn()).doesNotContain("standin");
+
+    changed.chooseStandIn(false);
+    assertThat(arguments("standin"))
+        .contains(
+            "--port=9099",
+            "--webhook=http://127.0.0.1:9001/v1/stripe/events,http://127.0.0.1:9002/v1/stripe/events");
+  }
+
   private String arguments(String name) {
     return String.join(" ", changed.arguments(name, Path.of("/data")));
   }

@@ -8,13 +8,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Stands in for the three parts. It answers what the launcher asks, and starts in an instant. */
+/** Stands in for the other parts. It answers what the launcher asks, and starts in an instant. */
 final class StandIn {
   static final int CLIENT_EXIT_CODE = 5;
   static final String SECRET = "5ec2e7";
@@ -33,7 +32,7 @@ final class StandIn {
       return;
     }
     System.out.println("started with " + String.join(" ", words));
-    if (words.contains("--listen")) {
+    if (words.contains("--listen") || words.get(0).startsWith("--port=")) {
       serve(words);
     } else if (words.get(0).equals("order")) {
       System.exit(CLIENT_EXIT_CODE);
@@ -47,7 +46,8 @@ final class StandIn {
         replicas.replaceAll("(rm\\d+)=[^,]*", "{\"name\":\"$1\",\"status\":\"ACTIVE\"}");
     String body = "{\"leader\":\"rm1\",\"replicaManagers\":[" + entries + "]}";
 
-    int port = URI.create("http://" + words.get(words.indexOf("--listen") + 1)).getPort();
+    String address = words.get(words.indexOf("--listen") + 1);
+    int port = Integer.parseInt(address.replaceFirst(".*[:=]", ""));
     ServerSocket server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
     // At its exit, the JVM would wait 300 ms for a thread that is still in accept.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(server)));

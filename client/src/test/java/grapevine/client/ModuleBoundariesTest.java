@@ -44,6 +44,24 @@ class ModuleBoundariesTest {
     isIgnorantOf("common", "frontend", "replica", "client", "database", "menus");
   }
 
+  /** A mistake that both shared would pass every test. */
+  @Test
+  void stripes_stand_in_and_its_client_do_not_know_each_other() {
+    isIgnorantOf("standin", "stripe", "ordering", "frontend", "replica");
+    isIgnorantOf("stripe", "standin", "frontend", "replica", "database");
+  }
+
+  @Test
+  void only_the_module_stripe_knows_stripes_library() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("grapevine.stripe")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("com.stripe..")
+        .check(GRAPEVINE);
+  }
+
   /** Programs of others use it, and must not get our servers with it. */
   @Test
   void the_client_library_does_not_know_any_other_module() {

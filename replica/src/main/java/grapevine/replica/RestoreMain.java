@@ -193,11 +193,18 @@ final class RestoreMain implements Callable<Integer> {
     String port = settings.getProperty("port", "");
     // Otherwise, a real business would get invented restaurants.
     String demo = settings.getProperty("demo", "").equals("0") ? " --no-demo" : "";
-    return (port.matches("[0-9]{1,5}") ? " --port " + port : "") + demo;
+    StringBuilder options = new StringBuilder(port.matches("[0-9]{1,5}") ? " --port " + port : "");
+    options.append(demo);
+    // Without these, nobody would take or release the money that is held.
+    for (String name : List.of("stripe_key_file", "stripe_webhook_secret_file", "stripe_url")) {
+      String value = settings.getProperty(name, "");
+      options.append(value.isEmpty() ? "" : " --" + name.replace('_', '-') + " " + quoted(value));
+    }
+    return options.toString();
   }
 
   /** The path as a shell reads it. */
-  private static String quoted(Path path) {
+  private static String quoted(Object path) {
     String text = path.toString();
     return text.matches("[\\w./:@%+=,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }

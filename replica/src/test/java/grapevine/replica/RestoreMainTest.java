@@ -114,13 +114,18 @@ class RestoreMainTest {
   void the_next_command_has_the_old_port_and_the_new_directory() throws Exception {
     Path old = Files.createDirectory(directory.resolve("old"));
     Path key = Files.writeString(old.resolve("cluster.key"), "00112233445566778899aabbccddeeff");
-    Files.writeString(old.resolve("cluster.conf"), "# Written\nformat=1\nport=18080\ndemo=0\n");
+    Files.writeString(
+        old.resolve("cluster.conf"),
+        "# Written\nformat=1\nport=18080\ndemo=0\nstripe_key_file=/a key\n");
     Path data = directory.resolve("it's new");
     assertThat(restore("--cluster-key", key.toString(), "--data", data.toString())).isZero();
     String shown = "'" + data.toString().replace("'", "'\\''") + "'";
     assertThat(said.toString().lines())
         .last()
-        .isEqualTo("Start it: ./launch.sh --detach --data " + shown + " --port 18080 --no-demo");
+        .isEqualTo(
+            "Start it: ./launch.sh --detach --data "
+                + shown
+                + " --port 18080 --no-demo --stripe-key-file '/a key'");
   }
 
   @ParameterizedTest

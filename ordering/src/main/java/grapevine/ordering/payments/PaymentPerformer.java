@@ -65,7 +65,7 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
       try {
         said =
             book.statement() == null
-                ? provider.open(checkout, openKey())
+                ? provider.open(checkout, key("open"))
                 : provider.read(checkout, book.statement().checkoutId());
         settle(isLate);
         refund();
@@ -73,12 +73,6 @@ public record PaymentPerformer(PaymentProvider provider) implements Performer {
       } catch (PaymentProvider.Failure failure) {
         return failed(failure);
       }
-    }
-
-    /** An error that the provider has stored would block the page, and nobody has seen that yet. */
-    private String openKey() {
-      int round = action.failures() / 2;
-      return key(round == 0 ? "open" : "open/" + round);
     }
 
     private Attempt failed(PaymentProvider.Failure failure) {

@@ -39,7 +39,10 @@ record StripeEventApi(CallHandler calls, StripeEvents events, String clusterId) 
           "refund.updated", Set.of(),
           "refund.failed", Set.of());
 
-  void addTo(Router router) {
+  /** Disputes, and refunds that were made in the dashboard, do not name their order. */
+private static final Set<String> WITHOUT_ORDER = Set.of("charge.dispute.created", "charge.dispute.closed", "refund.failed");
+
+void addTo(Router router) {
     router.postFile("/v1/stripe/events", BYTES_MAX, this::answer);
   }
 
@@ -56,7 +59,10 @@ record StripeEventApi(CallHandler calls, StripeEvents events, String clusterId) 
   private CompletableFuture<Reply> answer(ApiRequest request) {
     StripeEvents.Event event = checked(request);
     Reply taken = Reply.json(200, new NoFields());
-    boolean isOurs =
+    if (event.orderId() == null && WITHOUT_ORDER.contains(event.type())) {
+  return calls.answerGuest(request, call -> compare(call, event).thenApply(done -> taken));
+}
+boolean isOurs =
         clusterId.equals(event.cluster())
             && event.orderId() != null
             && CanonicalHash.parseOrderId(event.orderId()).isPresent();
@@ -65,7 +71,14 @@ record StripeEventApi(CallHandler calls, StripeEvents events, String clusterId) 
         : CompletableFuture.completedFuture(taken);
   }
 
-  private StripeEvents.Event checked(ApiRequest request) {
+  /** The comparison of the account finds the order. Such events are rare. */
+private static CompletableFuture<?> compare(ClusterCall call, StripeEvents.Event event) {
+  String account = Json.read(call.request().body(), JsonNode.class).path("account").asText();
+  Hash128 callId = Hash128.of("grapevine/call/compare-now/1", event.id().getBytes(StandardCharsets.UTF_8));
+  return call.force(callId, callId, new CompareNow(account, call.nowMillis()));
+}
+
+private StripeEvents.Event checked(ApiRequest request) {
     try {
       return events.check(
           request.body(), request.header("Stripe-Signature").orElse(null), calls.nowMillis());

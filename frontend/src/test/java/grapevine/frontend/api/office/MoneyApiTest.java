@@ -220,17 +220,6 @@ class MoneyApiTest {
   }
 
   @Test
-  void an_error_stored_for_the_page_does_not_keep_the_customer_from_paying() {
-    provider.nextWrite(Mishap.ERROR_BEFORE);
-    String id = payments.waiting(ann);
-
-    pass(Duration.ofSeconds(2));
-    pass(Duration.ofSeconds(3));
-
-    assertThat(payments.book(id).statement().url()).isNotNull();
-  }
-
-  @Test
   void a_capture_that_is_refused_for_good_is_given_up_and_stays_a_case() {
     refuse("take", "This account cannot take payments.");
     String id = taken();

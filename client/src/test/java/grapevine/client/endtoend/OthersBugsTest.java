@@ -6,13 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.frontend.fake.Basket;
 import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.OnlinePayments;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.payments.PaymentMethod;
 import grapevine.standin.Call;
 import grapevine.standin.Mishaps.Mishap;
 import grapevine.standin.Payment;
+import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Ten bugs that other systems had with payments. Each names its issue on GitHub. */
 class OthersBugsTest {
@@ -105,7 +117,8 @@ class OthersBugsTest {
       shop.run();
 
       assertThat(shop.order(id).at("/payment/onlinePence").asLong()).isEqualTo(PENCE);
-      assertThat(shop.order(id).path("events").findValuesAsText("status")).containsOnlyOnce("PLACED");
+      assertThat(shop.order(id).path("events").findValuesAsText("status"))
+          .containsOnlyOnce("PLACED");
       shop.cook(id);
       shop.deliverAll();
       assertThat(shop.payment(id).capturedPence()).isEqualTo(PENCE);
@@ -146,8 +159,11 @@ class OthersBugsTest {
       done(refund(id));
       shop.run();
 
-      assertThat(shop.payment(id).refunds()).extracting(Payment.Refund::pence).containsExactly(500L);
-      assertThat(shop.order(id).at("/payment/refunds").findValuesAsText("state")).containsExactly("DONE");
+      assertThat(shop.payment(id).refunds())
+          .extracting(Payment.Refund::pence)
+          .containsExactly(500L);
+      assertThat(shop.order(id).at("/payment/refunds").findValuesAsText("state"))
+          .containsExactly("DONE");
     }
 
     /** woocommerce/woocommerce-gateway-stripe#4405 */
@@ -224,7 +240,8 @@ class OthersBugsTest {
     }
 
     private HttpAnswer refund(String id) {
-      return shop.owner().post("/v1/orders/" + id + "/refunds", "{'pence':500,'reason':'Cold'}", "cold");
+      return shop.owner()
+          .post("/v1/orders/" + id + "/refunds", "{'pence':500,'reason':'Cold'}", "cold");
     }
 
     private void payOn(String page) throws IOException, InterruptedException {
@@ -233,7 +250,10 @@ class OthersBugsTest {
               .header("Content-Type", "application/x-www-form-urlencoded")
               .POST(HttpRequest.BodyPublishers.ofString("card=accepted"))
               .build();
-      assertThat(HttpClient.newHttpClient().send(form, HttpResponse.BodyHandlers.discarding()).statusCode())
+      assertThat(
+              HttpClient.newHttpClient()
+                  .send(form, HttpResponse.BodyHandlers.discarding())
+                  .statusCode())
           .isEqualTo(303);
     }
   }

@@ -4,9 +4,23 @@ import static grapevine.client.endtoend.StripeShop.PENCE;
 import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.frontend.fake.OnlinePayments;
+import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.orders.OrderStatus;
 import grapevine.standin.Call;
 import grapevine.standin.Mishaps;
 import grapevine.standin.Payment;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -107,9 +121,12 @@ class StripePathsTest {
     String early = shop.held();
     String late = shop.taken();
     shop.owner().work(early, "accept");
-    for (String id : List.of(early, late)) {
-      done(shop.owner().post("/v1/orders/" + id + "/shorten", "{'lines':[{'line':0,'quantity':1}]}"));
-    }
+    String less = "{'lines':[{'line':0,'quantity':1}],'reason':'One was missing'}";
+    done(shop.owner().post("/v1/orders/" + early + "/shorten", less));
+    frontEnd.cluster().move(late, OrderStatus.COMPLETED);
+    done(
+        Person.account(frontEnd, "boss", Role.OPERATOR)
+            .post("/v1/orders/" + late + "/shorten", less));
     shop.owner().work(early, "prepare", "ready");
 
     shop.run();

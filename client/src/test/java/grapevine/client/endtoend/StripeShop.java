@@ -4,14 +4,32 @@ import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
+import grapevine.frontend.fake.FakeCluster;
+import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.OnlinePayments;
+import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.payments.PaymentMethod;
+import grapevine.ordering.payments.PaymentPerformer;
+import grapevine.ordering.payments.Reconciler;
 import grapevine.standin.Payment;
 import grapevine.standin.StandIn;
 import grapevine.stripe.StripeAccess;
 import grapevine.stripe.StripeProvider;
+import java.io.IOException;
 import java.net.InetAddress;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
@@ -45,7 +63,8 @@ final class StripeShop implements AutoCloseable {
         new Dispatcher() {
           @Override
           public MockResponse dispatch(RecordedRequest request) {
-            arrived.add(new Event(request.getBody().utf8(), request.getHeaders().get("Stripe-Signature")));
+            arrived.add(
+                new Event(request.getBody().utf8(), request.getHeaders().get("Stripe-Signature")));
             return new MockResponse.Builder().build();
           }
         });

@@ -1,6 +1,8 @@
 package grapevine.frontend.api.payments;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Hash128;
+import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
@@ -12,6 +14,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.payments.AskProvider;
+import grapevine.ordering.payments.CompareNow;
 import grapevine.ordering.payments.Statement.Stage;
 import grapevine.stripe.StripeEvents;
 import java.nio.charset.StandardCharsets;
@@ -40,9 +43,10 @@ record StripeEventApi(CallHandler calls, StripeEvents events, String clusterId) 
           "refund.failed", Set.of());
 
   /** Disputes, and refunds that were made in the dashboard, do not name their order. */
-private static final Set<String> WITHOUT_ORDER = Set.of("charge.dispute.created", "charge.dispute.closed", "refund.failed");
+  private static final Set<String> WITHOUT_ORDER =
+      Set.of("charge.dispute.created", "charge.dispute.closed", "refund.failed");
 
-void addTo(Router router) {
+  void addTo(Router router) {
     router.postFile("/v1/stripe/events", BYTES_MAX, this::answer);
   }
 
@@ -60,9 +64,9 @@ void addTo(Router router) {
     StripeEvents.Event event = checked(request);
     Reply taken = Reply.json(200, new NoFields());
     if (event.orderId() == null && WITHOUT_ORDER.contains(event.type())) {
-  return calls.answerGuest(request, call -> compare(call, event).thenApply(done -> taken));
-}
-boolean isOurs =
+      return calls.answerGuest(request, call -> compare(call, event).thenApply(done -> taken));
+    }
+    boolean isOurs =
         clusterId.equals(event.cluster())
             && event.orderId() != null
             && CanonicalHash.parseOrderId(event.orderId()).isPresent();
@@ -72,13 +76,14 @@ boolean isOurs =
   }
 
   /** The comparison of the account finds the order. Such events are rare. */
-private static CompletableFuture<?> compare(ClusterCall call, StripeEvents.Event event) {
-  String account = Json.read(call.request().body(), JsonNode.class).path("account").asText();
-  Hash128 callId = Hash128.of("grapevine/call/compare-now/1", event.id().getBytes(StandardCharsets.UTF_8));
-  return call.force(callId, callId, new CompareNow(account, call.nowMillis()));
-}
+  private static CompletableFuture<?> compare(ClusterCall call, StripeEvents.Event event) {
+    String account = Json.read(call.request().body(), JsonNode.class).path("account").asText();
+    Hash128 callId =
+        Hash128.of("grapevine/call/compare-now/1", event.id().getBytes(StandardCharsets.UTF_8));
+    return call.force(callId, callId, new CompareNow(account, call.nowMillis()));
+  }
 
-private StripeEvents.Event checked(ApiRequest request) {
+  private StripeEvents.Event checked(ApiRequest request) {
     try {
       return events.check(
           request.body(), request.header("Stripe-Signature").orElse(null), calls.nowMillis());

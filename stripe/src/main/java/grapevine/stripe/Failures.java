@@ -43,17 +43,6 @@ final class Failures {
     return new Failure("Stripe's answer cannot be read" + detail + ".", false);
   }
 
-  /** Whether Stripe only repeats an error of its own that it has stored under the call's key. */
-  static boolean isStoredError(StripeException e) {
-    return e.getStripeError() != null
-        && e.getStatusCode() >= 500
-        && e.getStripeError()
-            .getLastResponse()
-            .headers()
-            .firstValue("Idempotent-Replayed")
-            .isPresent();
-  }
-
   /**
    * A refused refund is repaid by hand, so a doubt is never a refusal. A key that was used with
    * other parameters leaves one: the first call may have moved money. A missing permission or a

@@ -48,7 +48,6 @@ public final class StripeProvider implements PaymentProvider {
   private static final String REFUNDS = "latest_charge.refunds";
   private static final String INTENT_AND_REFUNDS = "payment_intent." + REFUNDS;
   private static final long PAGE = Extract.LINES_MAX;
-  private static final int OPEN_KEYS_MAX = 3;
 
   static {
     Stripe.enableTelemetry = false;
@@ -77,26 +76,11 @@ public final class StripeProvider implements PaymentProvider {
         new StripeClient(new LiveStripeResponseGetter(new Transport(access.url(), callMax))).v1();
   }
 
-  /**
-   * An error that Stripe has stored under the key would block the order. Nobody has seen the page
-   * of that call, so the next key is safe. All tries use the same keys, and so get the same page.
-   */
   @Override
   public Statement open(Checkout checkout, String key) throws Failure {
+    RequestOptions options = write(checkout, key);
     return call(
-        () -> {
-          SessionCreateParams session = session(checkout);
-          for (int turn = 1; ; turn++) {
-            try {
-              RequestOptions options = write(checkout, turn == 1 ? key : key + "/" + turn);
-              return statement(checkout, stripe.checkout().sessions().create(session, options));
-            } catch (StripeException e) {
-              if (turn == OPEN_KEYS_MAX || !Failures.isStoredError(e)) {
-                throw e;
-              }
-            }
-          }
-        });
+        () -> statement(checkout, stripe.checkout().sessions().create(session(checkout), options)));
   }
 
   @Override

@@ -151,8 +151,8 @@ class StripeProviderTest {
   }
 
   @Test
-  void after_a_stored_error_all_later_tries_get_one_new_page() throws Failure {
-    standIn.mishaps().next(Call.OPEN, Mishap.ERROR_BEFORE);
+  void a_page_whose_answer_was_lost_is_opened_once() throws Failure {
+    standIn.mishaps().next(Call.OPEN, Mishap.LOSE_ANSWER);
 
     assertThat(failure(() -> provider.open(ORDER, "open")).isRefusal()).isFalse();
     assertThat(provider.open(ORDER, "open")).isEqualTo(provider.open(ORDER, "open"));

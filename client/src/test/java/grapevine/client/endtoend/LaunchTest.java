@@ -4,6 +4,7 @@ import static grapevine.client.endtoend.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.api.internal.RequestFailed;
 import grapevine.client.ClientMain;
 import grapevine.common.Json;
@@ -11,9 +12,14 @@ import grapevine.frontend.FrontEndMain;
 import grapevine.launcher.LauncherMain;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.replica.ReplicaMain;
+import grapevine.standin.StandInMain;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code launch.sh} and the processes that it starts, from the classes of this build. */
 @EnabledOnOs(OS.LINUX)
 class LaunchTest {
+  private static final int STAND_IN_PORT_OFFSET = 99;
   private static final int REPLICA_PORT_OFFSET = 100;
 
   /** The processes live for seconds, so a second compiler and a parallel collector only cost. */
@@ -66,6 +73,7 @@ class LaunchTest {
     writeJar("replica", ReplicaMain.class);
     writeJar("frontend", FrontEndMain.class);
     writeJar("client", ClientMain.class);
+    writeJar("standin", StandInMain.class);
   }
 
   @AfterEach
@@ -109,6 +117,76 @@ class LaunchTest {
         .contains("dh1-3le-burger");
     assertThat(launch(1, "--retire", "fe2")).contains("only front end", "--add-frontend");
     assertThat(launch(1, "--detach")).contains("already runs at " + fe2 + ";");
+  }
+
+  @Test
+  void a_playground_holds_money_across_a_killed_stand_in_and_its_secrets_reach_no_other_file()
+      throws Exception {
+    int port = FreePorts.base(0, STAND_IN_PORT_OFFSET, REPLICA_PORT_OFFSET);
+    launch(0, "--detach", "--playground", "--port", "" + port, "1", "1");
+    Map<String, String> urls = awaitActive("rm1", "fe1", "standin");
+    String frontEnd = urls.get("fe1");
+    await().until(() -> RunningCluster.isReady(RunningCluster.view(frontEnd)));
+    Customer customer = new Customer(root.resolve("session.json"));
+    Calls api = customer.through(frontEnd);
+    ObjectNode basket = Json.mapper().valueToTree(repeated(() -> customer.basket(frontEnd)));
+    OrderRequest online =
+        Json.read(basket.put("paymentMethod", "ONLINE").toString(), OrderRequest.class);
+    String order = repeated(() -> api.place(online, "paid-online")).json().path("id").asText();
+    String page =
+        await()
+            .until(
+                () -> repeated(() -> api.order(order)).json().at("/payment/url").asText(),
+                url -> url.startsWith(urls.get("standin")));
+
+    ProcessHandle standIn =
+        ProcessHandle.of(
+                Json.read(launch(0, "--status", "--json"), JsonNode.class).at("/2/pid").asLong())
+            .orElseThrow();
+    standIn.destroyForcibly();
+    await().until(() -> launch(0, "--status").contains("Not running: standin"));
+    launch(0, "--detach");
+    assertThat(post(page, "card=accepted")).isEqualTo(303);
+
+    await().until(() -> repeated(() -> customer.statusOf(frontEnd, order)), "PLACED"::equals);
+    String key = Files.readString(data.resolve("standin/key")).strip();
+    String secret = Files.readString(data.resolve("standin/webhook-secret")).strip();
+    await().until(() -> eventsDelivered(urls.get("standin"), key) == 2);
+    launch(0, "--stop");
+    try (Stream<Path> files = Files.walk(data)) {
+      assertThat(files.filter(Files::isRegularFile))
+          .filteredOn(
+              file -> !file.endsWith("standin/key") && !file.endsWith("standin/webhook-secret"))
+          .contains(data.resolve("logs/rm1.log"), data.resolve("rm1/replica.db"))
+          .noneMatch(file -> holdsAny(file, key, secret));
+    }
+  }
+
+  private static int post(String url, String form) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(url))
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.ofString(form))
+            .build();
+    return RunningCluster.HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+  }
+
+  private static int eventsDelivered(String standIn, String key) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(standIn + "/control/status"))
+            .header("Authorization", "Bearer " + key)
+            .build();
+    String status = RunningCluster.HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
+    return Json.read(status, JsonNode.class).at("/events/delivered").asInt();
+  }
+
+  private static boolean holdsAny(Path file, String... secrets) {
+    try {
+      String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+      return Stream.of(secrets).anyMatch(content::contains);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Asks with the terminal client, which trusts this certificate. */

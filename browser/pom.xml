@@ -14,6 +14,7 @@
     <dependency><groupId>grapevine</groupId><artifactId>standin</artifactId><scope>test</scope></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>client</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>grapevine</groupId><artifactId>common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version><scope>test</scope></dependency>
     <!-- Only for the script in it, axe.min.js: its own client is not used. -->
     <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>${axe-core.version}</version><scope>test</scope>

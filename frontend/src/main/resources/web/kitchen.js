@@ -29,6 +29,7 @@ import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from '
 import {address, go, place, start} from './shared/router.js';
 import {ledgerView} from './takings/ledger.js';
 import {vouchersView} from './vouchers/vouchers.js';
+import {webhooksView} from './webhooks/webhooks.js';
 
 const main = document.getElementById('main');
 /** The views of one restaurant, with the permission that each needs. A view has a tab, or is part of one that has. */
@@ -46,6 +47,7 @@ const VIEWS = new Map([
   ['profile', {tab: 'Profile', needs: 'MANAGE', show: profileView}],
   ['vat', {tab: 'VAT', needs: 'MANAGE', show: vatView}],
   ['staff', {tab: 'Staff', needs: 'HIRE', show: staffView}],
+  ['webhooks', {tab: 'Webhooks', needs: 'HIRE', show: webhooksView}],
   ['ledger', {tab: 'Past', needs: 'COOK', show: ledgerView}],
 ]);
 

@@ -16,9 +16,11 @@ import {button, fill, h, notice} from './shared/dom.js';
 import {clock} from './shared/format.js';
 import {address, go, place, start} from './shared/router.js';
 import {vouchersPanel} from './vouchers/vouchers.js';
+import {officeWebhooksView} from './webhooks/office-webhooks.js';
 
 const main = document.getElementById('main');
-const TABS = [['', 'Today'], ['find', 'Find'], ['money', 'Money'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['vouchers', 'Vouchers'], ['settings', 'Settings']];
+const TABS = [['', 'Today'], ['find', 'Find'], ['money', 'Money'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['vouchers', 'Vouchers'],
+  ['webhooks', 'Webhooks'], ['settings', 'Settings']];
 
 const isOperator = () => account()?.role === 'OPERATOR';
 
@@ -58,6 +60,7 @@ const VIEWS = {
   couriers: couriersView,
   invite: inviteView,
   vouchers: vouchersView,
+  webhooks: officeWebhooksView,
   settings: settingsView,
   'set-up': setUpView,
   dish: dishView,

@@ -13,17 +13,23 @@ export function linkBox({path, expiresAt}, purpose) {
   const url = location.origin + path;
   const link = field('The link', {readonly: true, value: url, onfocus: () => link.input.select()},
     `It works once, until ${when(expiresAt)}. Whoever has it can use it, so send it to one person only.`);
-  const said = h('span', {role: 'status'});
-  const copy = async () => {
-    said.textContent = await isCopied(link.input) ? 'Copied.' : 'The link is selected. Copy it with your keyboard or a long press.';
-  };
+  const [copy, said] = copying(link.input, 'link');
   // It fails when the user closes the list of apps, which needs no message.
   const send = navigator.share ? button('Send', () => navigator.share?.({text: purpose, url}).catch(() => {}))
     : h('a', {class: 'button', href: `mailto:?subject=${encodeURIComponent(purpose)}&body=${encodeURIComponent(`${purpose}\n${url}`)}`}, 'Send by email');
   return h('div', {class: 'link-box'}, link,
     THIS_MACHINE.test(location.hostname) && notice('warn', h('p', {},
       'This link opens only on this computer. For another device, make it on a page that you opened by the site’s public address.')),
-    h('p', {class: 'actions'}, button('Copy', copy, {'data-do': 'copy'}), send, said));
+    h('p', {class: 'actions'}, copy, send, said));
+}
+
+/** Returns a button that copies the input's text, and the element that says how that went. */
+export function copying(input, what) {
+  const said = h('span', {role: 'status'});
+  const copy = async () => {
+    said.textContent = await isCopied(input) ? 'Copied.' : `The ${what} is selected. Copy it with your keyboard or a long press.`;
+  };
+  return [button('Copy', copy, {'data-do': 'copy'}), said];
 }
 
 async function isCopied(input) {

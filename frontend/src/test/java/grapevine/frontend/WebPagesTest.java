@@ -44,6 +44,7 @@ class WebPagesTest {
           Map.entry("restaurants", Set.of("places", "reviews", "orders", "payments")),
           Map.entry("deliveries", Set.of("accounts", "places", "orders", "payments")),
           Map.entry("vouchers", Set.of("restaurants")),
+          Map.entry("webhooks", Set.of("restaurants")),
           Map.entry("takings", Set.of("orders")),
           Map.entry("office", Set.of("orders", "restaurants", "payments")),
           Map.entry("diagram", Set.of()),

@@ -26,6 +26,7 @@ import grapevine.replica.opendata.LiveProviders;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.provider.ProviderSettings;
+import grapevine.replica.webhook.GuardedClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -71,6 +72,7 @@ public final class TestCluster implements AutoCloseable {
       name -> LiveProviders.of(ProviderSettings.OFFLINE, HostClock.SYSTEM);
   private Function<String, Scheduler> schedulers = ThreadScheduler::new;
   private Function<String, Optional<PaymentProvider>> payments = name -> Optional.empty();
+  private Function<String, GuardedClient> outside;
   private boolean isChaosAllowed;
   private long diskReserveBytes = (long) ReplicaConfiguration.DISK_RESERVE_MEBIBYTES << 20;
   private final Set<String> halted = ConcurrentHashMap.newKeySet();
@@ -100,6 +102,12 @@ public final class TestCluster implements AutoCloseable {
    */
   public TestCluster withPayments(Function<String, Optional<PaymentProvider>> provider) {
     payments = provider;
+    return this;
+  }
+
+  /** Gives each one that starts from now on its client for webhooks. */
+  public TestCluster withOutside(Function<String, GuardedClient> client) {
+    outside = client;
     return this;
   }
 
@@ -388,6 +396,9 @@ public final class TestCluster implements AutoCloseable {
             schedulers.apply(name),
             TestFrontEnd.PATIENCE);
     payments.apply(name).ifPresent(replica::payThrough);
+    if (outside != null) {
+      replica.callThrough(outside.apply(name));
+    }
     running.put(name, replica);
     addresses.put(name, new HostPort("127.0.0.1", replica.port()));
   }

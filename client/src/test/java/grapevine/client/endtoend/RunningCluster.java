@@ -24,11 +24,13 @@ import grapevine.replica.forced.RatisForcedLog;
 import grapevine.replica.opendata.LiveProviders;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.provider.ProviderSettings;
+import grapevine.replica.webhook.GuardedClient;
 import grapevine.standin.StandIn;
 import grapevine.stripe.StripeAccess;
 import grapevine.stripe.StripeEvents;
 import grapevine.stripe.StripeProvider;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -51,6 +53,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javax.net.SocketFactory;
+import okhttp3.OkHttpClient;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -86,6 +90,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private Optional<PaymentProvider> payments = Optional.empty();
   private StandIn stripe;
   private boolean ownsStripe;
+  private SocketFactory outside;
   private boolean isPlayground;
   private boolean showsDemo = true;
   private boolean checksStreams = true;
@@ -168,6 +173,12 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   /** Trusts the proxy at this address. Call it before the cluster starts. */
   public RunningCluster behindProxy(String address) {
     proxies = List.of(AddressRange.parse(address));
+    return this;
+  }
+
+  /** Webhooks get these sockets, and every name leads to loopback. Call it before the start. */
+  public RunningCluster callingOnly(SocketFactory sockets) {
+    outside = sockets;
     return this;
   }
 
@@ -391,6 +402,12 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
             new ThreadScheduler(configuration.name()),
             Patient.CALL_MAX);
     payments.ifPresent(replica::payThrough);
+    if (outside != null) {
+      replica.callThrough(
+          new GuardedClient(
+              host -> List.of(InetAddress.getLoopbackAddress()),
+              new OkHttpClient.Builder().socketFactory(outside)));
+    }
     return replica;
   }
 

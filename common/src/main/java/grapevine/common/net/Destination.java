@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where a URL that a user has given leads. This checks what its text shows, and never asks a name
- * server. Whoever calls it must also check the addresses of its name.
+ * Where a URL that a user has given leads. This never asks a name server, so whoever calls the URL
+ * must bring the addresses of its name.
  *
  * @param host in lower case; an address has one spelling, without brackets
  */
@@ -80,7 +80,15 @@ public record Destination(boolean isHttps, String host, int port) {
         : Optional.of("Use https, or ask an operator to allow " + hostAndPort() + ".");
   }
 
-  public String notPublic() {
+  /** The same when its name is resolved. One address that is not public is enough to refuse it. */
+  public Optional<String> refusal(List<String> exceptions, List<InetAddress> addresses) {
+    return exceptions.contains(hostAndPort())
+            || addresses.stream().allMatch(PublicAddresses::isPublic)
+        ? refusal(exceptions)
+        : Optional.of(notPublic());
+  }
+
+  private String notPublic() {
     return "The address is not public. Use another, or ask an operator to allow "
         + hostAndPort()
         + ".";

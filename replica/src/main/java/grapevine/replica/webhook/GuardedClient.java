@@ -1,7 +1,6 @@
 package grapevine.replica.webhook;
 
 import grapevine.common.net.Destination;
-import grapevine.common.net.PublicAddresses;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -114,9 +113,9 @@ public final class GuardedClient implements AutoCloseable {
     try {
       List<InetAddress> addresses =
           to.address().isPresent() ? List.of(to.address().get()) : resolver.lookup(to.host());
-      if (!exceptions.contains(to.hostAndPort())
-          && !addresses.stream().allMatch(PublicAddresses::isPublic)) {
-        return new Refused(to.notPublic());
+      refusal = to.refusal(exceptions, addresses);
+      if (refusal.isPresent()) {
+        return new Refused(refusal.get());
       }
       Request.Builder request = new Request.Builder().url(target).headers(headers).post(body);
       return call(request.header("Accept-Encoding", "identity").build(), addresses);

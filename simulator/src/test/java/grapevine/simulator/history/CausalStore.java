@@ -222,8 +222,11 @@ final class CausalStore {
         orders.add("order" + orders.size());
         beginWrite(orders.get(orders.size() - 1), OrderStatus.PLACED);
       } else {
-        OrderStatus[] all = OrderStatus.values();
-        beginWrite(any(orders), all[1 + random.nextInt(all.length - 1)]);
+        List<OrderStatus> later =
+            Arrays.stream(OrderStatus.values())
+                .filter(status -> status.compareTo(OrderStatus.PLACED) > 0)
+                .toList();
+        beginWrite(any(orders), later.get(random.nextInt(later.size())));
       }
     }
 

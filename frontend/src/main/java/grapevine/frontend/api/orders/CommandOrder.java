@@ -149,7 +149,7 @@ record CommandOrder(CallHandler calls) {
             command.body.readyAtMillis(),
             dueAt(command.kind, found.order(), now),
             endsDelivery ? found.order().courier() : null,
-            completes && found.order().isPaidOnline() ? true : null);
+            (completes && found.order().isPaidOnline()) ? true : null);
     return call.update(
             call.callId(),
             CanonicalHash.requestHash(

@@ -117,12 +117,10 @@ record RefundApi(CallHandler calls) {
     return order(call)
         .thenCompose(
             order -> {
-              find(order, id)
-                  .filter(
-                      refund ->
-                          refund.state() == Refund.State.FAILED
-                              || refund.state() == Refund.State.BY_HAND)
-                  .orElseThrow(ProblemCode.REFUND_UNKNOWN::refused);
+              Refund.State state = find(order, id).map(OrderPayment.Refunded::state).orElse(null);
+              if (state != Refund.State.FAILED && state != Refund.State.BY_HAND) {
+                throw ProblemCode.REFUND_UNKNOWN.refused();
+              }
               // It has no effect if somebody else was faster. The answer shows how things stand.
               return call.force(
                   call.callId(), call.requestHash(body), new MarkRepaid(order.id(), id));

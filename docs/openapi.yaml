@@ -2488,7 +2488,7 @@ paths:
       security: [{session: []}, {clusterCredential: []}]
       description: >-
         No money moves. A case of the kind OWED cannot be ticked off: mark its refund as repaid. A case that is gone changes nothing.
-      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
         content:
@@ -2501,7 +2501,7 @@ paths:
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/MoneyCases'}}}
-        '400': {$ref: '#/components/responses/BadPut'}
+        '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchOrder'}
@@ -2545,7 +2545,7 @@ paths:
       security: [{session: []}, {clusterCredential: []}]
       description: >-
         No money moves. A case of the kind OWED cannot be ticked off: mark its refund as repaid. A case that is gone changes nothing.
-      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
         content:
@@ -2558,7 +2558,7 @@ paths:
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/MoneyCases'}}}
-        '400': {$ref: '#/components/responses/BadPut'}
+        '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NothingToWatch'}
@@ -2599,7 +2599,7 @@ paths:
       security: [{session: []}, {clusterCredential: []}]
       description: >-
         A comparison that is under way goes on. The result appears in the list.
-      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
         content:
@@ -2612,7 +2612,7 @@ paths:
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/CompareRequest'}}}
-        '400': {$ref: '#/components/responses/BadPut'}
+        '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoOperator'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchAccountAtStripe'}

@@ -44,18 +44,18 @@ function oneCase(path, order, found) {
   return h('div', {'data-kind': found.kind}, h('p', {class: 'typed'}, h('strong', {}, what)), h('p', {}, advice), h('p', {class: 'actions'}, tick), said);
 }
 
-/** Hidden while the list is empty. A page may stay open all day, so this asks again. */
+/** Empty while the list is. A page may stay open all day, so this asks again. */
 export function casesNotice(path, href, leaving) {
-  const link = h('a', {href});
-  const element = notice('warn', h('p', {id: 'money-cases'}, link));
+  const element = h('div');
   // The list itself says why it cannot be read. Until then, the last answer stands.
   const look = () => get(path, {signal: leaving}).then(({items, nextCursor}) => {
-    link.textContent = `The money of ${nextCursor ? 'more than ' : ''}${plural(items.length, 'order')} needs a person.`;
-    element.hidden = items.length === 0;
+    const words = items.length === 0 ? '' : `The money of ${nextCursor ? 'more than ' : ''}${plural(items.length, 'order')} needs a person.`;
+    if (element.textContent !== words) {
+      fill(element, words && notice('warn', h('p', {id: 'money-cases'}, h('a', {href}, words))));
+    }
   }, () => {});
   const timer = setInterval(look, LOOK_MILLIS);
   leaving.addEventListener('abort', () => clearInterval(timer), {once: true});
-  element.hidden = true;
   look();
   return element;
 }

@@ -32,12 +32,12 @@ record MoneyApi(CallHandler calls, OperatorRights operators) {
             "/v1/restaurants/{id}/money-cases",
             calls.endpoint(ofRestaurant(MoneyApi::cases)),
             "cursor")
-        .post("/v1/office/money-cases/tick-off", calls.repeatableWrite(ofAll(MoneyApi::tickOff)))
+        .post("/v1/office/money-cases/tick-off", calls.write(ofAll(MoneyApi::tickOff)))
         .post(
             "/v1/restaurants/{id}/money-cases/tick-off",
-            calls.repeatableWrite(ofRestaurant(MoneyApi::tickOff)))
+            calls.write(ofRestaurant(MoneyApi::tickOff)))
         .get("/v1/office/comparisons", calls.endpoint(this::comparisons), "cursor")
-        .post("/v1/office/comparisons", calls.repeatableWrite(this::compareNow));
+        .post("/v1/office/comparisons", calls.write(this::compareNow));
   }
 
   record TickRequest(String orderId, String caseId) {

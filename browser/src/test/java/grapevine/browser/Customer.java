@@ -25,6 +25,9 @@ final class Customer {
   static final String KNOWS_TWO_FRONT_ENDS =
       "JSON.parse(localStorage.getItem('grapevine.frontEnds'))?.length === 2";
 
+  /** How long an order's page waits for Stripe before it offers the door. */
+  static final int PAYING_MILLIS = 9_000;
+
   private static final int DISHES_MAX = 20;
   private static final Duration ANSWER_MAX = Duration.ofSeconds(20);
   private static final HttpClient HTTP = HttpClient.newHttpClient();

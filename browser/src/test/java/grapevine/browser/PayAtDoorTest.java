@@ -1,0 +1,172 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.standin.Mishaps;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Paying at the door: by choice, and because Stripe is down. */
+class PayAtDoorTest {
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1).withStripe();
+
+  private final String home = cluster.frontEnd(1);
+  private final String restaurant = home + "/v1/restaurants/" + Customer.RESTAURANT;
+  @AutoClose private final Browser customer = Browser.open(Browser.PHONE);
+  @AutoClose private final Browser worker = Browser.open(Browser.DESK);
+
+  @BeforeAll
+  static void hire() {
+    Workers.owner(cluster.frontEnd(1), "Olga");
+    Workers.account(cluster.frontEnd(1), "Boss", "OPERATOR");
+  }
+
+  @BeforeEach
+  void takeAllWays() {
+    Workers.putAsOperator(home + "/v1/settings", "{\"onlinePayments\":true}");
+    Customer.send(
+        "PUT",
+        restaurant + "/payments",
+        "{\"methods\":[\"CASH\",\"CARD_AT_DOOR\",\"ONLINE\"]}",
+        Workers.session(home, "Olga"));
+  }
+
+  @AfterEach
+  void heal() {
+    cluster.stripe().mishaps().heal();
+  }
+
+  @Test
+  void the_kitchen_reads_the_sum_and_the_way_and_the_next_checkout_remembers_the_way() {
+    toCheckout();
+    customer.awaitText("#how-to-pay", "You pay at the door, in cash.");
+    customer.click("input[value=CARD_AT_DOOR]");
+    String sum = customer.text("#total");
+    customer.click("#place");
+    String order = Customer.placed(customer);
+    customer.awaitText("#how-to-pay", "You pay at the door, by card: " + sum);
+    openKitchen("inbox");
+    worker.awaitText(Workers.card(order), "Collect " + sum + ", card");
+
+    worker.click(Workers.press(order, "open"));
+    assertThat(worker.isShown("[data-do=refund]")).as("nothing is paid yet").isFalse();
+    String[] owner = Workers.session(home, "Olga");
+    List.of("accept", "prepare", "ready", "hand-over", "pick-up", "deliver")
+        .forEach(step -> Workers.move(home, order, step, owner));
+    worker.click(Workers.pressOpened(order, "refund"));
+    worker.awaitText(".refunding", "The restaurant gives the money back itself");
+    worker.click(Workers.pressOpened(order, "refund-all"));
+    worker.type("[data-refund=reason]", "Burnt", Keys.ENTER);
+    worker.awaitText(".refunds", "Refund of " + sum + ": given back by the restaurant itself");
+    assertThat(worker.isShown("[data-do=refund]")).as("nothing is left").isFalse();
+
+    toCheckout();
+    customer.awaitText("#how-to-pay", "You pay at the door, by card.");
+    assertThat(cluster.stripe().ledger().paymentsOf(order)).isEmpty();
+    assertThat(customer.complaints()).isEmpty();
+    assertThat(worker.complaints()).isEmpty();
+  }
+
+  @Test
+  void while_stripe_is_down_the_customer_is_offered_the_door() {
+    orderOnlineWhileStripeIsDown();
+    Workers.look(customer, "down");
+    customer.picture("pay-down");
+    assertThat(customer.isShown("#pay-now, .playground .notice")).isFalse();
+    customer.click("[data-door=CASH]");
+    String order = Customer.placed(customer);
+    customer.awaitText("#how-to-pay", "You pay at the door, in cash");
+    openKitchen("inbox");
+    worker.awaitText(Workers.card(order), "Collect " + customer.text("#total") + ", cash");
+    assertThat(customer.complaints()).isEmpty();
+  }
+
+  @Test
+  void the_basket_comes_back_when_an_order_ends_unpaid() {
+    orderOnlineWhileStripeIsDown();
+    String sum = customer.text("#total");
+    customer.click("#basket-link");
+    customer.click("#to-unpaid");
+    customer.click("#cancel");
+    customer.click("dialog .main");
+    customer.awaitText("#how-to-pay", "Nothing was taken");
+    customer.click("#to-basket");
+    customer.awaitText("#place", "Order and pay " + sum);
+    assertThat(customer.property("#deliver-note", "value")).isEqualTo("No onions");
+  }
+
+  @Test
+  void the_operator_and_the_owner_say_how_customers_pay() {
+    Workers.logIn(worker, home + "/office", "Boss");
+    worker.click("#views a[href='#/settings']");
+    worker.click("#online-payments");
+    worker.click("#save-settings");
+    worker.find("#settings-said .good");
+    worker.visit(home + "/office#/find?q=" + Customer.send("GET", restaurant, "").path("name").asText());
+    worker.click("[data-id=" + Customer.RESTAURANT + "] [data-do=stripe-account]");
+    assertThat(worker.property("[data-account]", "value")).isEqualTo("acct_demo");
+    worker.type("[data-account]", " acct_other ", Keys.ENTER);
+    worker.awaitText("#restaurants", "Saved.");
+    assertThat(Customer.send("GET", restaurant + "/payments", "", Workers.session(home, "Boss")).path("account").asText())
+        .isEqualTo("acct_other");
+
+    worker.visit(home + "/kitchen#/payments/" + Customer.RESTAURANT);
+    worker.awaitText("#online-hint", "Card online is not available.");
+    worker.click("input[value=CASH]");
+    worker.click("input[value=CARD_AT_DOOR]");
+    worker.click("#save-payments");
+    worker.awaitText("#ways-wrong", "Tick cash or card at the door");
+    Workers.look(worker, "payments");
+    worker.picture("pay-settings");
+    worker.click("input[value=CARD_AT_DOOR]");
+    worker.click("#save-payments");
+    worker.find("#payments-said .good");
+
+    toCheckout();
+    customer.awaitText("#how-to-pay", "You pay at the door, by card.");
+    assertThat(customer.count("input[name=way]")).as("there is nothing to choose").isZero();
+  }
+
+  @Test
+  void a_telephone_order_takes_a_way_at_the_door() {
+    openKitchen("telephone");
+    worker.click("[data-dish='" + Workers.dish(home).path("id").asText() + "']");
+    worker.type("#caller-name", "Bo");
+    worker.click("#caller-paymentMethod option[value=CASH]");
+    assertThat(worker.text("#caller-paymentMethod")).doesNotContain("online");
+    worker.click("#place");
+    String order = worker.find("#placed").getDomAttribute("data-order");
+    worker.click("#views a[href*=inbox]");
+    worker.awaitText(Workers.card(order) + " .due", ", cash");
+  }
+
+  private void toCheckout() {
+    Customer.fillBasket(customer, home);
+    Customer.toCheckout(customer);
+    Customer.sayWhere(customer);
+  }
+
+  private void orderOnlineWhileStripeIsDown() {
+    cluster.stripe().mishaps().setService(Mishaps.Service.DOWN);
+    customer.hurry("setTimeout", Customer.PAYING_MILLIS);
+    toCheckout();
+    customer.type("#deliver-note", "No onions");
+    customer.click("input[value=ONLINE]");
+    customer.click("#place");
+    customer.awaitText("#no-page", "Paying online does not work at the moment");
+  }
+
+  private void openKitchen(String view) {
+    Workers.logIn(worker, home + "/kitchen", "Olga");
+    worker.visit(home + "/kitchen#/" + view + "/" + Customer.RESTAURANT);
+  }
+}

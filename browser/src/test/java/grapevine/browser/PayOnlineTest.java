@@ -1,0 +1,244 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import grapevine.standin.Ledger;
+import grapevine.standin.Payment;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Paying online in a playground, through the stand-in's page and Stripe's real library. */
+class PayOnlineTest {
+  /** The next refund reaches the cluster, and its answer is lost. */
+  private static final String LOSE_ANSWER =
+      """
+      const real = fetch;
+      window.refunds = 0;
+      window.fetch = async (url, options) => {
+        const answer = await real(url, options);
+        if (url.endsWith('/refunds') && window.refunds++ === 0) {
+          throw new TypeError('lost');
+        }
+        return answer;
+      };
+      """;
+
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster =
+      new RunningCluster(() -> folder, 1, 1).asPlayground().withStripe();
+
+  private final String home = cluster.frontEnd(1);
+  private final Ledger ledger = cluster.stripe().ledger();
+  @AutoClose private final Browser customer = Browser.open(Browser.PHONE);
+  @AutoClose private final Browser worker = Browser.open(Browser.DESK);
+
+  @BeforeAll
+  static void hire() {
+    Workers.owner(cluster.frontEnd(1), "Olga");
+    Workers.account(cluster.frontEnd(1), "Cora", "COURIER");
+    Workers.account(cluster.frontEnd(1), "Boss", "OPERATOR");
+  }
+
+  @Test
+  void the_money_is_held_then_taken_for_what_is_left_and_then_partly_refunded() {
+    openBoard();
+    String order = goToPay();
+    long heldPence = ledger.payment(order).terms().pence();
+    goBackWithoutPaying(order);
+    customer.click("#pay-now");
+    pay();
+    customer.awaitText("#how-to-pay", pounds(heldPence) + " is held on your card");
+    worker.awaitText(Workers.card(order), "PAID");
+    look(worker, "board");
+
+    long takenPence = shortenAndCook(order);
+    assertThat(takenPence).isLessThan(heldPence);
+    assertThat(ledger.payment(order).capturedPence()).isEqualTo(takenPence);
+    deliver(order);
+    refundOnceDespiteALostAnswer(order);
+    failAndRepay(order);
+
+    customer.click("a[href='#/orders']");
+    customer.awaitText(".standing", "Paid online \u00b7 \u00a30.60 refunded");
+    customer.click(".receipt-link");
+    customer.awaitShown(pounds(takenPence));
+    assertThat(customer.url()).endsWith("/receipt#" + order);
+    assertThat(customer.complaints()).isEmpty();
+    assertThat(worker.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_hold_that_lapses_is_told_to_kitchen_and_customer_and_outdates_the_ticket() {
+    openBoard();
+    String order = goToPay();
+    pay();
+    worker.click(Workers.press(order, "open"));
+    assertThat(print(order)).contains("PAID").doesNotContain("ollect");
+    worker.click(Workers.pressOpened(order, "close"));
+    assertThat(worker.isShown("#no-longer-paid, .outdated")).isFalse();
+
+    String sum = pounds(ledger.lapse(order).terms().pence());
+    customer.awaitText("#how-to-pay", "Pay at the door instead: " + sum);
+    worker.awaitText(Workers.card(order), "NO LONGER PAID: collect " + sum);
+    worker.awaitText(Workers.card(order), "is outdated");
+    worker.awaitText("#no-longer-paid", worker.text(Workers.press(order, "open")));
+    look(worker, "lapsed");
+    worker.click(Workers.press(order, "open"));
+    assertThat(print(order)).contains("NO LONGER PAID: collect " + sum);
+    worker.click(Workers.pressOpened(order, "close"));
+    worker.awaitGone(".outdated");
+  }
+
+  @Test
+  void an_operator_corrects_a_completed_order_and_the_money_follows() {
+    String order = goToPay();
+    pay();
+    String[] owner = Workers.session(home, "Olga");
+    List.of("accept", "prepare", "ready", "hand-over", "pick-up", "deliver")
+        .forEach(step -> Workers.move(home, order, step, owner));
+    customer.awaitText("#how-to-pay", "Paid online");
+    String number = Workers.seen(home, order, owner).path("number").asText();
+    Workers.logIn(worker, home + "/office", "Boss");
+    worker.type("#q", number, Keys.ENTER);
+    String card = "[data-id='" + order + "'] ";
+    worker.click(card + "[data-do=shorten]");
+    worker.type(card + "[data-left]", "1");
+    worker.type("#short-" + order + "-why", "It was not in the bag");
+    look(worker, "office");
+    worker.press(Keys.ENTER);
+    customer.awaitText(".refunds", "refunded to the card");
+    worker.awaitGone(card + "[data-left]");
+    worker.click(card + "[data-do^=cancel]");
+    worker.type("#cancel-" + order + "-why", "The wrong house", Keys.ENTER);
+
+    worker.awaitText(card, "Cancelled: The wrong house");
+    customer.awaitText(".refunds li:nth-child(2)", "refunded to the card");
+    Payment payment = ledger.payment(order);
+    assertThat(payment.refundedPence()).isEqualTo(payment.capturedPence());
+    assertThat(worker.complaints()).isEmpty();
+  }
+
+  private void openBoard() {
+    Workers.logIn(worker, home + "/kitchen", "Olga");
+    worker.click("#restaurants a");
+    worker.awaitText("#live", "Live");
+  }
+
+  /** Orders at least two of one dish, and returns the order's id when Stripe's page is open. */
+  private String goToPay() {
+    Customer.fillBasket(customer, home);
+    customer.click("//li[@class='dish']//button[.='Add']");
+    Customer.toCheckout(customer);
+    Customer.sayWhere(customer);
+    customer.click("input[value=ONLINE]");
+    customer.awaitText("#how-to-pay", "held now, and taken when the food is ready");
+    customer.awaitText(".playground", "no money moves");
+    customer.picture("pay-checkout");
+    customer.stopTimers(Customer.PAYING_MILLIS);
+    customer.click("#place");
+    customer.awaitText("header", "stand-in for Stripe");
+    String page = customer.url();
+    return ledger.payment(page.substring(page.lastIndexOf('/') + 1)).orderId();
+  }
+
+  private void goBackWithoutPaying(String order) {
+    customer.driver().navigate().back();
+    customer.awaitText("#awaiting", "The restaurant has not seen this order yet");
+    look(customer, "waiting");
+    assertThat(customer.url()).endsWith("/#/order/" + order);
+    String board = home + "/v1/restaurants/" + Customer.RESTAURANT + "/orders?status=all";
+    assertThat(Customer.send("GET", board, "", Workers.session(home, "Olga")).toString())
+        .doesNotContain(order);
+    assertThat(worker.count(Workers.card(order))).isZero();
+  }
+
+  private void pay() {
+    // The page is left at once, so the check of Browser.click could not be read.
+    customer.find("button[value=accepted]").click();
+    Customer.placed(customer);
+  }
+
+  private long shortenAndCook(String order) {
+    worker.click(Workers.press(order, "accept"));
+    worker.click(Workers.press(order, "open"));
+    worker.click(Workers.pressOpened(order, "shorten"));
+    worker.type("[data-left]", "1");
+    worker.type("#short-" + order + "-why", "Only one is left", Keys.ENTER);
+    worker.awaitText("[data-opened]", "(was ");
+    long pence = Workers.seen(home, order, Workers.session(home, "Olga")).path("totalPence").asLong();
+    customer.awaitText("#how-to-pay", "Only " + pounds(pence) + " is taken when the food is ready");
+    worker.click(Workers.pressOpened(order, "prepare"));
+    worker.click(Workers.pressOpened(order, "ready"));
+    customer.awaitText("#how-to-pay", "Paid online: " + pounds(pence));
+    return pence;
+  }
+
+  private void deliver(String order) {
+    try (Browser courier = Browser.open(Browser.PHONE)) {
+      Workers.logIn(courier, home + "/courier", "Cora");
+      courier.awaitText("#free " + Workers.card(order), "PAID");
+      courier.click(Workers.press(order, "claim"));
+      courier.awaitText("#mine " + Workers.card(order), "PAID");
+      courier.click(Workers.press(order, "pick-up"));
+      courier.picture("pay-courier");
+      courier.click(Workers.press(order, "deliver"));
+      courier.awaitText("#said", "Delivered");
+    }
+  }
+
+  private void refundOnceDespiteALostAnswer(String order) {
+    worker.click(Workers.pressOpened(order, "close"));
+    worker.click("#views a[href*=ledger]");
+    worker.type("#find", "Ada King", Keys.ENTER);
+    worker.click(Workers.press(order, "open"));
+    worker.click(Workers.pressOpened(order, "refund"));
+    worker.type("[data-refund=amount]", "\u00a3600");
+    worker.type("[data-refund=reason]", "Cold <b>chips", Keys.ENTER);
+    worker.awaitText(".refunding", "At most");
+    worker.type("[data-refund=amount]", "60p");
+    look(worker, "refund");
+    worker.run(LOSE_ANSWER);
+    worker.run(
+        "const press = document.querySelector('[data-do=send-refund]'); press.click(); press.click()");
+
+    worker.awaitText(".refunds", "Refund of \u00a30.60: refunded to the card");
+    worker.awaitGone("[data-refund=amount]");
+    customer.awaitText(".refunds", "Cold <b>chips");
+    assertThat((Long) worker.run("return refunds")).isGreaterThan(1);
+    assertThat(worker.count(".refunds li")).isOne();
+    assertThat(ledger.payment(order).refundedPence()).isEqualTo(60);
+  }
+
+  private void failAndRepay(String order) {
+    ledger.failRefund(order);
+    customer.awaitText("#owed", "The restaurant owes you \u00a30.60");
+    look(customer, "owed");
+    worker.awaitText(".money-trouble", "owes the customer \u00a30.60");
+    worker.click(Workers.pressOpened(order, "repaid"));
+    worker.click("dialog[aria-labelledby=question] .main");
+    customer.awaitText(".refunds", "given back by the restaurant itself");
+    assertThat(customer.isShown("#owed")).isFalse();
+  }
+
+  private String print(String order) {
+    worker.run("window.print = () => {}");
+    worker.click(Workers.pressOpened(order, "print-bag"));
+    return (String) worker.run("return document.querySelector('.sheet').textContent");
+  }
+
+  private static String pounds(long pence) {
+    return String.format(Locale.ROOT, "\u00a3%d.%02d", pence / 100, pence % 100);
+  }
+
+  private static void look(Browser browser, String view) {
+    Workers.look(browser, view);
+    browser.picture("pay-" + view);
+  }
+}

@@ -2,7 +2,10 @@ package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.client.endtoend.RunningCluster;
 import grapevine.standin.Mishaps;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,6 +94,26 @@ class PayAtDoorTest {
   }
 
   @Test
+  void only_a_web_address_is_offered_as_the_page_to_pay_on() {
+    orderOnlineWhileStripeIsDown();
+    Object offered =
+        customer.run(
+            """
+            const [id, restaurantId, urls] = arguments;
+            return import('/assets/payments/awaiting.js').then(({awaitingPanel}) => urls.filter(url => {
+              const order = {id, restaurantId, status: 'AWAITING_PAYMENT', totalPence: 1, payment: {url, payBy: 0}};
+              const panel = awaitingPanel(order, {leaving: new AbortController().signal});
+              panel.show(order);
+              return panel.querySelector('a');
+            }));
+            """,
+            customer.text("#order-id"),
+            Customer.RESTAURANT,
+            List.of("javascript:void 0//http://", "data:text/html,x", "/pay", home + "/pay"));
+    assertThat(offered).isEqualTo(List.of(home + "/pay"));
+  }
+
+  @Test
   void the_basket_comes_back_when_an_order_ends_unpaid() {
     orderOnlineWhileStripeIsDown();
     String sum = customer.text("#total");
@@ -111,12 +134,16 @@ class PayAtDoorTest {
     worker.click("#online-payments");
     worker.click("#save-settings");
     worker.find("#settings-said .good");
-    worker.visit(home + "/office#/find?q=" + Customer.send("GET", restaurant, "").path("name").asText());
+    worker.visit(
+        home + "/office#/find?q=" + Customer.send("GET", restaurant, "").path("name").asText());
     worker.click("[data-id=" + Customer.RESTAURANT + "] [data-do=stripe-account]");
     assertThat(worker.property("[data-account]", "value")).isEqualTo("acct_demo");
     worker.type("[data-account]", " acct_other ", Keys.ENTER);
     worker.awaitText("#restaurants", "Saved.");
-    assertThat(Customer.send("GET", restaurant + "/payments", "", Workers.session(home, "Boss")).path("account").asText())
+    assertThat(
+            Customer.send("GET", restaurant + "/payments", "", Workers.session(home, "Boss"))
+                .path("account")
+                .asText())
         .isEqualTo("acct_other");
 
     worker.visit(home + "/kitchen#/payments/" + Customer.RESTAURANT);

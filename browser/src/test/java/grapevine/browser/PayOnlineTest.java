@@ -1,10 +1,13 @@
 package grapevine.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import grapevine.client.endtoend.RunningCluster;
 import grapevine.standin.Ledger;
 import grapevine.standin.Payment;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -12,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Paying online in a playground, through the stand-in's page and Stripe's real library. */
+/** Paying online, through the stand-in's page and Stripe's real library. */
 class PayOnlineTest {
   /** The next refund reaches the cluster, and its answer is lost. */
   private static final String LOSE_ANSWER =
@@ -31,8 +34,7 @@ class PayOnlineTest {
   @TempDir static Path folder;
 
   @RegisterExtension
-  private static final RunningCluster cluster =
-      new RunningCluster(() -> folder, 1, 1).asPlayground().withStripe();
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1).withStripe();
 
   private final String home = cluster.frontEnd(1);
   private final Ledger ledger = cluster.stripe().ledger();
@@ -40,7 +42,8 @@ class PayOnlineTest {
   @AutoClose private final Browser worker = Browser.open(Browser.DESK);
 
   @BeforeAll
-  static void hire() {
+  static void open() {
+    Workers.putAsOperator(cluster.frontEnd(1) + "/v1/settings", "{\"onlinePayments\":true}");
     Workers.owner(cluster.frontEnd(1), "Olga");
     Workers.account(cluster.frontEnd(1), "Cora", "COURIER");
     Workers.account(cluster.frontEnd(1), "Boss", "OPERATOR");
@@ -139,7 +142,7 @@ class PayOnlineTest {
     Customer.sayWhere(customer);
     customer.click("input[value=ONLINE]");
     customer.awaitText("#how-to-pay", "held now, and taken when the food is ready");
-    customer.awaitText(".playground", "no money moves");
+
     customer.picture("pay-checkout");
     customer.stopTimers(Customer.PAYING_MILLIS);
     customer.click("#place");
@@ -172,7 +175,8 @@ class PayOnlineTest {
     worker.type("[data-left]", "1");
     worker.type("#short-" + order + "-why", "Only one is left", Keys.ENTER);
     worker.awaitText("[data-opened]", "(was ");
-    long pence = Workers.seen(home, order, Workers.session(home, "Olga")).path("totalPence").asLong();
+    long pence =
+        Workers.seen(home, order, Workers.session(home, "Olga")).path("totalPence").asLong();
     customer.awaitText("#how-to-pay", "Only " + pounds(pence) + " is taken when the food is ready");
     worker.click(Workers.pressOpened(order, "prepare"));
     worker.click(Workers.pressOpened(order, "ready"));

@@ -163,7 +163,7 @@ function offer(order, said) {
     element,
     show: now => fill(state, Number.isFinite(now.distanceMetres) && [h('strong', {class: 'away'}, pickUp(now.distanceMetres)), ' · '],
       now.postcode && `To ${now.postcode} · `,
-      `${dishes(now)}, ${statusText(now.status).toLowerCase()}`, readyAt(now), ' · ', dueMark(now)),
+      dueMark(now), ` · ${dishes(now)}, ${statusText(now.status).toLowerCase()}`, readyAt(now)),
   };
 }
 

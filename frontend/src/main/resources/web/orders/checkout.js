@@ -99,7 +99,7 @@ class Checkout {
         h('section', {class: 'panel'}, this.lines),
         h('fieldset', {class: 'panel how'}, h('legend', {}, 'How'), service('DELIVERY', 'Deliver it'), service('COLLECTION', 'I collect it'), this.time.element),
         this.details.element),
-      h('div', {}, this.price, this.way, this.extras(), this.said), h('div', {class: 'pay'},
+      h('div', {}, this.price, this.extras(), this.way, this.said), h('div', {class: 'pay'},
         h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
     ];
   }

@@ -72,8 +72,10 @@ function refundForm(path, said, changed) {
   const all = button('', () => {
     amount.input.value = (leftPence / 100).toFixed(2);
     amount.input.dispatchEvent(new Event('change'));
+    amount.say('');
     why.input.focus();
   }, {class: 'quiet', 'data-do': 'refund-all'});
+  [amount, why].forEach(each => each.input.addEventListener('input', () => each.say('')));
   const how = h('p', {class: 'small'});
   const press = h('button', {type: 'submit', class: 'main', 'data-do': 'send-refund'}, 'Refund');
   const back = button('Back', () => turn(false), {class: 'quiet'});

@@ -79,11 +79,22 @@ class ReceiptPageTest {
     return order;
   }
 
+  /** Of A4, with margins of 15 mm. Chromium counts in inches. */
   private long sheets() {
     Object pdf =
         browser
             .driver()
-            .executeCdpCommand("Page.printToPDF", Map.of("preferCSSPageSize", true))
+            .executeCdpCommand(
+                "Page.printToPDF",
+                Map.of(
+                    "paperWidth",
+                    8.27,
+                    "paperHeight",
+                    11.69,
+                    "marginTop",
+                    0.6,
+                    "marginBottom",
+                    0.6))
             .get("data");
     String text = new String(Base64.getDecoder().decode((String) pdf), StandardCharsets.ISO_8859_1);
     return Pattern.compile("/Type /Page\\b").matcher(text).results().count();

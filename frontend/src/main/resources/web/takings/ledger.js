@@ -114,8 +114,9 @@ function table(sum) {
         line('Tips', '', sum.tipPence), line('Vouchers', '', 0 - sum.discountPence)),
       sum.money?.ways.length > 0 && h('tbody', {id: 'ways'}, h('tr', {}, h('th', {scope: 'rowgroup', colspan: 3, class: 'soft'}, 'How the total was paid')),
         sum.money.ways.map(each => line(WAYS[each.way], each.orders, each.totalPence)))),
-    sum.money && [afterwards(sum), drivers(sum.money.drivers)],
+    sum.money && afterwards(sum),
     h('p', {class: 'small'}, `${plural(sum.open, 'order')} not finished, ${sum.lost} lost: expired, rejected, cancelled or not delivered.`),
+    sum.money && drivers(sum.money.drivers),
     sum.dishes.length > 0 && h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), h('th', {class: 'figure'}, 'Sold'), h('th', {class: 'figure'}, 'Sum'))),
       h('tbody', {}, sum.dishes.map(dish => line(dishName(dish), dish.quantity, dish.totalPence)))),
   ];
@@ -124,7 +125,7 @@ function table(sum) {
 function afterwards({totalPence, money: {ways, refundedPence, owedPence, overpaidPence}}) {
   const unpaidPence = ways.find(each => each.way === 'UNPAID')?.totalPence ?? 0;
   return h('div', {id: 'refunds'},
-    refundedPence + unpaidPence > 0 && h('p', {}, `Refunded: ${money(refundedPence)}. You keep ${money(totalPence - refundedPence - unpaidPence)} of the total.`),
+    refundedPence + unpaidPence > 0 && h('p', {}, `Refunded: ${money(refundedPence)}. That leaves ${money(totalPence - refundedPence - unpaidPence)} of the total.`),
     owedPence > 0 && notice('bad', h('p', {}, `You owe customers ${money(owedPence)}, because refunds have failed.`)),
     overpaidPence > 0 && notice('warn', h('p', {}, `Customers paid ${money(overpaidPence)} too much at the door for orders that were corrected later.`)));
 }

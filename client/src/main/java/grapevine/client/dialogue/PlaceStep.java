@@ -60,8 +60,8 @@ record PlaceStep(Conversation conversation) {
       Reply reply =
           conversation.ask(
               Question.ofWords(
-                  "How do you pay? (" + choices + "; Enter for at the door)",
-                  "Cash and card are paid at the door. To pay online, you get a link.",
+                  "How do you pay? (" + choices + ")",
+                  "Cash and card are paid at the door. Online, you get a link. Enter means: at the door.",
                   words));
       if (!reply.isText()) {
         return Optional.of(reply);

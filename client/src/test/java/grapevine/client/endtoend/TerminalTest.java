@@ -76,7 +76,7 @@ class TerminalTest {
       answer(terminal, "More of the address (Enter for none) >", "");
       answer(terminal, "Phone >", "0191 496 0000");
       answer(terminal, "Note (Enter for none) >", "");
-      answer(terminal, "Enter for at the door)", "cash");
+      answer(terminal, "card) >", "cash");
       answer(terminal, "(yes/no) >", "yes");
       terminal.awaitText("Following your order live");
       terminal.awaitText("Your order is backed up.");

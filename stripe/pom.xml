@@ -17,6 +17,5 @@
     <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>mockwebserver3</artifactId><scope>test</scope></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>standin</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>grapevine</groupId><artifactId>common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -75,6 +75,18 @@ final class PaymentSimulation {
     }
   }
 
+  /** Ends the workload, and runs until nobody has anything left to do. */
+  static void bringToRest(World world, PaymentWorkload payments) {
+    payments.end();
+    Waits waits = new Waits(world);
+    waits.runUntil(
+        () -> world.operator().isIdle() && waits.isEqual() && payments.unrest().isEmpty(),
+        REST_MICROS,
+        "payments-stuck",
+        () -> payments.unrest().orElse(world.states().toString()));
+    payments.close();
+  }
+
   private Simulation.Result run() {
     world.machineNames().forEach(world::start);
     payments.begin();
@@ -84,14 +96,7 @@ final class PaymentSimulation {
     world.timeline().runFor(loadMicros);
     faults.heal();
     world.timeline().runFor(LONGER_MICROS);
-    payments.end();
-    Waits waits = new Waits(world);
-    waits.runUntil(
-        () -> world.operator().isIdle() && waits.isEqual() && payments.unrest().isEmpty(),
-        REST_MICROS,
-        "payments-stuck",
-        () -> payments.unrest().orElse(world.states().toString()));
-    payments.close();
+    bringToRest(world, payments);
     payments.inspect();
     payments.marks().forEach(marks::add);
     return new Simulation.Result(

@@ -42,6 +42,9 @@ record Replay(long seed, Optional<String> violation, int steps, List<String> las
     if (SeedRun.isRestored(seed)) {
       SeedRun.restore(seed, trace);
     }
+    if (SeedRun.isRestored(seed) && SeedRun.hasPayments(seed)) {
+      SeedRun.restorePayments(seed, trace);
+    }
     if (SeedRun.isOnSqlite(seed)) {
       SeedRun.run(seed);
     }

@@ -46,8 +46,11 @@ final class SeedRun {
     return result;
   }
 
-  /** Only the second run of a seed that has one. */
+  /** Only the runs in which people pay, for a seed that has them. */
   static Simulation.Result runPayments(long seed) {
+    if (isRestored(seed)) {
+      restorePayments(seed, Trace.OFF);
+    }
     return run(seed, PaymentSimulation::run);
   }
 
@@ -83,6 +86,10 @@ final class SeedRun {
 
   static RestoreSimulation.Result restore(long seed, Trace trace) {
     return inDirectory(seed, directory -> RestoreSimulation.run(seed, directory, trace));
+  }
+
+  static int restorePayments(long seed, Trace trace) {
+    return inDirectory(seed, directory -> PaymentRestoreSimulation.run(seed, directory, trace));
   }
 
   private static <T> T inDirectory(long seed, Function<Path, T> run) {

@@ -18,4 +18,14 @@ class RestoreSimulationTest {
     assertThat(results).anyMatch(result -> result.losses() > 0);
     assertThat(results).anyMatch(result -> result.backedUp() > 0);
   }
+
+  @Test
+  void a_restored_backup_charges_and_refunds_nobody_again() {
+    int grantedAgain =
+        LongStream.rangeClosed(1, 4)
+            .mapToInt(seed -> SeedRun.restorePayments(seed, Trace.OFF))
+            .sum();
+
+    assertThat(grantedAgain).isPositive();
+  }
 }

@@ -65,4 +65,12 @@ class SimulatorMainTest {
     assertThat(run("--help")).isZero();
     assertThat(out.toString()).contains("grapevine simulate --seeds 1..20000", "Exit codes:");
   }
+
+  @Test
+  void payments_runs_only_the_seeds_in_which_people_pay() {
+    assertThat(run("--seeds", "2..7", "--payments")).isZero();
+    assertThat(out.toString()).contains("payment run").doesNotContain("query parked");
+    assertThat(out.toString().lines()).last().isEqualTo("2 seeds, 0 violations");
+    assertThat(run("--seed", "3", "--payments")).isEqualTo(2);
+  }
 }

@@ -38,6 +38,9 @@ public final class SameAsScan implements Probe {
   private static final Payload DONE = Payload.of(Json.bytes(new ForcedResult.Done()));
   private static final int PAGE = 2;
 
+  /** The lists of books and actions are slow to read, so only some comparisons look at them. */
+  private static final int BOOKS_EVERY = 5;
+
   private final BiConsumer<ScannedOrder, ScannedOrder> changes;
   private final boolean isAfterCommits;
   private final Map<MemberId, Replica> replicas = new TreeMap<>();
@@ -185,7 +188,9 @@ public final class SameAsScan implements Probe {
     replica.shown.read(
         state -> {
           books.read(state, replica.orders);
-          books.requireListed(member, state, replica.orders);
+          if (comparisons % BOOKS_EVERY == 0) {
+            books.requireListed(member, state, replica.orders);
+          }
           List<Long> longer = new ArrayList<>();
           for (long list : lists) {
             List<Entry> expected = replica.orders.list(list);

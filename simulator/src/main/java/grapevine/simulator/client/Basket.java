@@ -37,13 +37,15 @@ public record Basket(
 
   public PlaceOrder order(
       String orderId, String customer, Hash128 hash, long atMillis, Extras extras) {
-    return order(orderId, customer, hash, atMillis, extras, null);
+    return order(orderId, customer, hash, atMillis, extras, null, null);
   }
 
   /** An order that is to be paid online, to the cluster's own account. */
-  PlaceOrder online(String orderId, String customer, Hash128 hash, long atMillis) {
+  PlaceOrder online(
+      String orderId, String customer, Hash128 hash, long atMillis, boolean isAnnounced) {
     Billing billing = new Billing(PaymentMethod.ONLINE, "", "https://shop.invalid/");
-    return order(orderId, customer, hash, atMillis, Extras.NONE, billing);
+    return order(
+        orderId, customer, hash, atMillis, Extras.NONE, billing, isAnnounced ? true : null);
   }
 
   private PlaceOrder order(
@@ -52,7 +54,8 @@ public record Basket(
       Hash128 hash,
       long atMillis,
       Extras extras,
-      Billing billing) {
+      Billing billing,
+      Boolean announced) {
     long subtotal = lines.stream().mapToLong(QuotedLine::linePence).sum();
     return new PlaceOrder(
         orderId,
@@ -80,6 +83,6 @@ public record Basket(
         extras.privacy,
         extras.byTelephone,
         billing,
-        null);
+        announced);
   }
 }

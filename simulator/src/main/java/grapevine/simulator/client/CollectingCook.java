@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * beyond a split network.
  */
 final class CollectingCook {
-  private static final long LOOK_MICROS = 200 * Timeline.MILLI;
+  private static final long LOOK_MICROS = 250 * Timeline.MILLI;
   private static final long LATE_MICROS = 600 * Timeline.MILLI;
   private static final Viewer COOK =
       new Viewer(

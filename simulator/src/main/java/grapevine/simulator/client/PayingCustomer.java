@@ -35,6 +35,7 @@ final class PayingCustomer {
   private final Hash128 hash;
   private final Purchase purchase;
   private final Habit habit;
+  private final boolean isAnnounced;
   private final Set<String> pages = new TreeSet<>();
 
   private enum Habit {
@@ -48,7 +49,11 @@ final class PayingCustomer {
     CANCELS_WHILE_PAYING
   }
 
-  PayingCustomer(String name, PaymentWorkload workload) {
+  /**
+   * @param isAnnounced whether webhooks are told of the order
+   */
+  PayingCustomer(String name, PaymentWorkload workload, boolean isAnnounced) {
+    this.isAnnounced = isAnnounced;
     this.workload = workload;
     this.client = workload.client(name);
     this.dice = client.dice();
@@ -64,6 +69,14 @@ final class PayingCustomer {
   /** The ids of the provider's pages that this customer was sent to. */
   Set<String> pages() {
     return pages;
+  }
+
+  static String pageOf(String url) {
+    return url.substring(url.lastIndexOf('/') + 1);
+  }
+
+  boolean isAnnounced() {
+    return isAnnounced;
   }
 
   void place() {
@@ -84,7 +97,7 @@ final class PayingCustomer {
         List.of(Basket.line("pie", "Pie", 2, piePence), Basket.line("mint", "Mint", 1, MINT_PENCE));
     PlaceOrder order =
         new Basket(PaymentWorkload.RESTAURANT, "The Pie Shop", Service.COLLECTION, lines)
-            .online(purchase.orderId(), client.name, hash, workload.nowMillis());
+            .online(purchase.orderId(), client.name, hash, workload.nowMillis(), isAnnounced);
     purchase.offered(order.totalPence());
     return order;
   }
@@ -110,7 +123,7 @@ final class PayingCustomer {
     }
     String url = found.order().payment().url();
     if (url != null) {
-      String page = url.substring(url.lastIndexOf('/') + 1);
+      String page = pageOf(url);
       pages.add(page);
       act(tab, page);
     } else if (habit == Habit.CHOOSES_THE_DOOR && dice.chance(0.3)) {

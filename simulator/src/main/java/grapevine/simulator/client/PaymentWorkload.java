@@ -48,9 +48,9 @@ import java.util.function.Consumer;
  */
 public final class PaymentWorkload extends Workload {
   static final String RESTAURANT = "pie-shop";
-  static final int ORDERS_MAX = 14;
+  static final int ORDERS_MAX = 10;
 
-  private static final long ORDER_MICROS = 600 * Timeline.MILLI;
+  private static final long ORDER_MICROS = 700 * Timeline.MILLI;
   private static final long WEATHER_MICROS = 400 * Timeline.MILLI;
   private static final long WEBHOOK_MICROS = 40 * Timeline.MILLI;
   private static final long MINUTE_MILLIS = 60_000;
@@ -61,6 +61,7 @@ public final class PaymentWorkload extends Workload {
   private final Map<Mark, Integer> marks = new EnumMap<>(Mark.class);
   // By order id.
   private final Map<String, PayingCustomer> customers = new LinkedHashMap<>();
+  private final Till till = new Till(this);
   private final Set<Purchase> cooked = new LinkedHashSet<>();
   private int clients;
   private boolean isClosed;
@@ -74,32 +75,71 @@ public final class PaymentWorkload extends Workload {
       Consumer<ProviderCall> calls,
       Dice dice,
       boolean isOneDiskEnough) {
-    super(world, dice, isOneDiskEnough);
-    this.clock = clock;
-    this.provider = new SimulatedProvider(clock, dice.fork("provider"), this::reached);
-    this.outboxes =
-        new Outboxes(world, clock, provider, PaymentWorkload::performers, calls, this::reached);
+    this(
+        world,
+        clock,
+        new SimulatedProvider(clock, dice.fork("provider")),
+        calls,
+        dice,
+        isOneDiskEnough);
   }
 
-  private static Map<Task.Kind, Performer> performers(PaymentProvider provider) {
+  private PaymentWorkload(
+      World world,
+      WallClock clock,
+      SimulatedProvider provider,
+      Consumer<ProviderCall> calls,
+      Dice dice,
+      boolean isOneDiskEnough) {
+    super(world, dice, isOneDiskEnough);
+    this.clock = clock;
+    this.provider = provider;
+    this.outboxes = new Outboxes(world, clock, provider, this::performers, calls, this::reached);
+  }
+
+  private Map<Task.Kind, Performer> performers(PaymentProvider called) {
     return Map.of(
         Task.Kind.PAYMENT,
-        new PaymentPerformer(provider),
+        new PaymentPerformer(called),
         Task.Kind.RECONCILIATION,
-        new Reconciler(provider));
+        new Reconciler(called),
+        Task.Kind.WEBHOOK,
+        till);
   }
 
   @Override
   public void begin() {
     reached(Mark.PAYMENT_RUN);
     clock.follow(world.timeline());
-    provider.serve(world, this::changed);
-    outboxes.begin();
-    changeTheWeather();
-    letCustomerIn();
-    new CollectingCook("cook 1", this).look();
-    new CollectingCook("cook 2", this).look();
+    provider.serve(world, this::changed, this::reached);
+    work();
     new RefundingOwner("owner", this).look();
+    waitForLevel();
+  }
+
+  /**
+   * The same people in a cluster that was just restored from a backup. The owner asks again for the
+   * refunds that it has forgotten. When the result is idle, {@link #goOn} starts its outboxes.
+   */
+  public PaymentWorkload restoredIn(World next) {
+    PaymentWorkload again =
+        new PaymentWorkload(next, clock, provider, call -> {}, dice.fork("restored"), true);
+    again.customers.putAll(customers);
+    clock.follow(next.timeline());
+    if (dice.chance(0.5)) {
+      provider.passADay();
+    }
+    provider.serve(next, again::changed, again::reached);
+    provider.heal();
+    customers
+        .values()
+        .forEach(customer -> new AfterRestore(again).refundAgain(customer.purchase()));
+    return again;
+  }
+
+  public void goOn() {
+    work();
+    customers.values().forEach(customer -> new AfterRestore(this).payAgain(customer.purchase()));
   }
 
   /** What keeps the cluster from resting; empty if there is nothing. */
@@ -130,6 +170,9 @@ public final class PaymentWorkload extends Workload {
           instanceof OrderQuery.FoundOrder found) {
         checker(purchase).checkAtRest(found.order(), found.exactStatus());
         countEnding(purchase, found);
+        if (customer.isAnnounced()) {
+          till.requireHeard(found.order());
+        }
       } else if (!provider.model().statementsOf(purchase.orderId()).isEmpty()) {
         throw new InvariantViolated(
             "paid-without-food", purchase.orderId() + " has a page, and is lost");
@@ -238,15 +281,38 @@ public final class PaymentWorkload extends Workload {
         result -> whenDone.accept(result.isPresent()));
   }
 
+  private void work() {
+    outboxes.begin();
+    changeTheWeather();
+    new CollectingCook("cook 1", this).look();
+    new CollectingCook("cook 2", this).look();
+  }
+
+  /** A replica manager that has not heard of the feature level shows no order's payment. */
+  private void waitForLevel() {
+    if (world.replicaNames().stream()
+        .allMatch(
+            replica ->
+                world.replica(replica).read(CommittedState::level).orElse(0)
+                    >= FeatureLevel.SIXTH)) {
+      // Each event is one more action, which costs time.
+      if (dice.chance(0.2)) {
+        till.register();
+      }
+      letCustomerIn();
+    } else if (!isOver) {
+      world.timeline().after(WEBHOOK_MICROS, this::waitForLevel);
+    }
+  }
+
   private void letCustomerIn() {
     if (isOver || customers.size() == ORDERS_MAX) {
       return;
     }
-    if (isAgreed(FeatureLevel.SIXTH)) {
-      PayingCustomer customer = new PayingCustomer("payer " + customers.size(), this);
-      customers.put(customer.purchase().orderId(), customer);
-      customer.place();
-    }
+    PayingCustomer customer =
+        new PayingCustomer("payer " + customers.size(), this, till.isRegistered());
+    customers.put(customer.purchase().orderId(), customer);
+    customer.place();
     world.timeline().after(dice.around(ORDER_MICROS), this::letCustomerIn);
   }
 
@@ -322,9 +388,14 @@ public final class PaymentWorkload extends Workload {
         }
       }
     }
-    for (long list : List.of(Subjects.ofBooksBehind(), Subjects.ofRestaurant(RESTAURANT))) {
-      for (Listing listing : state.listed(ListRange.all(list), 1)) {
-        return Optional.of(listing.orderId() + " stays listed");
+    for (long list :
+        List.of(
+            Subjects.ofBooksBehind(),
+            Subjects.ofUnannounced(),
+            Subjects.ofRestaurant(RESTAURANT))) {
+      List<Listing> listed = state.listed(ListRange.all(list), 1);
+      if (!listed.isEmpty()) {
+        return Optional.of(listed.get(0).orderId() + " stays listed");
       }
     }
     return Optional.empty();

@@ -68,7 +68,8 @@ final class ForcedLogModel {
     if (state.valueTimestamp().forced() > membersForced) {
       membersForced = state.valueTimestamp().forced();
       members = state.members();
-    } else if (membersForced == 0 && state.members().size() > members.size()) {
+    } else if (state.valueTimestamp().forced() == membersForced
+        && state.members().size() > members.size()) {
       members = state.members(); // the founders met so far
     }
   }

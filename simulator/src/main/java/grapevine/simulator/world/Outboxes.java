@@ -37,7 +37,7 @@ import java.util.function.Function;
  * OutboxJob} does in a real process. They stand still while it is paused, and end when it dies.
  */
 public final class Outboxes {
-  private static final long LOOK_MICROS = 30 * Timeline.MILLI;
+  private static final long LOOK_MICROS = 50 * Timeline.MILLI;
 
   private final World world;
   private final WallClock clock;

@@ -25,11 +25,12 @@ public final class SimulatedProvider {
   private final ProviderInMemory model;
   private final WallClock clock;
   private final Dice dice;
-  private final Consumer<Mark> reached;
+
   // How often a call goes wrong in each of the possible ways.
   private double mishaps;
   private World world;
   private Webhooks webhooks;
+  private Consumer<Mark> reached;
   private long stillUntilMicros;
   private int days;
   private int underWay;
@@ -43,11 +44,11 @@ public final class SimulatedProvider {
     void changed(String orderId, boolean isRetried);
   }
 
-  public SimulatedProvider(WallClock clock, Dice dice, Consumer<Mark> reached) {
+  public SimulatedProvider(WallClock clock, Dice dice) {
     this.model = new ProviderInMemory(clock::nowMillis);
     this.clock = clock;
     this.dice = dice;
-    this.reached = reached;
+
     model.onChange(orderId -> webhooks.changed(orderId, isFailingARefund));
   }
 
@@ -56,7 +57,14 @@ public final class SimulatedProvider {
   }
 
   /** Serves this cluster from now on. Calls of an earlier one are lost. */
-  public void serve(World next, Webhooks newWebhooks) {
+  public void serve(World next, Webhooks newWebhooks, Consumer<Mark> newReached) {
+    for (ProviderInMemory.Entry entry : model.ledger()) {
+      // Their ends were planned on the earlier timeline.
+      Statement page = entry.statement();
+      page.refunds()
+          .forEach(made -> model.endRefund(page.checkoutId(), made.id(), Refund.State.DONE));
+    }
+    reached = newReached;
     world = next;
     webhooks = newWebhooks;
     mishaps = dice.pick(List.of(0.02, 0.05, 0.1));

@@ -1,0 +1,89 @@
+package grapevine.simulator.client;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Query;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.Statement.Refunded;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.history.MoneyChecker;
+import grapevine.simulator.history.Purchase;
+import grapevine.simulator.world.Timeline;
+import java.util.Optional;
+
+/**
+ * What people do who find that a restored cluster has forgotten their money. The owner asks for
+ * each missing refund again, and customers pay again on every page that their orders show. None of
+ * it may move money a second time, which {@link MoneyChecker} notices.
+ */
+record AfterRestore(PaymentWorkload workload) {
+  private static final long PAUSE_MICROS = 200 * Timeline.MILLI;
+
+  /** The purchase does not learn of the new refund, so the checker refuses it if it is made. */
+  void refundAgain(Purchase purchase) {
+    shown(purchase)
+        .ifPresent(
+            order -> {
+              for (Statement page : workload.provider().model().statementsOf(order.id())) {
+                page.refunds().stream()
+                    .filter(
+                        made ->
+                            order.payment().refunds().stream()
+                                .noneMatch(known -> known.id().equals(made.id())))
+                    .forEach(made -> ask(order, made));
+              }
+            });
+  }
+
+  void payAgain(Purchase purchase) {
+    Optional<Order> waiting = shown(purchase).filter(order -> order.payment().payBy() != null);
+    waiting
+        .map(order -> order.payment().url())
+        .map(PayingCustomer::pageOf)
+        .ifPresent(workload.provider()::pay);
+    if (waiting.isPresent()) {
+      workload.later(PAUSE_MICROS, () -> payAgain(purchase));
+    }
+  }
+
+  private void ask(Order order, Refunded lost) {
+    Hash128 hash = CanonicalHash.callId(order.id(), "again " + lost.id());
+    String id = CanonicalHash.orderId(hash);
+    workload
+        .client("owner " + id)
+        .force(
+            new Request(
+                hash,
+                at ->
+                    new RefundOrder(
+                        order.id(),
+                        order.restaurantId(),
+                        id,
+                        lost.pence(),
+                        0,
+                        Actor.RESTAURANT,
+                        "Again",
+                        workload.nowMillis())),
+            result -> {
+              if (result.isEmpty()) {
+                workload.later(PAUSE_MICROS, () -> ask(order, lost));
+              } else if (result.get() instanceof ForcedResult.Done) {
+                workload.reached(Mark.REFUND_GRANTED);
+              }
+            });
+  }
+
+  private Optional<Order> shown(Purchase purchase) {
+    Query<?> query = new OrderQuery.GetOrder(purchase.orderId(), purchase.customerId());
+    return workload.answerOf(workload.world.replicaNames().get(0), query)
+            instanceof OrderQuery.FoundOrder found
+        ? Optional.of(found.order())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,100 @@
+package grapevine.simulator.client;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.webhooks.AddWebhook;
+import grapevine.ordering.webhooks.EventType;
+import grapevine.ordering.webhooks.Webhook;
+import grapevine.ordering.webhooks.WebhookEvent;
+import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.world.Timeline;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A program that has registered a webhook, and is sometimes down. It must hear of every event of an
+ * order at least once, and of no unpaid order. It stands in for the performer that sends by HTTP.
+ */
+final class Till implements Performer {
+  private static final long RETRY_MILLIS = 10_000;
+  private static final long REGISTER_MICROS = 100 * Timeline.MILLI;
+
+  private final PaymentWorkload workload;
+  private final SequentialClient client;
+  // By order id, and then by the id of the delivery.
+  private final Map<String, Map<String, EventType>> heard = new TreeMap<>();
+  private boolean isRegistered;
+
+  Till(PaymentWorkload workload) {
+    this.workload = workload;
+    this.client = workload.client("till");
+  }
+
+  void register() {
+    Hash128 hash = CanonicalHash.callId(client.name, "webhook");
+    client.force(
+        new Request(
+            hash,
+            at ->
+                new AddWebhook(
+                    Webhook.idOf(hash),
+                    null,
+                    null,
+                    "https://till.invalid/",
+                    List.of(),
+                    "simulated",
+                    at)),
+        result -> {
+          isRegistered = result.isPresent();
+          if (!isRegistered && !workload.isOver) {
+            client.after(REGISTER_MICROS, this::register);
+          }
+        });
+  }
+
+  /** Only then is an order placed to be announced. */
+  boolean isRegistered() {
+    return isRegistered;
+  }
+
+  @Override
+  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
+    Task task = action.task();
+    workload.checker(workload.purchase(task.subject())).checkInKitchen();
+    if (client.dice().chance(0.1)) {
+      return Attempt.failed("The till is down.", nowMillis + RETRY_MILLIS);
+    }
+    heard
+        .computeIfAbsent(task.subject(), any -> new TreeMap<>())
+        .put(task.id(), WebhookEvent.in(task).type());
+    workload.reached(Mark.EVENT_DELIVERED);
+    return Attempt.done(null);
+  }
+
+  /** For an order that was placed to be announced, when the cluster is at rest. */
+  void requireHeard(Order order) {
+    List<EventType> left = new ArrayList<>(heard.getOrDefault(order.id(), Map.of()).values());
+    // A choice of the door can show PLACED twice, but there is only one such event.
+    List<EventType> due = new ArrayList<>(List.of(EventType.PLACED));
+    order.events().stream()
+        .flatMap(event -> EventType.ofHistory(event.status()).stream())
+        .filter(type -> type != EventType.PLACED)
+        .forEach(due::add);
+    for (EventType type : order.isHidden() ? List.<EventType>of() : due) {
+      if (!left.remove(type)) {
+        throw new InvariantViolated(
+            "event-lost", "the till has not heard " + type + " of " + order);
+      }
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package grapevine.simulator.history;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.payments.Statement;
+import grapevine.ordering.payments.Statement.Refunded;
+import grapevine.ordering.payments.Statement.Stage;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The checks that hold at all times. Mutants show that those at rest find their bugs. */
+class MoneyCheckerTest {
+  private final Purchase purchase = new Purchase("order", "ann");
+
+  MoneyCheckerTest() {
+    purchase.offered(800);
+    purchase.askedForRefund("first", 100);
+  }
+
+  @Test
+  void a_page_that_nobody_has_paid_is_harmless() {
+    assertThatCode(checker(open(), taken(800, refund("first", 100)))::check)
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  void two_paid_pages_are_paying_twice() {
+    assertThatThrownBy(checker(taken(400), taken(400))::check).hasMessageContaining("paid-twice");
+  }
+
+  @Test
+  void more_than_the_price_is_never_taken() {
+    assertThatThrownBy(checker(taken(801))::check).hasMessageContaining("paid-twice");
+  }
+
+  @Test
+  void a_refund_is_made_once() {
+    assertThatThrownBy(checker(taken(800, refund("first", 100), refund("first", 100)))::check)
+        .hasMessageContaining("refund-doubled");
+  }
+
+  @Test
+  void a_refund_that_was_refused_or_never_asked_for_is_not_made() {
+    purchase.refundAnswered("first", false);
+
+    assertThatThrownBy(checker(taken(800, refund("first", 100)))::check)
+        .hasMessageContaining("nobody was granted");
+    assertThatThrownBy(checker(taken(800, refund("other", 100)))::check)
+        .hasMessageContaining("nobody was granted");
+  }
+
+  @Test
+  void the_kitchen_sees_an_unpaid_order_only_after_a_choice_of_the_door() {
+    assertThatThrownBy(checker(open())::checkInKitchen).hasMessageContaining("unpaid-in-kitchen");
+
+    purchase.choseTheDoor();
+
+    assertThatCode(checker(open())::checkInKitchen).doesNotThrowAnyException();
+  }
+
+  private MoneyChecker checker(Statement... pages) {
+    return new MoneyChecker(purchase, List.of(pages));
+  }
+
+  private static Statement open() {
+    return new Statement("cs", Stage.OPEN, "url", null, 0, null, List.of(), null);
+  }
+
+  private static Statement taken(long pence, Refunded... refunds) {
+    return new Statement("cs", Stage.TAKEN, null, "pi", pence, null, List.of(refunds), null);
+  }
+
+  private static Refunded refund(String id, long pence) {
+    return new Refunded(id, pence, Refund.State.DONE, 0);
+  }
+}

@@ -35,6 +35,7 @@ final class Audience {
   private final Consumer<String> onRefusal;
   private final SessionSigner sessions;
   private final GuestSigner guests;
+  private final String credential;
   private final Map<Account, Client> clients = new HashMap<>();
   private final Random dice = new Random(1);
   private boolean hasWholePages;
@@ -45,6 +46,7 @@ final class Audience {
     this.onRefusal = onRefusal;
     sessions = new SessionSigner(key);
     guests = new GuestSigner(key);
+    credential = key.linkCredential();
   }
 
   void useWholePages() {
@@ -67,6 +69,10 @@ final class Audience {
               new Session(id, account.id(), account.name(), account.role(), account.id(), now, end);
           return client("Authorization: Bearer " + sessions.sign(session));
         });
+  }
+
+  Client operator() {
+    return client("Grapevine-Credential: " + credential);
   }
 
   Client customerOf(String order) {

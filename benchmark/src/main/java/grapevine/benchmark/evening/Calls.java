@@ -66,21 +66,39 @@ final class Calls {
   }
 
   void get(Client client, String path, Consumer<Answer> then) {
-    begin(client, client.head("GET", path, null) + "\r\n", then);
+    get(client, path, null, then);
+  }
+
+  void get(Client client, String path, String token, Consumer<Answer> then) {
+    begin(client, client.head("GET", path, token) + "\r\n", then);
   }
 
   /** The body is JSON in ASCII. */
   void post(
       Client client, String path, String token, String key, String body, Consumer<Answer> then) {
-    String request =
-        client.head("POST", path, token)
-            + "Idempotency-Key: "
-            + key
-            + "\r\nContent-Type: application/json\r\nContent-Length: "
-            + body.length()
-            + "\r\n\r\n"
-            + body;
-    begin(client, request, then);
+    String head = client.head("POST", path, token) + "Idempotency-Key: " + key + "\r\n";
+    begin(client, withBody(head, "application/json", body), then);
+  }
+
+  void put(Client client, String path, String token, String body, Consumer<Answer> then) {
+    begin(client, withBody(client.head("PUT", path, token), "application/json", body), then);
+  }
+
+  void postForm(Client client, String path, String form, Consumer<Answer> then) {
+    begin(
+        client,
+        withBody(client.head("POST", path, null), "application/x-www-form-urlencoded", form),
+        then);
+  }
+
+  private static String withBody(String head, String type, String body) {
+    return head
+        + "Content-Type: "
+        + type
+        + "\r\nContent-Length: "
+        + body.length()
+        + "\r\n\r\n"
+        + body;
   }
 
   private void begin(Client client, String request, Consumer<Answer> then) {

@@ -9,6 +9,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
@@ -24,12 +25,14 @@ final class Cluster implements AutoCloseable {
   static final Path PROJECT = Path.of(System.getProperty("grapevine.project", "."));
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
   private static final String SIZES_FILE = "evening.json";
+  private static final int STAND_IN_PORT_OFFSET = 50;
   private static final long COMMAND_MINUTES_MAX = 60;
 
   private final Path clone;
   private final Path data;
   private final boolean isKept;
   private Process command;
+  private StandInProcess standIn;
   private boolean isStartedHere;
   private boolean isEnded;
 
@@ -77,6 +80,16 @@ final class Cluster implements AutoCloseable {
     Files.write(sizesFile, Json.bytes(country.sizes));
   }
 
+  /** Call it before {@link #start}. Webhooks would slow later runs, so none can use this data. */
+  synchronized StandInProcess startStandIn(int port, int frontEnds) throws IOException {
+    if (!processes().isEmpty()) {
+      throw new IOException("a cluster runs in " + data + ": stop it, or choose another --data");
+    }
+    Files.delete(data.resolve(SIZES_FILE));
+    standIn = new StandInProcess(data, port + STAND_IN_PORT_OFFSET, addresses(port, frontEnds));
+    return standIn;
+  }
+
   /** Returns how many seconds the start took; null if the cluster runs already. */
   Double start(int port, int frontEnds) throws IOException {
     if (!processes().isEmpty()) {
@@ -88,9 +101,13 @@ final class Cluster implements AutoCloseable {
       isStartedHere = true;
     }
     long began = System.nanoTime();
-    run(
-        script(
-            "launch.sh", "--detach", "--no-demo", "--data", data, "--port", port, frontEnds, 3, 0));
+    List<Object> arguments =
+        new ArrayList<>(
+            List.of("--detach", "--no-demo", "--data", data, "--port", port, frontEnds, 3, 0));
+    if (standIn != null) {
+      arguments.addAll(standIn.launchOptions());
+    }
+    run(script("launch.sh", arguments.toArray()));
     return (System.nanoTime() - began) / 1e9;
   }
 
@@ -102,8 +119,13 @@ final class Cluster implements AutoCloseable {
   List<FrontEndAddress> frontEnds() throws IOException {
     Properties settings = new Properties();
     settings.load(new StringReader(Files.readString(data.resolve("cluster.conf"))));
-    int port = Integer.parseInt(settings.getProperty("port"));
-    return IntStream.range(0, Integer.parseInt(settings.getProperty("frontends")))
+    return addresses(
+        Integer.parseInt(settings.getProperty("port")),
+        Integer.parseInt(settings.getProperty("frontends")));
+  }
+
+  private static List<FrontEndAddress> addresses(int port, int frontEnds) {
+    return IntStream.range(0, frontEnds)
         .mapToObj(i -> FrontEndAddress.parse("http://127.0.0.1:" + (port + i)))
         .toList();
   }
@@ -140,7 +162,7 @@ final class Cluster implements AutoCloseable {
     return command(clone.resolve(name), arguments).redirectOutput(Redirect.DISCARD);
   }
 
-  private static ProcessBuilder command(Path program, Object... arguments) {
+  static ProcessBuilder command(Path program, Object... arguments) {
     Stream<Object> words = Stream.concat(Stream.of(program), Stream.of(arguments));
     return new ProcessBuilder(words.map(Object::toString).toList()).redirectError(Redirect.INHERIT);
   }
@@ -182,6 +204,9 @@ final class Cluster implements AutoCloseable {
       if (command != null) {
         command.destroy();
         hasEnded(command);
+      }
+      if (standIn != null) {
+        standIn.close();
       }
       if (isStartedHere) {
         await(script("launch.sh", "--stop", "--data", data).start(), "launch.sh --stop");

@@ -42,6 +42,9 @@ final class Evening {
   private final Random dice = new Random(2);
   private Tally tally = new Tally();
 
+  /** Null in a plain evening. */
+  private Payments payments;
+
   /**
    * The streams that stay open all evening.
    *
@@ -56,6 +59,20 @@ final class Evening {
     processes = cluster.processes();
     calls = new Calls(loop, why -> tally.refused(why));
     audience = new Audience(loop, cluster.frontEnds(), cluster.key(), why -> tally.refused(why));
+  }
+
+  /** From now on, every second order is paid online, and all are told to webhooks. */
+  void connect(StandInProcess standIn, Receiver receiver) throws IOException {
+    new Connecting(this, receiver).run(country.restaurants);
+    payments = new Payments(this, orders, standIn, receiver);
+  }
+
+  boolean hasPayments() {
+    return payments != null;
+  }
+
+  Client atStandIn() {
+    return new Client("Accept: text/html", List.of(payments.standIn.address), 0);
   }
 
   /**
@@ -140,6 +157,9 @@ final class Evening {
 
   Findings.Summary check(List<String> killed) throws IOException {
     new FinalCheck(this).run(audience.standing, orders.values());
+    if (hasPayments()) {
+      payments.check();
+    }
     for (ClusterProcess process : processes) {
       if (!process.isRunning() && !killed.contains(process.name)) {
         findings.add(
@@ -186,7 +206,8 @@ final class Evening {
   private void order(long dueNanos, Step last) {
     Tally.since(dueNanos, tally.late);
     Meal meal = country.meal(dice);
-    WholeOrder order = new WholeOrder(this, tally, run + orders.size(), meal, last);
+    boolean isOnline = hasPayments() && orders.size() % 2 == 0;
+    WholeOrder order = new WholeOrder(this, tally, run + orders.size(), meal, last, isOnline);
     orders.put(order.id, order);
     order.begin(meal);
   }
@@ -202,7 +223,7 @@ final class Evening {
 
   private void drain() throws IOException {
     loop.runFor(LAST_NEWS_MILLIS);
-    loop.runUntil(() -> tally.running == 0, DRAIN_MILLIS_MAX);
+    loop.runUntil(() -> tally.running == 0 && tally.webhooksAwaited == 0, DRAIN_MILLIS_MAX);
     orders.values().forEach(order -> order.giveUp("still under way after a minute"));
     loop.runFor(LAST_NEWS_MILLIS);
   }
@@ -211,7 +232,14 @@ final class Evening {
     Map<String, Long> used = new LinkedHashMap<>();
     processes.forEach(process -> used.put(process.name, process.cpuMillis()));
     used.put(StepResult.CLUSTER, used.values().stream().mapToLong(Long::longValue).sum());
-    used.put(StepResult.GENERATOR, TimeUnit.NANOSECONDS.toMillis(SELF.getProcessCpuTime()));
+    long receiver = 0;
+    if (hasPayments()) {
+      receiver = payments.receiver.cpuMillis();
+      used.put("stand-in", payments.standIn.cpuMillis());
+      used.put("receiver", receiver);
+    }
+    used.put(
+        StepResult.GENERATOR, TimeUnit.NANOSECONDS.toMillis(SELF.getProcessCpuTime()) - receiver);
     return used;
   }
 }

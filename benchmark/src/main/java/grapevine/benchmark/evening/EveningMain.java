@@ -27,6 +27,8 @@ import picocli.CommandLine.Spec;
       "Starts a cluster of its own (one front end, three replica managers) and takes whole orders to the door, while all kitchens, couriers and customers watch their streams. Use an otherwise idle machine; it takes about eight minutes.",
       "",
       "A step holds if 99 %% of its orders are delivered, 99 %% of its calls take under 0.5 s, and kitchens see 99 %% of its orders within 1 s. At the end, every acknowledged order is read back, and every screen is compared with what GET returns. The last line is the highest rate that held.",
+      "",
+      "With payments, the kitchen's second counts from the payment. Also, 99 %% of the payment pages must come within 2 s of the order, and 99 %% of the webhooks within 5 s of their step. The check then compares each order with the stand-in's ledger, and with the webhooks that have arrived.",
       ""
     },
     footerHeading = "%nExamples:%n",
@@ -34,6 +36,7 @@ import picocli.CommandLine.Spec;
       "  benchmark/evening.sh --before ../earlier-release",
       "  benchmark/evening.sh --rates 25 --history 1000000 --open 50000 --streams 10000 --data /tmp/million",
       "  benchmark/evening.sh --rates 50 --seconds 60 --kill",
+      "  benchmark/evening.sh --payments --rates 50,75,100,125 --payments-rates 25,38,50,63",
       "",
       "Exit codes: 0 measured, 1 the final check of this clone has failed, 2 wrong arguments, 3 nothing could be measured."
     })
@@ -108,30 +111,54 @@ public final class EveningMain implements Callable<Integer> {
     }
     Map<String, Run> runs = new LinkedHashMap<>();
     if (options.before != null) {
-      runs.put("before", measure(country, options.before, null));
+      runs.put("before", measure(country, options.before, null, false));
     }
-    Run now = measure(country, Cluster.PROJECT, options.data);
-    runs.put("now", now);
+    if (!options.hasOnlyPayments) {
+      runs.put(
+          "now",
+          measure(country, Cluster.PROJECT, options.hasPayments ? null : options.data, false));
+    }
+    if (options.measuresPayments()) {
+      runs.put("payments", measure(country, Cluster.PROJECT, options.data, true));
+    }
+    if (runs.containsKey("now") && runs.containsKey("payments")) {
+      report().compared(runs.get("now").highestRateHeld(), runs.get("payments").highestRateHeld());
+    }
     if (options.isJson) {
       System.out.println(Json.text(runs));
     }
-    return now.check().right() ? 0 : CHECK_FAILED;
+    runs.remove("before");
+    return runs.values().stream().allMatch(run -> run.check().right()) ? 0 : CHECK_FAILED;
   }
 
-  private Run measure(Country country, Path clone, Path data) throws IOException {
-    Report report = new Report(options.isJson ? System.err : System.out);
+  private Report report() {
+    return new Report(options.isJson ? System.err : System.out);
+  }
+
+  private Run measure(Country country, Path clone, Path data, boolean withPayments)
+      throws IOException {
+    Report report = report();
     Run run;
-    try (Cluster cluster = new Cluster(clone, data);
+    try (Receiver receiver = withPayments ? new Receiver() : null;
+        Cluster cluster = new Cluster(clone, data);
         Loop loop = new Loop()) {
       cluster.prepare(country);
-      Double startSeconds = cluster.start(options.port, options.victims.isEmpty() ? 1 : 2);
+      int frontEnds = options.victims.isEmpty() ? 1 : 2;
+      StandInProcess standIn = withPayments ? cluster.startStandIn(options.port, frontEnds) : null;
+      Double startSeconds = cluster.start(options.port, frontEnds);
       requireVictims(cluster);
       Evening evening = new Evening(loop, country, cluster);
+      if (withPayments) {
+        Report.say("giving each restaurant an account and a webhook");
+        long began = System.nanoTime();
+        evening.connect(standIn, receiver);
+        report.connected(country.restaurants.size(), (System.nanoTime() - began) / 1e9);
+      }
       Report.say("opening the streams");
       Evening.Streams streams = evening.openStreams(options.followers());
       report.opened(clone, country.sizes, startSeconds, streams);
       evening.leaveOrdersOpen();
-      List<StepResult> steps = steps(evening, report);
+      List<StepResult> steps = steps(evening, options.rates(withPayments), report);
       Report.say("checking orders and screens");
       evening.leaveOrdersOpen();
       Findings.Summary check = evening.check(options.victims);
@@ -164,20 +191,21 @@ public final class EveningMain implements Callable<Integer> {
     }
   }
 
-  private List<StepResult> steps(Evening evening, Report report) throws IOException {
+  private List<StepResult> steps(Evening evening, List<Double> rates, Report report)
+      throws IOException {
     List<StepResult> steps = new ArrayList<>();
     if (options.warmUpSeconds > 0) {
-      steps.add(evening.step(options.warmUpRate(), options.warmUpSeconds, true, List.of()));
+      steps.add(evening.step(options.warmUpRate(rates), options.warmUpSeconds, true, List.of()));
       report.step(steps.get(0));
     }
     int misses = 0;
-    for (int i = 0; i < options.rates.size(); i++) {
-      boolean isLast = i == options.rates.size() - 1;
+    for (int i = 0; i < rates.size(); i++) {
+      boolean isLast = i == rates.size() - 1;
       // The step with the kill is never left out, because the final check would claim too much.
       if (misses < MISSES_MAX || (isLast && !options.victims.isEmpty())) {
         StepResult step =
             evening.step(
-                options.rates.get(i), options.seconds, false, isLast ? options.victims : List.of());
+                rates.get(i), options.seconds, false, isLast ? options.victims : List.of());
         steps.add(step);
         report.step(step);
         misses += step.held() ? 0 : 1;

@@ -36,8 +36,25 @@ final class EveningOptions {
       description = "Seconds before the first step. Default: ${DEFAULT-VALUE}")
   int warmUpSeconds = 180;
 
-  @Option(names = "--warm-up-rate", paramLabel = "N", description = "Default: the first of --rates")
+  @Option(names = "--warm-up-rate", paramLabel = "N", description = "Default: the first rate")
   Double warmUpRate;
+
+  @Option(
+      names = "--payments",
+      description =
+          "Then measure a new cluster, with half of the orders paid online at the stand-in for Stripe, and a webhook for each restaurant. The last line compares the two.")
+  boolean hasPayments;
+
+  @Option(
+      names = "--payments-rates",
+      paramLabel = "N",
+      split = ",",
+      splitSynopsisLabel = ",",
+      description = "The rates of the evening with payments. Default: those of --rates")
+  List<Double> paymentsRates;
+
+  @Option(names = "--payments-only", description = "Like --payments, without the plain evening.")
+  boolean hasOnlyPayments;
 
   @Option(names = "--towns", paramLabel = "N", description = "Default: ${DEFAULT-VALUE}")
   int towns = 20;
@@ -95,7 +112,7 @@ final class EveningOptions {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Keep the cluster's data and logs in DIR. Later runs with the same sizes use them again. If a cluster runs there, it is measured and left running.")
+          "Keep the cluster's data and logs in DIR. Later runs with the same sizes use them again. If a cluster runs there, it is measured and left running. The evening with payments uses the data up, and the plain one before it gets its own.")
   Path data;
 
   @Option(
@@ -116,8 +133,16 @@ final class EveningOptions {
     return new Sizes(towns, restaurants, couriers, history, open);
   }
 
-  double warmUpRate() {
-    return warmUpRate == null ? rates.get(0) : warmUpRate;
+  boolean measuresPayments() {
+    return hasPayments || hasOnlyPayments;
+  }
+
+  List<Double> rates(boolean withPayments) {
+    return withPayments && paymentsRates != null ? paymentsRates : rates;
+  }
+
+  double warmUpRate(List<Double> stepRates) {
+    return warmUpRate == null ? stepRates.get(0) : warmUpRate;
   }
 
   int followers() {
@@ -135,12 +160,9 @@ final class EveningOptions {
     requireRange("--seconds", seconds, 1, 3_600);
     requireRange("--warm-up", warmUpSeconds, 0, 3_600);
     requireRange("--port", port, 1024, 65_000);
-    require(!rates.isEmpty(), "--rates needs a number");
-    rates.forEach(rate -> requireRange("--rates", rate, 1, 2_000));
-    requireRange("--warm-up-rate", warmUpRate(), 1, 2_000);
-    double orders =
-        warmUpRate() * warmUpSeconds + seconds * rates.stream().mapToDouble(rate -> rate).sum();
-    requireRange("the number of orders in all steps", orders, 1, ORDERS_MAX);
+    checkRates("--rates", rates);
+    checkRates("--payments-rates", rates(true));
+    require(paymentsRates == null || measuresPayments(), "--payments-rates needs --payments");
     require(
         followers() <= open, "--streams " + streams + " needs --open " + followers() + " or more");
     require(
@@ -152,6 +174,15 @@ final class EveningOptions {
     require(
         before == null || Files.isExecutable(before.resolve("launch.sh")),
         "--before needs a clone of Grapevine");
+  }
+
+  private void checkRates(String option, List<Double> all) {
+    require(!all.isEmpty(), option + " needs a number");
+    all.forEach(rate -> requireRange(option, rate, 1, 2_000));
+    requireRange("--warm-up-rate", warmUpRate(all), 1, 2_000);
+    double orders =
+        warmUpRate(all) * warmUpSeconds + seconds * all.stream().mapToDouble(rate -> rate).sum();
+    requireRange("the number of orders in all steps", orders, 1, ORDERS_MAX);
   }
 
   private static void requireRange(String what, double value, int least, int most) {

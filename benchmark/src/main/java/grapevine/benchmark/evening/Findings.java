@@ -20,6 +20,12 @@ final class Findings {
     /** Only in a release with streams of whole pages, which has room for 2,000. */
     SCREEN_REFUSED("screens were refused their stream", true),
     EVENT_WRONG("events WENT BACK, or did not fit their screen", false),
+    MONEY_TAKEN("online orders were taken once, for their total", true),
+    MONEY_NOT_DUE("online orders are not ready, and nothing was taken too early", true),
+    MONEY_WRONG("orders were NOT TAKEN, taken TWICE, or for a WRONG SUM", false),
+    WEBHOOKS_RIGHT("orders had each step delivered to their webhook, with a right signature", true),
+    WEBHOOKS_MISSING("orders LACK a webhook", false),
+    WEBHOOK_WRONG("webhooks had a WRONG signature, order or restaurant", false),
     PROCESS_ENDED("processes ENDED by themselves", false),
     NOT_READ("orders or screens could NOT BE READ", false);
 

@@ -83,6 +83,14 @@ final class Report {
     line(
         "     seen: %,d orders by kitchens, %,d offers by couriers, %,d steps by customers",
         step.kitchensSee().count(), step.couriersSee().count(), step.customersSee().count());
+    if (step.paymentPages().count() + step.webhooks().count() > 0) {
+      line(
+          "     %,d payment pages came after %s, and %,d webhooks after %s",
+          step.paymentPages().count(),
+          times(step.paymentPages()),
+          step.webhooks().count(),
+          times(step.webhooks()));
+    }
     line(
         "     %,d streams stayed open; the generator was late by %s",
         step.streamsOpen(), times(step.generatorLate()));
@@ -107,6 +115,20 @@ final class Report {
 
   void held(double rate) {
     line("holds %s whole orders a second", Figures.perSecond(rate));
+  }
+
+  void connected(int restaurants, double seconds) {
+    line(
+        "%,d restaurants got a Stripe account and a webhook in %.1f s. Half of the orders are paid online.",
+        restaurants, seconds);
+  }
+
+  void compared(double plain, double withPayments) {
+    line(
+        "with payments it holds %s whole orders a second, and %s without%s",
+        Figures.perSecond(withPayments),
+        Figures.perSecond(plain),
+        plain == 0 ? "" : format(": %.0f %%", Math.floor(100 * withPayments / plain)));
   }
 
   private static String times(Latency latency) {

@@ -31,6 +31,9 @@ final class Screen {
     /** The order is new on the screen, or has another status. */
     void shown(SeenOrder order);
 
+    /** The order has the same status, but something else may have changed. */
+    default void shownAgain(SeenOrder order) {}
+
     void wrong(String what);
   }
 
@@ -101,6 +104,8 @@ final class Screen {
     wasFull |= orders.size() >= watch.limit();
     if (last == null || last.status() != order.status()) {
       listener.shown(order);
+    } else {
+      listener.shownAgain(order);
     }
   }
 

@@ -8,10 +8,18 @@ import java.util.List;
  * What a screen keeps of an order.
  *
  * @param courier null if nobody has claimed it
+ * @param paymentUrl null unless the customer can pay there
+ * @param isHeld whether its money is held, and not taken yet
  * @param fingerprint of all fields but {@code settled} and {@code durability}, which differ with
  *     the replica manager that has answered
  */
-record SeenOrder(String id, OrderStatus status, String courier, int fingerprint) {
+record SeenOrder(
+    String id,
+    OrderStatus status,
+    String courier,
+    String paymentUrl,
+    boolean isHeld,
+    int fingerprint) {
   private static final String ID = "\"id\":";
   private static final String START = ID + "\"o-";
 
@@ -23,6 +31,7 @@ record SeenOrder(String id, OrderStatus status, String courier, int fingerprint)
       int courier = json.indexOf("\"courier\":", from);
       int to = json.indexOf('}', json.indexOf("\"mentionsAllergy\":", courier));
       String status = JsonText.string(json, "\"status\":", at);
+      String fields = json.substring(from, to);
       all.add(
           new SeenOrder(
               JsonText.string(json, ID, at),
@@ -30,7 +39,9 @@ record SeenOrder(String id, OrderStatus status, String courier, int fingerprint)
                   ? OrderStatus.CANCELLED_BY_OPERATOR
                   : OrderStatus.valueOf(status),
               JsonText.string(json, "\"courier\":", courier),
-              json.substring(from, to).hashCode()));
+              JsonText.string(fields, "\"url\":", courier - from),
+              fields.indexOf("\"online\":\"HELD\"", courier - from) >= 0,
+              fields.hashCode()));
       at = json.indexOf(START, to);
     }
     return all;

@@ -2,18 +2,19 @@ package grapevine.benchmark.evening;
 
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.webhooks.EventType;
 import java.util.List;
 import java.util.Locale;
 
 /** The steps of a whole order, in their sequence. */
 enum Step {
-  PLACE(OrderStatus.PLACED, Actor.CUSTOMER),
-  ACCEPT(OrderStatus.ACCEPTED, Actor.RESTAURANT),
-  CLAIM(OrderStatus.ACCEPTED, Actor.COURIER),
-  PREPARE(OrderStatus.PREPARING, Actor.RESTAURANT),
-  READY(OrderStatus.READY, Actor.RESTAURANT),
-  PICK_UP(OrderStatus.OUT_FOR_DELIVERY, Actor.COURIER),
-  DELIVER(OrderStatus.COMPLETED, Actor.COURIER);
+  PLACE(OrderStatus.PLACED, Actor.CUSTOMER, EventType.PLACED),
+  ACCEPT(OrderStatus.ACCEPTED, Actor.RESTAURANT, EventType.ACCEPTED),
+  CLAIM(OrderStatus.ACCEPTED, Actor.COURIER, EventType.CLAIMED),
+  PREPARE(OrderStatus.PREPARING, Actor.RESTAURANT, EventType.PREPARING),
+  READY(OrderStatus.READY, Actor.RESTAURANT, EventType.READY),
+  PICK_UP(OrderStatus.OUT_FOR_DELIVERY, Actor.COURIER, EventType.OUT_FOR_DELIVERY),
+  DELIVER(OrderStatus.COMPLETED, Actor.COURIER, EventType.COMPLETED);
 
   static final List<Step> ALL = List.of(values());
 
@@ -22,12 +23,16 @@ enum Step {
 
   final Actor by;
 
+  /** What webhooks are told. */
+  final EventType event;
+
   /** As in the path of the request. */
   final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  Step(OrderStatus status, Actor by) {
+  Step(OrderStatus status, Actor by, EventType event) {
     this.status = status;
     this.by = by;
+    this.event = event;
   }
 
   /** The steps from the first to this one. */

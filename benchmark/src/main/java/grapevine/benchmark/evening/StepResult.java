@@ -11,8 +11,10 @@ import java.util.TreeMap;
  * @param streamsOpen how many of the streams that stay all evening were open at the end
  * @param failures why orders were not delivered
  * @param refusals why requests were repeated and streams opened again
+ * @param paymentPages from the request that placed an online order until its stream shows the page
  * @param generatorLate how long after their time orders began
- * @param cores processors in use, by process and for "cluster" and "generator"
+ * @param cores processors in use, by process and for "cluster", "generator", "stand-in" and
+ *     "receiver"
  * @param cpuMillisPerOrder by the same names
  */
 record StepResult(
@@ -28,6 +30,8 @@ record StepResult(
     Latency kitchensSee,
     Latency couriersSee,
     Latency customersSee,
+    Latency paymentPages,
+    Latency webhooks,
     Latency generatorLate,
     Map<String, Double> cores,
     Map<String, Double> cpuMillisPerOrder) {
@@ -50,6 +54,8 @@ record StepResult(
         Latency.of(tally.kitchens),
         Latency.of(tally.couriers),
         Latency.of(tally.customers),
+        Latency.of(tally.pages),
+        Latency.of(tally.webhooks),
         Latency.of(tally.late),
         cores,
         perOrder);

@@ -1,13 +1,17 @@
 package grapevine.benchmark.evening;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.benchmark.evening.Calls.Answer;
 import grapevine.benchmark.evening.Country.Meal;
+import grapevine.benchmark.evening.Country.Restaurant;
 import grapevine.common.Json;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.OrderStatus;
+import java.net.URI;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
@@ -15,18 +19,25 @@ import org.HdrHistogram.Histogram;
 /**
  * One order from the first look to the door. The kitchen accepts it only when its stream has shown
  * it. Each step carries the token of the one before, as if the people had told each other.
+ *
+ * <p>A customer who pays online does what the page does: waits for the address on the stream,
+ * leaves, pays, comes back, and asks. The kitchen's wait then counts from the payment.
  */
 final class WholeOrder implements Screen.Listener {
   static final DeliverTo DOOR = new DeliverTo("A. Customer", "1 High Street", null, "07700900123");
   private static final String DOOR_JSON = ",\"deliverTo\":" + Json.text(DOOR) + "}";
   private static final long STEP_MILLIS = 500;
   private static final long OFFERED_MILLIS = 1_500;
+  private static final long PAYING_MILLIS = 1_000;
   private static final long UNSEEN_MILLIS_MAX = 12_000;
 
   final String id;
   final Client customer;
   final String courierId;
-  final LiveScreens following;
+  final Restaurant restaurant;
+  final boolean isOnline;
+  final Announcements announcements;
+  LiveScreens following;
   private final Evening evening;
   private final Tally tally;
   private final Step last;
@@ -34,7 +45,11 @@ final class WholeOrder implements Screen.Listener {
   private final Client courier;
   private final Map<OrderStatus, Long> sentNanos = new EnumMap<>(OrderStatus.class);
   private Step acknowledged;
+  private Step sent;
   private String token;
+  private long totalPence;
+  private long placedNanos;
+  private boolean hasPage;
   private boolean isSeenByKitchen;
   private boolean isOver;
 
@@ -42,7 +57,10 @@ final class WholeOrder implements Screen.Listener {
    * @param name unique among all runs in this data directory
    * @param last the step after which the order is left alone
    */
-  WholeOrder(Evening evening, Tally tally, String name, Meal meal, Step last) {
+  WholeOrder(Evening evening, Tally tally, String name, Meal meal, Step last, boolean isOnline) {
+    this.isOnline = isOnline;
+    restaurant = meal.restaurant();
+    announcements = new Announcements(tally);
     this.evening = evening;
     this.tally = tally;
     this.last = last;
@@ -57,10 +75,12 @@ final class WholeOrder implements Screen.Listener {
   void begin(Meal meal) {
     tally.orders++;
     tally.running++;
+    tally.online += isOnline ? 1 : 0;
     String basket = basketWithoutEnd(meal);
     String restaurants = "/v1/restaurants?postcode=" + Audience.encoded(meal.postcode());
     String menu = "/v1/restaurants/" + meal.restaurant().id() + "/menu";
-    Runnable place = () -> take(Step.PLACE, "/v1/orders", basket + DOOR_JSON);
+    String method = isOnline ? ",\"paymentMethod\":\"ONLINE\"" : "";
+    Runnable place = () -> take(Step.PLACE, "/v1/orders", basket + method + DOOR_JSON);
     Runnable quote =
         () -> post(customer, "/v1/quotes", "quote", basket + "}", timed("quote", place));
     Runnable read = () -> evening.calls.get(customer, menu, timed("menu", quote));
@@ -70,6 +90,16 @@ final class WholeOrder implements Screen.Listener {
   /** The last step that a front end has acknowledged; null if the order was not placed. */
   Step acknowledged() {
     return acknowledged;
+  }
+
+  /** Whether a step was sent that nobody has acknowledged. It may have happened all the same. */
+  boolean isNextStepSent() {
+    return sent != acknowledged;
+  }
+
+  /** As the answer to placing it has said. */
+  long totalPence() {
+    return totalPence;
   }
 
   /** Takes no more steps. */
@@ -83,6 +113,11 @@ final class WholeOrder implements Screen.Listener {
   void shownToKitchen() {
     if (!isSeenByKitchen) {
       isSeenByKitchen = true;
+      if (!sentNanos.containsKey(OrderStatus.PLACED)) {
+        wrong("the kitchen sees " + id + " before it is paid");
+        giveUp("seen before it was paid");
+        return;
+      }
       Tally.since(sentNanos.get(OrderStatus.PLACED), tally.kitchens);
       if (acknowledged != null) {
         goOn();
@@ -98,7 +133,17 @@ final class WholeOrder implements Screen.Listener {
   @Override
   public void shown(SeenOrder order) {
     shownTo(tally.customers, order.status());
-    if (order.status().isFinal()) {
+    shownAgain(order);
+  }
+
+  @Override
+  public void shownAgain(SeenOrder order) {
+    if (order.paymentUrl() != null && !hasPage && !isOver) {
+      hasPage = true;
+      Tally.since(placedNanos, tally.pages);
+      following.close();
+      evening.loop.after(PAYING_MILLIS, () -> pay(URI.create(order.paymentUrl()).getPath()));
+    } else if (order.status().isFinal() && !order.isHeld()) {
       following.close();
     }
   }
@@ -119,11 +164,33 @@ final class WholeOrder implements Screen.Listener {
     if (isOver) {
       return;
     }
-    sentNanos.putIfAbsent(step.status, System.nanoTime());
+    sent = step;
+    if (step == Step.PLACE && isOnline) {
+      placedNanos = System.nanoTime();
+    } else {
+      noteSent(step);
+    }
     Client by = step == Step.PLACE ? customer : step.by == Actor.COURIER ? courier : owner;
     // The customer's key makes the id that Country.orderId has predicted.
     String key = step == Step.PLACE ? step.word : id + step.word;
-    post(by, path, key, body, timed(step.word, () -> taken(step)));
+    Consumer<Answer> timed = timed(step.word, () -> taken(step));
+    post(
+        by,
+        path,
+        key,
+        body,
+        answer -> {
+          if (step == Step.PLACE && isOnline && answer.isSuccess()) {
+            totalPence = Json.read(answer.body(), JsonNode.class).path("totalPence").asLong();
+          }
+          timed.accept(answer);
+        });
+  }
+
+  private void noteSent(Step step) {
+    long now = System.nanoTime();
+    sentNanos.putIfAbsent(step.status, now);
+    announcements.sent(step, now);
   }
 
   private void taken(Step step) {
@@ -131,15 +198,70 @@ final class WholeOrder implements Screen.Listener {
     if (step == Step.PLACE) {
       following.open(token);
     }
+    if (step == Step.PLACE && isOnline) {
+      giveUpUnless(() -> hasPage, "no payment page");
+    } else {
+      happened(step);
+    }
+  }
+
+  private void pay(String page) {
+    noteSent(Step.PLACE);
+    evening.calls.postForm(
+        evening.atStandIn(),
+        page,
+        "card=accepted",
+        answer -> {
+          following = evening.audience.follower(customer, id, this);
+          if (answer.status() == 303) {
+            comeBack();
+          } else {
+            following.open(token);
+            giveUp("pay " + answer.problem());
+          }
+        });
+  }
+
+  private void comeBack() {
+    expectWebhook(Step.PLACE);
+    giveUpUnless(() -> isSeenByKitchen, "not seen by the kitchen");
+    String path = "/v1/orders/" + id;
+    Consumer<Answer> timed = measured("return");
+    evening.calls.get(
+        customer,
+        path,
+        token,
+        answer -> {
+          timed.accept(answer);
+          following.open(token);
+          if (answer.isSuccess()
+              && SeenOrder.allIn(answer.body()).get(0).status() == OrderStatus.AWAITING_PAYMENT) {
+            post(customer, path + "/payment/check", "check", "{}", measured("check"));
+          }
+        });
+  }
+
+  private void expectWebhook(Step step) {
+    if (evening.hasPayments()) {
+      announcements.acknowledged(step);
+    }
+  }
+
+  private void happened(Step step) {
+    expectWebhook(step);
     if (isSeenByKitchen) {
       goOn();
-      return;
+    } else {
+      giveUpUnless(() -> isSeenByKitchen, "not seen by the kitchen");
     }
+  }
+
+  private void giveUpUnless(BooleanSupplier hasCome, String why) {
     evening.loop.after(
         UNSEEN_MILLIS_MAX,
         () -> {
-          if (!isSeenByKitchen) {
-            giveUp("not seen by the kitchen");
+          if (!hasCome.getAsBoolean()) {
+            giveUp(why);
           }
         });
   }
@@ -173,15 +295,24 @@ final class WholeOrder implements Screen.Listener {
     evening.calls.post(by, path, token, key, body, then);
   }
 
-  /** Measures a call from now, with all its tries. */
+  /** Measures a call, and goes on with its token. */
   private Consumer<Answer> timed(String what, Runnable next) {
+    return measured(what)
+        .andThen(
+            answer -> {
+              if (answer.isSuccess()) {
+                token = answer.token() == null ? token : answer.token();
+                next.run();
+              }
+            });
+  }
+
+  /** Measures a call from now, with all its tries. The order fails if the call does. */
+  private Consumer<Answer> measured(String what) {
     long beganNanos = System.nanoTime();
     return answer -> {
       Tally.since(beganNanos, tally.calls);
-      if (answer.isSuccess()) {
-        token = answer.token() == null ? token : answer.token();
-        next.run();
-      } else {
+      if (!answer.isSuccess()) {
         giveUp(what + " " + answer.problem());
       }
     };

@@ -12,11 +12,20 @@ class EveningMainTest {
   @Test
   void wrong_arguments_are_refused_before_anything_is_started() {
     Map.of(
-            "--rates 0", "--rates must be from 1",
-            "--couriers 3", "--couriers must be from 20",
-            "--streams 10000", "needs --open 7000",
-            "--kill rm9", "--kill takes",
-            "--prepare-only", "needs --data")
+            "--rates 0",
+            "--rates must be from 1",
+            "--couriers 3",
+            "--couriers must be from 20",
+            "--streams 10000",
+            "needs --open 7000",
+            "--kill rm9",
+            "--kill takes",
+            "--payments-rates 25",
+            "needs --payments",
+            "--payments --payments-rates 0",
+            "--payments-rates must be from 1",
+            "--prepare-only",
+            "needs --data")
         .forEach(
             (arguments, message) -> {
               StringWriter errors = new StringWriter();

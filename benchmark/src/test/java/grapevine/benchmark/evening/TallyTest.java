@@ -35,6 +35,25 @@ class TallyTest {
     assertThat(EveningMain.highestHeld(steps)).isEqualTo(50);
   }
 
+  @Test
+  void with_payments_one_in_a_hundred_pages_and_webhooks_may_be_late_or_missing() {
+    assertThat(withPayments(99, 99).holds()).isTrue();
+    assertThat(withPayments(98, 99).holds()).isFalse();
+    assertThat(withPayments(99, 98).holds()).isFalse();
+  }
+
+  /** One more of each comes late, and the rest never. */
+  private static Tally withPayments(int pagesInTime, int webhooksInTime) {
+    Tally tally = ofHundred(0, 0, 0, 0);
+    tally.online = 100;
+    tally.webhooksDue = 100;
+    tally.pages.recordValueWithCount(1_990_000, pagesInTime);
+    tally.pages.recordValue(2_000_000);
+    tally.webhooks.recordValueWithCount(4_990_000, webhooksInTime);
+    tally.webhooks.recordValue(5_000_000);
+    return tally;
+  }
+
   private static Tally ofHundred(int failed, int slow, int seenLate, int unseen) {
     Tally tally = new Tally();
     tally.orders = 100;

@@ -12,8 +12,7 @@
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId></dependency>
     <!-- The compiler reads its annotations on Stripe's classes. -->
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
-    <!-- Front ends never call Stripe. The replica manager names it itself. -->
-    <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp-jvm</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp-jvm</artifactId></dependency>
     <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>mockwebserver3</artifactId><scope>test</scope></dependency>
     <dependency><groupId>grapevine</groupId><artifactId>standin</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

@@ -504,7 +504,7 @@ class VocabularyJsonTest {
                 true),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
             new DeliveryQuery.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c", null),
-            new OrderQuery.FoundPaymentStage(Statement.Stage.HELD),
+            new OrderQuery.FoundPaymentStage(Statement.Stage.HELD, true),
             new OrderQuery.FoundAdjustment(
                 new AdjustReservation(
                     "o-1", 1, Reserved.PORTIONS, new TreeMap<>(Map.of("pie", 1L)), false, 2),

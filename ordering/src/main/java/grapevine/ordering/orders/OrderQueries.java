@@ -45,11 +45,13 @@ public record OrderQueries(
       return Adjustments.find(get.orderId(), committed);
     }
     if (query instanceof OrderQuery.GetPaymentStage get) {
-      return new OrderQuery.FoundPaymentStage(
-          facts
-              .find(Payment.key(get.orderId()), Payment.class)
-              .map(Payment::stage)
-              .orElse(Statement.Stage.OPEN));
+      return facts
+          .find(Payment.key(get.orderId()), Payment.class)
+          .map(
+              book ->
+                  new OrderQuery.FoundPaymentStage(
+                      book.stage(), book.stage() == Statement.Stage.HELD && book.takePence() > 0))
+          .orElse(new OrderQuery.FoundPaymentStage(Statement.Stage.OPEN, false));
     }
     if (query instanceof OrderQuery.ListSlots list) {
       return baskets.slots(list);

@@ -191,8 +191,10 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
 
   /**
    * @param stage OPEN if there is no book
+   * @param isBeingTaken whether the book has decided to take its hold. The outbox then asks the
+   *     provider until the hold has ended
    */
-  record FoundPaymentStage(Statement.Stage stage) implements Answer {}
+  record FoundPaymentStage(Statement.Stage stage, boolean isBeingTaken) implements Answer {}
 
   /** What has to happen to an order's reservation. Needs feature level 6. */
   record GetAdjustment(String orderId) implements OrderQuery<FoundAdjustment> {

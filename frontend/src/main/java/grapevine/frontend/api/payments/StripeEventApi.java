@@ -98,9 +98,20 @@ record StripeEventApi(CallHandler calls, StripeEvents events, String clusterId) 
         .thenCompose(ready -> call.ask(new OrderQuery.GetPaymentStage(event.orderId())))
         .thenCompose(
             seen ->
-                KNOWN_IN.get(event.type()).contains(seen.answer().stage())
+                isKnown(event, seen.answer())
                     ? CompletableFuture.completedFuture(null)
-                    : askProvider(
-                        call, event.orderId(), "event/" + event.orderId() + "/" + event.id()));
+                    : askProvider(call, event.orderId(), occasion(event)));
+  }
+
+  /** The event of our own capture usually overtakes the try that has made it. */
+  private static boolean isKnown(StripeEvents.Event event, OrderQuery.FoundPaymentStage book) {
+    return KNOWN_IN.get(event.type()).contains(book.stage())
+        || (book.isBeingTaken() && event.type().equals("payment_intent.succeeded"));
+  }
+
+  /** Stripe tells of a hold twice at once. A read after the first event finds all there is. */
+  private static String occasion(StripeEvents.Event event) {
+    boolean isOfHold = KNOWN_IN.get(event.type()).equals(NOT_OPEN);
+    return "event/" + event.orderId() + "/" + (isOfHold ? "hold" : event.id());
   }
 }

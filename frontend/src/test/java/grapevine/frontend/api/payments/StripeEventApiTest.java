@@ -7,6 +7,8 @@ import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.payments.FollowOrder;
+import grapevine.ordering.payments.Payment;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,37 @@ class StripeEventApiTest {
 
     done(send(event("evt_1", HELD, OURS)));
     assertThat(payments.run()).isZero();
+  }
+
+  @Test
+  void the_two_events_of_one_hold_ask_once() {
+    done(send(event("evt_1", HELD, OURS)));
+    assertThat(payments.run()).isOne();
+    done(send(event("evt_2", "checkout.session.completed", OURS)));
+    assertThat(payments.run()).isZero();
+  }
+
+  @Test
+  void a_capture_is_news_only_if_the_book_has_not_decided_it() {
+    String undecided = payments.held(ann);
+    id = payments.held(ann);
+    Payment book = payments.book(id);
+    frontEnd
+        .cluster()
+        .force(
+            new FollowOrder(
+                book.restaurantId(),
+                book.checkout(),
+                book.decidedFor(),
+                book.decidedFor(),
+                book.checkout().pence(),
+                frontEnd.nowMillis()));
+    frontEnd.cluster().loseMajority();
+
+    done(send(event("evt_1", "payment_intent.succeeded", OURS)));
+    id = undecided;
+    assertThat(send(event("evt_2", "payment_intent.succeeded", OURS)).refusal())
+        .isEqualTo("503 NO_MAJORITY");
   }
 
   @Test

@@ -14,6 +14,9 @@ public record ProviderCall(Kind kind, Checkout checkout, Refund refund, Body bod
   public enum Kind {
     OPEN,
     READ,
+    /** Of an open page. The provider refuses it if the customer has paid meanwhile. */
+    CLOSE,
+    /** Of a hold. */
     RELEASE,
     TAKE,
     REFUND

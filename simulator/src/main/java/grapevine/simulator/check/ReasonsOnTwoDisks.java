@@ -50,6 +50,7 @@ public final class ReasonsOnTwoDisks implements Probe {
           case READ -> true;
           case OPEN -> isSafe(call, PlaceOrder.class::isInstance);
           case TAKE -> isSafe(call, ReasonsOnTwoDisks::isReady);
+          case CLOSE -> isSafe(call, ReasonsOnTwoDisks::lowersThePrice) || mayBeLate(call);
           case RELEASE -> isSafe(call, ReasonsOnTwoDisks::lowersThePrice) || mayBeOverdue(call);
           // A person's refund is a forced update, so a majority has it.
           case REFUND ->
@@ -92,9 +93,13 @@ public final class ReasonsOnTwoDisks implements Probe {
             reason -> isReason.test(reason.operation) && disks.holders(reason.callId).size() >= 2);
   }
 
+  private boolean mayBeLate(ProviderCall call) {
+    return latestMillis.getAsLong() >= call.checkout().payByMillis();
+  }
+
   /** An order that has reached the kitchen never ends for lack of payment. */
   private boolean mayBeOverdue(ProviderCall call) {
-    return latestMillis.getAsLong() >= call.checkout().payByMillis()
+    return mayBeLate(call)
         && !isSafe(
             call,
             operation ->

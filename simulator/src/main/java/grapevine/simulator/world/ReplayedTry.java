@@ -83,9 +83,11 @@ final class ReplayedTry implements PaymentProvider, CommittedStates {
 
   @Override
   public Statement release(Checkout checkout, Statement openOrHeld, String key) throws Failure {
-    return (Statement)
-        call(
-            ProviderCall.Kind.RELEASE, checkout, null, to -> to.release(checkout, openOrHeld, key));
+    ProviderCall.Kind kind =
+        openOrHeld.stage() == Statement.Stage.OPEN
+            ? ProviderCall.Kind.CLOSE
+            : ProviderCall.Kind.RELEASE;
+    return (Statement) call(kind, checkout, null, to -> to.release(checkout, openOrHeld, key));
   }
 
   @Override

@@ -98,13 +98,7 @@ public record Order(
 
   /** The order right after its acknowledgement, before anything else can have happened to it. */
   public static Order placed(PlaceOrder facts, int durability) {
-    return of(
-        facts,
-        Paying.of(facts.paysOnline()),
-        facts.firstStatus(),
-        false,
-        durability,
-        facts.firstEvents());
+    return of(facts, Paying.of(facts), facts.firstStatus(), false, durability, facts.firstEvents());
   }
 
   /** Makes an order from the operation that placed it and from its events. */

@@ -139,7 +139,7 @@ public record OrderProgress(
         null,
         OrderChange.Cooking.NOT_BEGUN,
         null,
-        Paying.of(facts.filter(PlaceOrder::paysOnline).isPresent()),
+        facts.map(Paying::of).orElse(Paying.NOT_ONLINE),
         facts.map(Announcing::of).orElse(Announcing.NOTHING),
         row.contentHash());
   }

@@ -241,7 +241,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
 
   /** Most orders have no book, and that shows without a look. */
   private Paying paying(PlaceOrder placed, List<Event> events) throws CommittedState.Outdated {
-    Paying paying = Paying.of(placed.paysOnline());
+    Paying paying = Paying.of(placed);
     for (Event event : events) {
       paying = paying.after(event.operation, event.row);
     }

@@ -14,10 +14,10 @@ import java.util.Optional;
  * @param book null before its first decision
  * @param bookHash the content hash of the book's row
  * @param atDoor the first choice to pay at the door instead; null without one
- * @param shortenings the sum of the content hashes of the rows that have shortened the order
+ * @param price changes whenever the price does: the total as placed, plus the content hashes of the
+ *     rows that have shortened the order
  */
-public record Paying(
-    boolean isOnline, Payment book, long bookHash, PayAtDoor atDoor, long shortenings) {
+public record Paying(boolean isOnline, Payment book, long bookHash, PayAtDoor atDoor, long price) {
   private static final Comparator<PayAtDoor> FIRST =
       Comparator.comparingLong(PayAtDoor::atMillis)
           .thenComparing(choice -> String.valueOf(choice.method()));
@@ -27,21 +27,24 @@ public record Paying(
   static final long NOTHING_DUE = 1;
   private static final long READY = 2;
 
-  public static Paying of(boolean isOnline) {
-    return new Paying(isOnline, null, 0, null, 0);
+  public static final Paying NOT_ONLINE = new Paying(false, null, 0, null, 0);
+
+  /** R10: another record of the order can replace this one, and have another total. */
+  static Paying of(PlaceOrder placed) {
+    return placed.paysOnline() ? new Paying(true, null, 0, null, placed.totalPence()) : NOT_ONLINE;
   }
 
   Paying with(Payment newest, OperationRow row) {
-    return new Paying(isOnline, newest, row.contentHash(), atDoor, shortenings);
+    return new Paying(isOnline, newest, row.contentHash(), atDoor, price);
   }
 
   Paying after(Operation event, OperationRow row) {
     if (event instanceof PayAtDoor choice
         && (atDoor == null || FIRST.compare(choice, atDoor) < 0)) {
-      return new Paying(isOnline, book, bookHash, choice, shortenings);
+      return new Paying(isOnline, book, bookHash, choice, price);
     }
     return event instanceof ShortenOrder
-        ? new Paying(isOnline, book, bookHash, atDoor, shortenings + row.contentHash())
+        ? new Paying(isOnline, book, bookHash, atDoor, price + row.contentHash())
         : this;
   }
 
@@ -92,7 +95,7 @@ public record Paying(
     if (atDoor != null) {
       return Payment.AT_DOOR;
     }
-    return status.compareTo(OrderStatus.READY) < 0 ? UNDECIDED : READY + shortenings;
+    return status.compareTo(OrderStatus.READY) < 0 ? UNDECIDED : READY + price;
   }
 
   /** Whether the book has to be opened, or to follow the order. */

@@ -3,10 +3,12 @@ package grapevine.ordering.payments;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.outbox.Action;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The decisions about money. Each one that leaves work for the provider also wants its action. */
 public record PaymentRules(ForcedState state) {
@@ -78,7 +80,12 @@ public record PaymentRules(ForcedState state) {
     }
     Payment told = told(before, note);
     Payment after = refundingSurplus(told, note.atMillis());
-    if (!after.equals(told)) {
+    // A try makes no refund while the book lacks one, so what still is wanted needs another try.
+    boolean hasWaited =
+        note.statement() != null
+            && before.lacksRefundOf(note.statement())
+            && after.refundedPence(refund -> refund.state() == Refund.State.WANTED) > 0;
+    if (hasWaited || !after.equals(told)) {
       keepAndAct(after, note.atMillis());
     } else if (!after.equals(before)) {
       keep(after, note.atMillis());
@@ -105,16 +112,12 @@ public record PaymentRules(ForcedState state) {
 
   /** The book's refunds as the provider has them, and then those that only the provider has. */
   private static List<Refund> refunds(Payment payment, Statement said, List<String> refused) {
-    // Whoever asked for a refund did not know of the others, and may have meant one of them.
-    boolean stops = payment.lacksRefundOf(said) || said.stage() == Statement.Stage.RELEASED;
     Map<String, Refund> all = new LinkedHashMap<>();
+    Set<String> stopped = stopped(payment, said);
     for (Refund refund : payment.refunds()) {
-      boolean isWanted = refund.state() == Refund.State.WANTED;
-      Refund.State next =
-          stops
-              ? Refund.State.STOPPED
-              : refused.contains(refund.id()) ? Refund.State.FAILED : refund.state();
-      all.put(refund.id(), isWanted ? refund.in(next) : refund);
+      boolean isRefused = refund.state() == Refund.State.WANTED && refused.contains(refund.id());
+      Refund.State next = isRefused ? Refund.State.FAILED : refund.state();
+      all.put(refund.id(), refund.in(stopped.contains(refund.id()) ? Refund.State.STOPPED : next));
     }
     for (Statement.Refunded made : said.refunds()) {
       Refund known = all.get(made.id());
@@ -128,6 +131,37 @@ public record PaymentRules(ForcedState state) {
       }
     }
     return List.copyOf(all.values());
+  }
+
+  /**
+   * The wanted refunds that are not to be made. Whoever asked for one did not know of those that
+   * the book lacks, and may have meant one of them. An automatic one goes on while it fits: its
+   * call may be under way, and another in its place would double it.
+   */
+  private static Set<String> stopped(Payment payment, Statement said) {
+    List<Statement.Refunded> lacking =
+        said.refunds().stream().filter(made -> payment.refund(made.id()).isEmpty()).toList();
+    if (lacking.isEmpty() && said.stage() != Statement.Stage.RELEASED) {
+      return Set.of();
+    }
+    boolean mayGoOn = lacking.stream().noneMatch(made -> made.id().startsWith(Refund.AUTOMATIC));
+    long room =
+        said.takenPence()
+            - lacking.stream().mapToLong(Statement.Refunded::pence).sum()
+            - payment.refundedPence(
+                refund -> refund.state() != Refund.State.WANTED || said.has(refund));
+    Set<String> stopped = new HashSet<>();
+    for (Refund refund : payment.refunds()) {
+      if (refund.state() != Refund.State.WANTED || said.has(refund)) {
+        continue;
+      }
+      if (mayGoOn && refund.isAutomatic() && refund.pence() <= room) {
+        room -= refund.pence();
+      } else {
+        stopped.add(refund.id());
+      }
+    }
+    return stopped;
   }
 
   /**

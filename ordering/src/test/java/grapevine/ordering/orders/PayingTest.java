@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 /** What follows from an order's rows for its money, one rule a test. */
 class PayingTest {
   private static final String ORDER = CanonicalHash.orderId(new Hash128(1, 2));
-  private static final Paying ONLINE = Paying.of(true);
+  private static final Paying ONLINE = new Paying(true, null, 0, null, 0);
   private static final PayAtDoor CASH = new PayAtDoor(ORDER, PaymentMethod.CASH, 7);
   private static final PayAtDoor CARD = new PayAtDoor(ORDER, PaymentMethod.CARD_AT_DOOR, 8);
 
   @Test
   void an_order_for_the_door_needs_no_book() {
-    assertThat(Paying.of(false).isHidden()).isFalse();
-    assertThat(Paying.of(false).isBehind(OrderStatus.READY)).isFalse();
+    assertThat(Paying.NOT_ONLINE.isHidden()).isFalse();
+    assertThat(Paying.NOT_ONLINE.isBehind(OrderStatus.READY)).isFalse();
   }
 
   @Test
@@ -38,7 +38,7 @@ class PayingTest {
   void paying_at_the_door_wins_over_a_hold_and_over_the_end() {
     for (Paying paying : List.of(booked(5L, null), booked(null, 5L))) {
       assertThat(after(paying, CASH).status()).isEqualTo(OrderStatus.PLACED);
-      assertThat(after(paying, CASH).orderState(OrderStatus.READY)).isEqualTo(Paying.NOTHING_DUE);
+      assertThat(after(paying, CASH).orderState(OrderStatus.READY)).isEqualTo(Payment.AT_DOOR);
     }
   }
 
@@ -69,6 +69,22 @@ class PayingTest {
         .isNotEqualTo(held.orderState(OrderStatus.READY));
     assertThat(held.orderState(OrderStatus.COMPLETED))
         .isEqualTo(held.orderState(OrderStatus.READY));
+  }
+
+  @Test
+  void another_record_of_a_ready_order_concerns_the_book_if_its_total_differs() {
+    assertThat(Paying.of(placed(900)).orderState(OrderStatus.READY))
+        .isNotEqualTo(Paying.of(placed(1000)).orderState(OrderStatus.READY));
+  }
+
+  private static PlaceOrder placed(long totalPence) {
+    return Json.read(
+"""
+{"op": "place-order", "lines": [], "placedAtMillis": 1, "subtotalPence": %d, "discountPence": 0, "deliveryFeePence": 0,
+ "serviceFeePence": 0, "tipPence": 0, "totalPence": %d, "billing": {"method": "ONLINE"}}
+"""
+            .formatted(totalPence, totalPence),
+        PlaceOrder.class);
   }
 
   private static Paying booked(Long heldAtMillis, Long endedAtMillis) {

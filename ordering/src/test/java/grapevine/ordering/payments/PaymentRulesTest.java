@@ -123,6 +123,29 @@ class PaymentRulesTest {
   }
 
   @Test
+  void an_automatic_refund_that_still_fits_is_not_replaced() {
+    take();
+    follow(1500L);
+    facts.remove(Action.key(book().task().id()));
+
+    tell(Stage.TAKEN, new Refunded("re_1", 200, State.DONE, 1));
+
+    assertThat(refunds()).containsExactly("auto-1 500 WANTED", "re_1 200 DONE");
+    assertThat(facts).containsKey(Action.key(book().task().id()));
+  }
+
+  @Test
+  void an_automatic_refund_that_no_longer_fits_is_replaced_by_the_rest() {
+    take();
+    follow(0L);
+
+    tell(Stage.TAKEN, new Refunded("re_1", 200, State.DONE, 1));
+
+    assertThat(refunds())
+        .containsExactly("auto-1 2000 STOPPED", "re_1 200 DONE", "auto-2 1800 WANTED");
+  }
+
+  @Test
   void a_failed_refund_is_not_made_again_and_stays_repaid() {
     take();
     refund("a", 2000);

@@ -200,7 +200,7 @@ final class CommittedOrders {
       }
     }
     Order order =
-        Order.of(placed, Paying.of(false), status, isSettled, safety.durability, events)
+        Order.of(placed, Paying.NOT_ONLINE, status, isSettled, safety.durability, events)
             .withLeft(left);
     String driver = handOvers.isEmpty() ? null : handOvers.lastEntry().getValue().driver();
     order = driver == null ? order : order.withCourier(driver, null, true);

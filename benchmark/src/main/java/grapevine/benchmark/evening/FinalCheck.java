@@ -208,7 +208,11 @@ final class FinalCheck {
     }
 
     private void judge(String read) {
-      Optional<String> fault = faultOf(read, order.acknowledged(), order.courierId);
+      // A customer who gave up before paying has an order, but it was never placed in the kitchen.
+      Optional<String> fault =
+          order.isUnpaid()
+              ? Optional.empty()
+              : faultOf(read, order.acknowledged(), order.courierId);
       found(
           fault.isEmpty() ? Outcome.ORDER_RIGHT : Outcome.ORDER_WRONG,
           order.id + " " + fault.orElse(""));

@@ -50,6 +50,7 @@ final class WholeOrder implements Screen.Listener {
   private long totalPence;
   private long placedNanos;
   private boolean hasPage;
+  private boolean hasPaid;
   private boolean isSeenByKitchen;
   private boolean isOver;
 
@@ -95,6 +96,11 @@ final class WholeOrder implements Screen.Listener {
   /** Whether a step was sent that nobody has acknowledged. It may have happened all the same. */
   boolean isNextStepSent() {
     return sent != acknowledged;
+  }
+
+  /** Whether it is an online order for which the stand-in has acknowledged no payment. */
+  boolean isUnpaid() {
+    return isOnline && !hasPaid && !isSeenByKitchen;
   }
 
   /** As the answer to placing it has said. */
@@ -223,6 +229,7 @@ final class WholeOrder implements Screen.Listener {
   }
 
   private void comeBack() {
+    hasPaid = true;
     expectWebhook(Step.PLACE);
     giveUpUnless(() -> isSeenByKitchen, "not seen by the kitchen");
     String path = "/v1/orders/" + id;

@@ -47,7 +47,8 @@ final class Api {
     Answer stored = key == null ? null : keys.begin(account, key, digest(exchange, form), now);
     if (stored == null) {
       begin(new Running(exchange, match, account, key, form, mishaps.take(match.call())));
-    } else if (!mishaps.runOrStall(Mishap.NONE, () -> exchange.send(stored))) {
+    } else if (!mishaps.runOrStall(
+        Mishap.NONE, exchange.callerPort(), () -> exchange.send(stored))) {
       exchange.send(TOO_MANY);
     }
   }
@@ -59,7 +60,8 @@ final class Api {
       Exchange exchange, Call.Match match, String account, String key, Form form, Mishap mishap) {}
 
   private void begin(Running call) {
-    if (call.mishap() == Mishap.TOO_MANY || !mishaps.runOrStall(call.mishap(), () -> run(call))) {
+    if (call.mishap() == Mishap.TOO_MANY
+        || !mishaps.runOrStall(call.mishap(), call.exchange().callerPort(), () -> run(call))) {
       end(call, TOO_MANY, false);
     }
   }
@@ -87,9 +89,19 @@ final class Api {
     }
     if (call.mishap() == Mishap.LOSE_ANSWER) {
       call.exchange().sendHalf(answer);
-    } else {
+    } else if (call.mishap() != Mishap.STALL_ANSWER || !stall(call, answer)) {
       call.exchange().send(answer);
     }
+  }
+
+  /** A refused call has had no effect, so it leaves the mishap to the next one. */
+  private boolean stall(Running call, Answer answer) {
+    if (answer.status() != 200) {
+      mishaps.next(call.match().call(), Mishap.STALL_ANSWER);
+      return false;
+    }
+    Exchange exchange = call.exchange();
+    return mishaps.runOrStall(Mishap.STALL, exchange.callerPort(), () -> exchange.send(answer));
   }
 
   private String account(Exchange exchange) {

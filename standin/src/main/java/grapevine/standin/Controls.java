@@ -24,13 +24,13 @@ record Controls(String key, Ledger ledger, Mishaps mishaps, Events events) {
       Controls need the header "Authorization: Bearer KEY". POST takes a form.
       ID is the id of an order, a session or a PaymentIntent.
         GET  /control/ledger         every payment, as one line of JSON
-        GET  /control/status         counts of calls and events
+        GET  /control/status         counts of calls and events, and who waits
         POST /control/pay, decline, lapse, duplicate, dispute, win-dispute,
              lose-dispute, fail-refund, finish-refund     id=ID
         POST /control/refund         id=ID&pence=N, as in the dashboard
         POST /control/balance        is=low|enough; refunds stay pending while low
         POST /control/next           call=open|read|expire|capture|cancel|refund|list
-             &mishap=lose-answer|error-before|error-after|too-many|stall
+             &mishap=lose-answer|error-before|error-after|too-many|stall|stall-answer
         POST /control/service        is=up|down|still
         POST /control/resume         stalled calls go on
         POST /control/disconnect     account=ACCOUNT
@@ -41,7 +41,13 @@ record Controls(String key, Ledger ledger, Mishaps mishaps, Events events) {
 
   private static final long SKIP_SECONDS_MAX = 366 * 24 * 60 * 60L;
 
-  record Status(Map<Call, Long> calls, int stalled, Events.Counts events, long forgotten) {}
+  record Status(
+      Map<Call, Long> calls,
+      int stalled,
+      List<Integer> stalledPorts,
+      Events.Counts events,
+      List<String> unansweredEvents,
+      long forgotten) {}
 
   void handle(Exchange exchange) throws IOException {
     Form form = exchange.form();
@@ -105,7 +111,13 @@ record Controls(String key, Ledger ledger, Mishaps mishaps, Events events) {
   private Status status() {
     Map<Call, Long> calls = new TreeMap<>();
     Stream.of(Call.values()).forEach(call -> calls.put(call, mishaps.count(call)));
-    return new Status(calls, mishaps.stalled(), events.counts(), ledger.forgotten());
+    return new Status(
+        calls,
+        mishaps.stalled(),
+        mishaps.stalledPorts(),
+        events.counts(),
+        events.unanswered(),
+        ledger.forgotten());
   }
 
   private void sendLedger(Exchange exchange) throws IOException {

@@ -7,6 +7,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class Events {
       new PriorityQueue<>(
           Comparator.comparingLong(Delivery::dueAtMillis)
               .thenComparingLong(delivery -> delivery.event().number()));
+  private final List<String> sending = new ArrayList<>();
   private final Deque<Event> held = new ArrayDeque<>();
   private final String idPrefix =
       "evt_" + Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
@@ -53,7 +55,6 @@ public final class Events {
   private long published;
   private long delivered;
   private long lost;
-  private int sending;
 
   /** What happens to new events. */
   public enum Mode {
@@ -103,7 +104,12 @@ public final class Events {
   }
 
   public synchronized Counts counts() {
-    return new Counts(delivered, waiting.size() + sending, held.size(), lost);
+    return new Counts(delivered, waiting.size() + sending.size(), held.size(), lost);
+  }
+
+  /** The events that are sent and not answered yet, each as "URL ID". */
+  synchronized List<String> unanswered() {
+    return List.copyOf(sending);
   }
 
   /**
@@ -118,11 +124,10 @@ public final class Events {
 
   synchronized void sendDue() {
     long now = clockMillis.getAsLong();
-    while (sending < SENDING_MAX
+    while (sending.size() < SENDING_MAX
         && !addresses.isEmpty()
         && !waiting.isEmpty()
         && waiting.peek().dueAtMillis() <= now) {
-      sending++;
       send(waiting.remove(), now);
     }
   }
@@ -149,6 +154,8 @@ public final class Events {
   private void send(Delivery delivery, long nowMillis) {
     byte[] body = Json.bytes(json(delivery.event()));
     int turn = (int) ((delivery.event().number() + delivery.tries()) % addresses.size());
+    String sent = addresses.get(turn) + " " + idPrefix + delivery.event().number();
+    sending.add(sent);
     Request request =
         new Request.Builder()
             .url(addresses.get(turn).toString())
@@ -161,18 +168,18 @@ public final class Events {
               @Override
               public void onResponse(okhttp3.Call call, Response response) {
                 response.close();
-                ended(delivery, response.isSuccessful());
+                ended(delivery, sent, response.isSuccessful());
               }
 
               @Override
               public void onFailure(okhttp3.Call call, IOException e) {
-                ended(delivery, false);
+                ended(delivery, sent, false);
               }
             });
   }
 
-  private synchronized void ended(Delivery tried, boolean isAccepted) {
-    sending--;
+  private synchronized void ended(Delivery tried, String sent, boolean isAccepted) {
+    sending.remove(sent);
     long pause = Math.min(1_000L << Math.min(tried.tries(), 20), PAUSE_MILLIS_MAX);
     long dueAt = clockMillis.getAsLong() + pause;
     if (isAccepted) {

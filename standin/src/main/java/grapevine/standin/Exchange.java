@@ -25,6 +25,10 @@ record Exchange(Request request, Response response, Callback done) {
     return request.getHttpURI().getPath();
   }
 
+  int callerPort() {
+    return Request.getRemotePort(request);
+  }
+
   /** Null if it is absent. */
   String header(String name) {
     return request.getHeaders().get(name);

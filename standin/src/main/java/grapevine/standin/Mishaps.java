@@ -15,7 +15,7 @@ public final class Mishaps {
 
   private final Map<Call, Queue<Mishap>> planned = new EnumMap<>(Call.class);
   private final Map<Call, Long> counts = new EnumMap<>(Call.class);
-  private final List<Runnable> stalled = new ArrayList<>();
+  private final List<Stalled> stalled = new ArrayList<>();
   private final Set<String> disconnected = new HashSet<>();
   private Service service = Service.UP;
 
@@ -30,7 +30,9 @@ public final class Mishaps {
     /** 429. Nothing is done or stored. */
     TOO_MANY,
     /** The call keeps its key, and does its work only at {@link #resume}. */
-    STALL
+    STALL,
+    /** The next call that succeeds does its work at once, and answers only at {@link #resume}. */
+    STALL_ANSWER
   }
 
   public enum Service {
@@ -40,6 +42,8 @@ public final class Mishaps {
     /** Every call stalls. */
     STILL
   }
+
+  private record Stalled(int callerPort, Runnable rest) {}
 
   Mishaps() {}
 
@@ -62,12 +66,12 @@ public final class Mishaps {
 
   /** The stalled calls do their work now, even if their callers have given up. */
   public void resume() {
-    List<Runnable> calls;
+    List<Stalled> calls;
     synchronized (this) {
       calls = List.copyOf(stalled);
       stalled.clear();
     }
-    calls.forEach(Runnable::run);
+    calls.forEach(call -> call.rest().run());
   }
 
   /** Every account is connected to the key, until this is called for it. */
@@ -87,6 +91,11 @@ public final class Mishaps {
 
   public synchronized int stalled() {
     return stalled.size();
+  }
+
+  /** The ports from which the stalled calls came. A script finds the waiting process by them. */
+  synchronized List<Integer> stalledPorts() {
+    return stalled.stream().map(Stalled::callerPort).toList();
   }
 
   /** How many calls of this kind have arrived with the right key. */
@@ -112,10 +121,10 @@ public final class Mishaps {
   }
 
   /** Runs the work now or at {@link #resume}. Returns false if too many calls wait already. */
-  boolean runOrStall(Mishap mishap, Runnable work) {
+  boolean runOrStall(Mishap mishap, int callerPort, Runnable work) {
     synchronized (this) {
       if (mishap == Mishap.STALL || service == Service.STILL) {
-        return stalled.size() < WAITING_MAX && stalled.add(work);
+        return stalled.size() < WAITING_MAX && stalled.add(new Stalled(callerPort, work));
       }
     }
     work.run();

@@ -64,6 +64,17 @@ class EventsTest {
   }
 
   @Test
+  void an_event_is_listed_until_it_is_answered() throws Exception {
+    standIn.ledger().pay("o1");
+    String id = json(webhook.takeRequest()).path("id").asText();
+    assertThat(events.unanswered()).containsExactly(webhook.url("/") + " " + id);
+
+    answer(200);
+    awaitWhileTimePasses(Duration.ofSeconds(1), () -> events.counts().delivered() == 1);
+    assertThat(events.unanswered()).isEmpty();
+  }
+
+  @Test
   void an_event_is_given_up_after_three_days() {
     webhook.close();
     standIn.ledger().pay("o1");

@@ -3,6 +3,7 @@ package grapevine.standin;
 import static grapevine.standin.Caller.SESSION;
 import static grapevine.standin.Caller.SESSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import grapevine.common.Json;
 import grapevine.standin.Caller.Reply;
@@ -11,6 +12,7 @@ import grapevine.standin.Payment.State;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -191,6 +193,22 @@ class StandInTest {
         .extracting(Payment::state)
         .containsExactly(State.LAPSED, State.CAPTURED);
     assertThat(caller.get("/control/status").json().at("/calls/OPEN").asInt()).isEqualTo(1);
+  }
+
+  @Test
+  void an_answer_can_stall_after_the_work_is_done() throws Exception {
+    caller.post("/control/next", "call=open&mishap=stall-answer");
+    assertThat(caller.post(SESSIONS, "mode=none").status()).isEqualTo(400);
+    FutureTask<Reply> open = new FutureTask<>(caller::open);
+    new Thread(open).start();
+    await().atMost(Duration.ofMinutes(1)).until(() -> standIn.mishaps().stalled() == 1);
+
+    assertThat(ledger.payments()).hasSize(1);
+    assertThat(open).isNotDone();
+    assertThat(caller.get("/control/status").json().at("/stalledPorts/0").asInt()).isPositive();
+
+    caller.post("/control/resume", "");
+    assertThat(open.get().id()).isEqualTo(ledger.payment("o1").sessionId());
   }
 
   private static void assertRefused(Reply reply, int status, String cause) {

@@ -14,7 +14,9 @@ frontends=2 replicas=3 fan_out=2 rate=60 patience=10 convergence=600
 cycles='' option_values=0 work='' keep=false only_one=false at_once=1 checker='' script=$(basename "$0")
 added=() retired=() # numbers of the replica managers that joined later, and of those that left or were retired
 rejoined=() # names of founders that joined again
-checker_options=() replica_options=()
+checker_command=(check) checker_options=() replica_options=() frontend_options=()
+counted=acknowledged # what the checker counts in its progress file and its last line
+last_line='N cycles, M acknowledged, 0 lost, 0 duplicated'
 release='' # directory of the version to start processes from; empty for this one
 client=() # command that runs the commands of clients, such as "ip netns exec ..."
 
@@ -83,7 +85,7 @@ print_usage() {
   --rate N       customers' operations per second (default $rate)
   --keep         keep data, logs and history after the run
 
-The last line is 'N cycles, M acknowledged, 0 lost, 0 duplicated'.
+The last line is '$last_line'.
 Exit codes: 0 nothing is wrong; 1 something was lost, duplicated or shown out of order, or too little happened to prove anything;
 2 wrong arguments; 3 this machine lacks something that the script needs."
 }
@@ -117,7 +119,7 @@ main() {
   trap 'exit 130' INT TERM HUP
   data=$work/cluster
   mkdir -p "$data/run" "$data/logs"
-  head -c 32 /dev/urandom | od -An -v -tx1 | tr -d ' \n' >"$data/cluster.key"
+  random_hex >"$data/cluster.key"
   prepare || fail "could not prepare"
   start_cluster
   warm_up
@@ -127,7 +129,7 @@ main() {
     one_cycle "$cycle"
     require_checker
     after=$(acknowledged)
-    say "cycle $cycle of $cycles: $cycle_text; $((after - before)) acknowledged meanwhile"
+    say "cycle $cycle of $cycles: $cycle_text; $((after - before)) $counted meanwhile"
   done
   finish_run
 }
@@ -146,7 +148,7 @@ finish_run() {
   last=$(tail -n 1 "$work/report")
   head -n -1 "$work/report"
   judge || code=1
-  [[ $last == *" acknowledged, "* ]] || { tail -n 5 "$work/checker.log" >&2; fail "the checker did not finish"; }
+  [[ $last == *" $counted, "* ]] || { tail -n 5 "$work/checker.log" >&2; fail "the checker did not finish"; }
   [ "$code" -eq 0 ] || { keep=true; code=1; }
   echo "$cycles cycles, $last"
   exit "$code"
@@ -213,7 +215,8 @@ spawn_frontend() { # name, names of its replica managers
   local name=$1
   shift
   spawn "$name" frontend --name "$name" --listen "$(address_of "$name"):$(port_of "$name")" \
-    --replicas "$(printf '%s\n' "$@" | addresses)" --cluster-key "$data/cluster.key" --fan-out "$fan_out" --url "$(url_of "$name")"
+    --replicas "$(printf '%s\n' "$@" | addresses)" --cluster-key "$data/cluster.key" --fan-out "$fan_out" --url "$(url_of "$name")" \
+    ${frontend_options[@]+"${frontend_options[@]}"}
 }
 
 # A witness may reach one replica manager only. For the others it gets an address where nobody listens, which counts for more than
@@ -331,7 +334,7 @@ start_checker() {
   mapfile -t witnesses < <(seq -f 'witness%g' 1 "$replicas")
   echo load >"$work/control"
   # A simple command, so that its process id is the JVM's.
-  ${client[@]+"${client[@]}"} "$root/grapevine" check --front-ends "$(urls "${fronts[@]}")" \
+  ${client[@]+"${client[@]}"} "$root/grapevine" "${checker_command[@]}" --front-ends "$(urls "${fronts[@]}")" \
     --read-back "$(urls "${fronts[@]}" "${witnesses[@]}")" --rate "$rate" --patience "$patience" \
     --convergence "$convergence" --control "$work/control" --progress "$work/progress" --history "$work/history.jsonl" \
     --at-least $((acknowledged_a_cycle * cycles)) ${checker_options[@]+"${checker_options[@]}"} \
@@ -347,7 +350,7 @@ require_checker() {
 }
 
 await_acknowledged() { # how many more than now
-  await "$1 more writes are acknowledged" have_acknowledged $(($(acknowledged) + $1))
+  await "$1 more are $counted" have_acknowledged $(($(acknowledged) + $1))
 }
 
 have_acknowledged() { # how many in total
@@ -358,6 +361,8 @@ have_acknowledged() { # how many in total
 # --- chance and time ---------------------------------------------------------------------------------------------
 
 now_millis() { echo $(($(date +%s%N) / 1000000)); }
+
+random_hex() { head -c 32 /dev/urandom | od -An -v -tx1 | tr -d ' \n'; }
 
 one_of() { # words
   local words=("$@")

@@ -7,7 +7,7 @@ import grapevine.common.Json;
 record Basket(int quantity, long totalPence) {
   static final int LEAST = 2;
   static final int MOST = 6;
-  private static final String RESTAURANT = "dh1-3le-burger";
+  static final String RESTAURANT = "dh1-3le-burger";
   private static final String ITEM = "classic-beef-burger";
 
   /** Asks for the price. */

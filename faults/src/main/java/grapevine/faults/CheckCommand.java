@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What {@code grapevine check} and its two other commands share: messages and exit codes. */
+/** What {@code grapevine check} and its other commands share: messages and exit codes. */
 abstract class CheckCommand implements Callable<Integer> {
   static final int WELL = 0;
   static final int WRONG = 1;

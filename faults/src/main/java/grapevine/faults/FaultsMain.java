@@ -1,18 +1,15 @@
 package grapevine.faults;
 
 import grapevine.common.release.VersionText;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code grapevine check}. */
@@ -31,6 +28,7 @@ import picocli.CommandLine.Option;
       "  grapevine check --front-ends http://127.0.0.1:8080 --seconds 30",
       "  grapevine check --front-ends http://127.0.0.1:8080,http://127.0.0.1:8081 --json",
       "  grapevine check race --help        many clients compete for the same things",
+      "  grapevine check pay --help         customers pay through the stand-in for Stripe",
       "  grapevine check requests --help    send requests that are made from the contract",
       "",
       "The load ends after --seconds, on TERM or on Ctrl-C.",
@@ -38,21 +36,7 @@ import picocli.CommandLine.Option;
       "the replica managers did not become equal, or there were too few writes; 2 wrong arguments."
     })
 public final class FaultsMain extends CheckCommand {
-
-  @Option(
-      names = "--front-ends",
-      required = true,
-      split = ",",
-      paramLabel = "URL",
-      description = "front ends that the customers use")
-  private List<String> frontEnds = new ArrayList<>();
-
-  @Option(
-      names = "--read-back",
-      split = ",",
-      paramLabel = "URL",
-      description = "front ends that everything is read back from at the end (default: the same)")
-  private List<String> readBack = new ArrayList<>();
+  @Mixin private final LoadOptions load = new LoadOptions();
 
   @Option(
       names = "--seconds",
@@ -61,36 +45,11 @@ public final class FaultsMain extends CheckCommand {
   private Long seconds;
 
   @Option(
-      names = "--control",
-      paramLabel = "FILE",
-      description = "'rest' in this file ends the load, 'read' reads everything back")
-  private Path control;
-
-  @Option(
-      names = "--progress",
-      paramLabel = "FILE",
-      description = "file that always holds the number of acknowledged writes")
-  private Path progress;
-
-  @Option(
-      names = "--history",
-      paramLabel = "FILE",
-      description = "file for every event, one line of JSON each")
-  private Path history;
-
-  @Option(
       names = "--sessions",
       defaultValue = "9",
       paramLabel = "N",
       description = "customers' sessions at the same time (default: ${DEFAULT-VALUE})")
   private int sessions;
-
-  @Option(
-      names = "--rate",
-      defaultValue = "60",
-      paramLabel = "N",
-      description = "operations per second, all sessions together (default: ${DEFAULT-VALUE})")
-  private int rate;
 
   @Option(
       names = "--names",
@@ -104,27 +63,6 @@ public final class FaultsMain extends CheckCommand {
       paramLabel = "N",
       description = "repeats the same choices of all sessions (default: random)")
   private Long seed;
-
-  @Option(
-      names = "--patience",
-      defaultValue = "10",
-      paramLabel = "SECONDS",
-      description = "time limit of an operation with all its retries (default: ${DEFAULT-VALUE})")
-  private int patience;
-
-  @Option(
-      names = "--convergence",
-      defaultValue = "60",
-      paramLabel = "SECONDS",
-      description = "time limit for replica managers to become equal (default: ${DEFAULT-VALUE})")
-  private int convergence;
-
-  @Option(
-      names = "--at-least",
-      defaultValue = "1",
-      paramLabel = "N",
-      description = "fail with fewer acknowledged writes (default: ${DEFAULT-VALUE})")
-  private long atLeast;
 
   @Option(
       names = "--disks-fail",
@@ -144,6 +82,7 @@ public final class FaultsMain extends CheckCommand {
     System.exit(
         switch (args.length == 0 ? "" : args[0]) {
           case "race" -> new RaceMain().commandLine("--help").execute(rest);
+          case "pay" -> new PayMain().commandLine("--help").execute(rest);
           case "requests" -> new RequestsMain().commandLine("--help").execute(rest);
           default -> commandLine().execute(args);
         });
@@ -166,54 +105,28 @@ public final class FaultsMain extends CheckCommand {
   @Override
   boolean check() throws InterruptedException {
     require(sessions >= 1, "--sessions must be at least 1");
-    require(rate >= 1, "--rate must be at least 1");
     require(names >= 0, "--names must not be negative");
-    require(patience >= 1, "--patience must be at least 1");
-    require(convergence >= 1, "--convergence must be at least 1");
-    requireUrls(frontEnds);
-    requireUrls(readBack);
+    Duration timeout = Duration.ofSeconds(Math.min(load.patience, 2));
+    long chosen = seed == null ? System.nanoTime() : seed;
+    Settings settings = load.settings(this, sessions, names, chosen, timeout, doDisksFail);
     long began = System.nanoTime();
     Runtime.getRuntime().addShutdownHook(new Thread(this::endBySignal, "on-signal"));
-    ProgressFile acknowledged = new ProgressFile(Optional.ofNullable(progress));
-    Report report = new Run(settings(), atLeast, () -> stage(began), acknowledged::write).go();
+    Report report =
+        new Run(settings, load.atLeast, () -> stage(began), load.progressFile()::write).go();
     print(isJson ? List.of(report.json()) : report.lines());
     return report.isGood();
-  }
-
-  private Settings settings() {
-    return new Settings(
-        frontEnds,
-        readBack.isEmpty() ? frontEnds : readBack,
-        sessions,
-        rate,
-        names,
-        seed == null ? System.nanoTime() : seed,
-        Duration.ofSeconds(patience),
-        Duration.ofSeconds(Math.min(patience, 2)),
-        Duration.ofSeconds(convergence),
-        doDisksFail,
-        Optional.ofNullable(history));
   }
 
   private Stage stage(long beganNanos) {
     if (isStopping) {
       return Stage.READ_BACK;
     }
-    if (control != null && Files.exists(control)) {
-      return stageIn(control);
+    if (load.control != null && Files.exists(load.control)) {
+      return Stage.in(load.control);
     }
     boolean isOver =
         seconds != null && System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(seconds);
     return isOver ? Stage.READ_BACK : Stage.LOAD;
-  }
-
-  private static Stage stageIn(Path control) {
-    try {
-      String word = Files.readString(control).strip();
-      return word.equals("read") ? Stage.READ_BACK : word.equals("rest") ? Stage.REST : Stage.LOAD;
-    } catch (IOException e) {
-      return Stage.LOAD; // somebody is writing the file
-    }
   }
 
   /** Waits until the result is printed, because the process ends together with this hook. */

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Sends a call to a front end once, and returns what the answer means for a client. */
-final class FrontEndCalls {
+class FrontEndCalls {
 
   /** With these statuses the call had no effect, as the API promises. */
   private static final Set<Integer> NOT_TAKEN = Set.of(429, 503, 507);

@@ -9,8 +9,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/** One client of a race, a customer of its own. Retries until it gets an answer. For one thread. */
+/**
+ * One person who uses the API, with a token of their own. Retries until it gets an answer. For one
+ * thread.
+ */
 final class Racer {
 
   /** Not a secret: these accounts have nothing to protect. */
@@ -46,13 +50,23 @@ final class Racer {
    * @param patient calls with a timeout that is long enough for hashing a password
    */
   void enterAsCourier(String name, FrontEndCalls patient) throws InterruptedException {
+    enterAs("COURIER", name, UnaryOperator.identity(), patient);
+  }
+
+  /**
+   * @param allowed adds the rights that creating an account of this role needs
+   */
+  void enterAs(String role, String name, UnaryOperator<Call> allowed, FrontEndCalls patient)
+      throws InterruptedException {
     enter();
     ObjectNode account = Json.mapper().createObjectNode();
     account.put("name", name).put("password", PASSWORD);
     byte[] login = Json.bytes(account);
-    byte[] signUp = Json.bytes(account.put("role", "COURIER"));
+    byte[] signUp = Json.bytes(account.put("role", role));
     Answer created =
-        ask(Call.write("/v1/accounts", signUp, "account-" + name.replace(' ', '-')), patient);
+        ask(
+            allowed.apply(Call.write("/v1/accounts", signUp, "account-" + name.replace(' ', '-'))),
+            patient);
     Answer loggedIn = ask(Call.ask("/v1/sessions", login), patient);
     if (!created.outcome().isDone() || !loggedIn.outcome().isDone()) {
       throw new CannotRun(
@@ -61,7 +75,15 @@ final class Racer {
     session = Optional.of(loggedIn.outcome().body().path("session").asText());
   }
 
-  /** Makes a call without which the race cannot start, and returns the body of its answer. */
+  /** Becomes the same person on another device, which has seen the same so far. */
+  Racer as(Racer other) {
+    guest = other.guest;
+    token = other.token;
+    session = other.session;
+    return this;
+  }
+
+  /** Makes a call without which the check cannot start, and returns the body of its answer. */
   JsonNode prepare(Call call, String what) throws InterruptedException {
     Outcome outcome = ask(call).outcome();
     if (!outcome.isDone()) {

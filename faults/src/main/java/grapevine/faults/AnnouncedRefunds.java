@@ -1,0 +1,40 @@
+package grapevine.faults;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Calls that keep a file while a request for a refund waits for its answer, so that a script can
+ * kill the front end just then. The file's name is the front end's port, a dot and a number.
+ */
+final class AnnouncedRefunds extends FrontEndCalls {
+  private final AtomicLong tries = new AtomicLong();
+  private final Path directory;
+
+  AnnouncedRefunds(Duration timeout, Path directory) {
+    super(timeout);
+    this.directory = directory;
+  }
+
+  @Override
+  Outcome send(String frontEnd, Call call) throws InterruptedException {
+    if (!call.path().endsWith("/refunds")) {
+      return super.send(frontEnd, call);
+    }
+    Path file = directory.resolve(URI.create(frontEnd).getPort() + "." + tries.incrementAndGet());
+    try {
+      Files.createFile(file);
+      try {
+        return super.send(frontEnd, call);
+      } finally {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw new CannotRun("cannot write " + file + ": " + e);
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package grapevine.faults;
+
+import grapevine.common.release.VersionText;
+import grapevine.common.security.SecretFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The command {@code grapevine check pay}. */
+@Command(
+    name = "grapevine check pay",
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionText.class,
+    sortOptions = false,
+    description = {
+      "Customers pay online, a kitchen cooks or refuses, and its owner refunds. At the end the "
+          + "ledger of the stand-in for Stripe must agree with all that they were told. It takes "
+          + "over a restaurant of the demo, so use it only on a cluster for tests, as faults/pay.sh does.",
+      ""
+    },
+    footer = {
+      "",
+      "Exit codes: 0 nothing is wrong; 1 money was taken twice, lost or kept without food,",
+      "or too few orders were paid; 2 wrong arguments."
+    })
+public final class PayMain extends CheckCommand {
+  private static final int CUSTOMERS = 12;
+
+  /** Long enough for hashing the owner's password. */
+  private static final Duration TRY_MAX = Duration.ofSeconds(25);
+
+  @Mixin private final LoadOptions load = new LoadOptions();
+
+  @Option(
+      names = "--cluster-key",
+      required = true,
+      paramLabel = "FILE",
+      description = "the cluster's key, needed to switch online payments on")
+  private Path clusterKey;
+
+  @Option(
+      names = "--stripe-url",
+      required = true,
+      paramLabel = "URL",
+      description = "the stand-in that the replica managers use; its ledger must be empty")
+  private String stripeUrl;
+
+  @Option(
+      names = "--stripe-key-file",
+      required = true,
+      paramLabel = "FILE",
+      description = "the stand-in's key")
+  private Path stripeKey;
+
+  @Option(
+      names = "--refunds",
+      required = true,
+      paramLabel = "DIRECTORY",
+      description = "gets a file PORT.NUMBER while a refund waits for a front end's answer")
+  private Path refunds;
+
+  @Override
+  boolean check() throws InterruptedException {
+    require(load.control != null, "--control is required, because only it ends the load");
+    require(stripeUrl.matches("http://[^\\s/]+"), "give --stripe-url as http://HOST:PORT");
+    require(Files.isDirectory(refunds), "--refunds must be a directory");
+    Settings settings = load.settings(this, CUSTOMERS, 0, 0, TRY_MAX, false);
+    StandInClient standIn = new StandInClient(stripeUrl, key(), settings.patience());
+    FrontEndCalls calls = new AnnouncedRefunds(settings.timeout(), refunds);
+    PayReport report =
+        new PayRun(settings, calls, standIn, () -> Stage.in(load.control))
+            .go(credential(clusterKey), load.atLeast, load.progressFile()::write);
+    print(report.lines());
+    return report.isGood();
+  }
+
+  private String key() {
+    try {
+      return SecretFile.lines(stripeKey, "--stripe-key-file").get(0);
+    } catch (IllegalArgumentException e) {
+      throw new CannotRun(e.getMessage());
+    }
+  }
+}

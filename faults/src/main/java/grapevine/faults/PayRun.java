@@ -1,0 +1,154 @@
+package grapevine.faults;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.ordering.outbox.OutboxSettings;
+import grapevine.standin.Payment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Customers play one {@link Story} after the other, then all comes to rest and is judged. */
+final class PayRun {
+  private static final Logger LOG = LoggerFactory.getLogger(PayRun.class);
+  private static final List<Story> STORIES = List.of(Story.values());
+  private static final long LOOK_EVERY_MILLIS = 50;
+
+  /** Longer than a member waits before it takes over the action of another. */
+  private static final long QUIET_MILLIS = 2 * OutboxSettings.STANDARD.takeOverMillis();
+
+  private final Settings settings;
+  private final FrontEndCalls calls;
+  private final StandInClient standIn;
+  private final Supplier<Stage> stage;
+  private final String run = CheckCommand.newRun();
+  private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger visits = new AtomicInteger();
+  private final AtomicLong paid = new AtomicLong();
+  private final BlockingQueue<String> violations = new ArrayBlockingQueue<>(Findings.LISTED_MAX);
+
+  private record Ended(Told told, Racer customer) {}
+
+  PayRun(Settings settings, FrontEndCalls calls, StandInClient standIn, Supplier<Stage> stage) {
+    this.settings = settings;
+    this.calls = calls;
+    this.standIn = standIn;
+    this.stage = stage;
+  }
+
+  /**
+   * @param credential the cluster's, because only operators switch online payments on
+   * @param progress gets the number of paid orders many times a second
+   */
+  PayReport go(String credential, long atLeast, LongConsumer progress) throws InterruptedException {
+    Racer owner = racer(settings.frontEnds(), 0);
+    Shop shop = Shop.open(standIn, owner, run, credential, calls, settings.patience());
+    awaitEqual();
+    try (HistoryFile history = new HistoryFile(settings.history())) {
+      List<Thread> threads = new ArrayList<>();
+      for (int i = 0; i < settings.sessions(); i++) {
+        Racer kitchen = racer(settings.frontEnds(), i).as(owner);
+        threads.add(new Thread(() -> visit(shop, kitchen, history), "customer-" + i));
+      }
+      threads.forEach(Thread::start);
+      while (stage.get() != Stage.READ_BACK || threads.stream().anyMatch(Thread::isAlive)) {
+        if (violations.remainingCapacity() == 0) {
+          throw new CannotRun("too many stories broke off; the first: " + violations.peek());
+        }
+        progress.accept(paid.get());
+        TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+      }
+    }
+    return judgeAtRest(atLeast);
+  }
+
+  private void visit(Shop shop, Racer kitchen, HistoryFile history) {
+    long pauseMillis = 1_000L * settings.sessions() / settings.rate();
+    while (stage.get() == Stage.LOAD) {
+      int number = visits.getAndIncrement();
+      Story story = STORIES.get(number % STORIES.size());
+      Racer customer = racer(settings.frontEnds(), number / STORIES.size() + number);
+      Visit visit = new Visit(shop, customer, kitchen, run + "-" + number, pauseMillis);
+      try {
+        visit.play(story);
+      } catch (InterruptedException | RuntimeException e) {
+        violations.offer(story + " broke off: " + e);
+        LOG.error("{} broke off: {}", story, e.toString());
+      }
+      visit
+          .told()
+          .ifPresent(
+              told -> {
+                ended.add(new Ended(told, customer));
+                paid.addAndGet(told.wasPaid() ? 1 : 0);
+                history.add(story.name(), run, number, told.toString(), Optional.empty());
+              });
+    }
+  }
+
+  /**
+   * Work that has failed is tried again after a pause. So a finding counts only if it is still
+   * there at the time limit. A good verdict counts only if Stripe was not called meanwhile.
+   */
+  private PayReport judgeAtRest(long atLeast) throws InterruptedException {
+    long began = System.nanoTime();
+    while (true) {
+      awaitEqual();
+      Optional<JsonNode> before = standIn.callsAtRest();
+      TimeUnit.MILLISECONDS.sleep(QUIET_MILLIS);
+      List<Payment> ledger = standIn.ledger();
+      MoneyJudge judge = new MoneyJudge(ended.stream().map(Ended::told).toList(), ledger);
+      boolean isLast =
+          !violations.isEmpty() || System.nanoTime() - began > settings.convergence().toNanos();
+      if (isLast || (judge.isGood() && isStill(before))) {
+        readBack(judge);
+        boolean isAtRest = isStill(before);
+        if (isLast || (judge.isGood() && isAtRest)) {
+          if (!isAtRest) {
+            violations.offer("the calls of Stripe have not come to rest");
+          }
+          return new PayReport(judge, ledger, List.copyOf(violations), atLeast);
+        }
+      }
+    }
+  }
+
+  private boolean isStill(Optional<JsonNode> before) throws InterruptedException {
+    return before.isPresent() && before.equals(standIn.callsAtRest());
+  }
+
+  private void readBack(MoneyJudge judge) throws InterruptedException {
+    for (String frontEnd : settings.readBack()) {
+      for (Ended order : ended) {
+        Racer customer = racer(List.of(frontEnd), 0).as(order.customer());
+        Outcome read = customer.ask(Call.get("/v1/orders/" + order.told().orderId())).outcome();
+        if (!read.isKnown()) {
+          violations.offer(frontEnd + " cannot be read after the load: " + read.code());
+          break;
+        }
+        judge.readBack(
+            order.told(), frontEnd, Optional.of(read.body()).filter(it -> read.isDone()));
+      }
+    }
+  }
+
+  private void awaitEqual() throws InterruptedException {
+    if (new Convergence(calls).await(settings.frontEnds(), settings.convergence()).isEmpty()) {
+      violations.offer("the replica managers did not become equal in time");
+    }
+  }
+
+  private Racer racer(List<String> frontEnds, int first) {
+    return new Racer(calls, frontEnds, first, settings.patience());
+  }
+}

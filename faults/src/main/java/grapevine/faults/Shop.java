@@ -1,0 +1,51 @@
+package grapevine.faults;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Json;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * The restaurant at which all customers of {@link PayRun} order. All threads share it.
+ *
+ * @param pricePence of the one basket that they all order
+ * @param patience time limit for one call with all its retries, and for one wait
+ */
+record Shop(StandInClient standIn, long pricePence, Duration patience) {
+  static final int PORTIONS = 3;
+
+  /** Switches online payments on, and logs the owner in to a new account that has the shop. */
+  static Shop open(
+      StandInClient standIn,
+      Racer owner,
+      String run,
+      String credential,
+      FrontEndCalls calls,
+      Duration patience)
+      throws InterruptedException {
+    String name = "Owner " + run;
+    owner.enterAs("RESTAURANT", name, call -> call.as(credential), calls);
+    byte[] account = Json.bytes(Map.of("account", name));
+    String path = "/v1/restaurants/" + Basket.RESTAURANT + "/owner";
+    owner.prepare(Call.put(path, account, run + "-owner").as(credential), "the owner");
+    byte[] online = Json.bytes(Map.of("onlinePayments", true));
+    owner.prepare(Call.put("/v1/settings", online, run + "-online").as(credential), "the settings");
+    JsonNode quote = owner.prepare(Call.ask("/v1/quotes", Json.bytes(basket())), "the price");
+    if (!quote.path("orderable").asBoolean()) {
+      throw new CannotRun("nothing can be ordered: " + quote.path("issues"));
+    }
+    return new Shop(standIn, quote.path("totalPence").asLong(), patience);
+  }
+
+  Call order(String key) {
+    ObjectNode order =
+        basket().put("expectedTotalPence", pricePence).put("paymentMethod", "ONLINE");
+    return Call.write("/v1/orders", Basket.orderBody(order, key), key);
+  }
+
+  /** For collection, so that no story needs a courier. */
+  private static ObjectNode basket() {
+    return Basket.basket(PORTIONS).put("service", "COLLECTION").without("postcode");
+  }
+}

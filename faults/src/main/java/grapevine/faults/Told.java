@@ -1,0 +1,30 @@
+package grapevine.faults;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What the customer and the kitchen were told about one order.
+ *
+ * @param status the last that was acknowledged
+ * @param pricePence what the order costs, after any shortening
+ * @param wasPaid whether the order was shown as paid online
+ * @param collectedPence what the kitchen was told to collect when it handed the food over
+ * @param refunds the pence of each acknowledged refund, by its id
+ */
+record Told(
+    String orderId,
+    String status,
+    long pricePence,
+    boolean wasPaid,
+    long collectedPence,
+    Map<String, Long> refunds) {
+  Told {
+    refunds = Collections.unmodifiableMap(new TreeMap<>(refunds));
+  }
+
+  boolean isServed() {
+    return status.equals("COMPLETED");
+  }
+}

@@ -287,7 +287,7 @@ public final class ClusterCall {
         .or(
             () ->
                 Optional.of(request.origin())
-                    .filter(origin -> request.namesNearHost() || loop.isFrontEnd(origin)))
+                    .filter(origin -> request.namesOwnHost(loop.url()) || loop.isFrontEnd(origin)))
         .orElseGet(() -> loop.url().replaceAll("/+$", ""));
   }
 

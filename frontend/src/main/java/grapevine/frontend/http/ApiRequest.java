@@ -25,6 +25,7 @@ public final class ApiRequest {
   private final QueryParameters parameters;
   private final String remoteAddress;
   private final boolean isHttps;
+  private final boolean isProxied;
   private final HttpURI uri;
   private final byte[] body;
   private final Permit place;
@@ -38,6 +39,7 @@ public final class ApiRequest {
     this.parameters = QueryParameters.of(request);
     this.remoteAddress = Caller.of(request).network();
     this.isHttps = Caller.of(request).isHttps();
+    this.isProxied = Caller.of(request).isProxied();
     this.uri = request.getHttpURI();
     this.body = body;
     this.place = place;
@@ -80,10 +82,17 @@ public final class ApiRequest {
     return (isHttps ? "https://" : "http://") + host() + (isUsual ? "" : ":" + uri.getPort());
   }
 
-  /** Whether that host is this machine or in a private network, so that it is no foreign site. */
-  public boolean namesNearHost() {
-    return host().equals("localhost")
-        || AddressRange.address(host().replaceAll("^\\[|\\]$", ""))
+  /**
+   * Whether that host can be believed. One of this machine or a private network is no foreign site.
+   * And a front end without a public address of its own has only the word of its trusted proxy.
+   */
+  public boolean namesOwnHost(String ownUrl) {
+    return isNear(host()) || (isProxied && isNear(HttpURI.from(ownUrl).getHost()));
+  }
+
+  private static boolean isNear(String host) {
+    return host.equals("localhost")
+        || AddressRange.address(host.replaceAll("^\\[|\\]$", ""))
             .filter(Callers::isNear)
             .isPresent();
   }

@@ -12,8 +12,14 @@ import org.eclipse.jetty.server.Request;
  * @param isLimited whether the client's address has limits
  * @param isHttps whether the client uses https, perhaps only to the proxy
  * @param mayUseHttp whether plain HTTP is allowed although the front end has a certificate
+ * @param isProxied whether the request came through a trusted proxy
  */
-record Caller(InetAddress address, boolean isLimited, boolean isHttps, boolean mayUseHttp) {
+record Caller(
+    InetAddress address,
+    boolean isLimited,
+    boolean isHttps,
+    boolean mayUseHttp,
+    boolean isProxied) {
   private static final String ATTRIBUTE = Caller.class.getName();
   private static final int NETWORK_BYTES = 8;
 

@@ -47,12 +47,13 @@ final class Callers {
     InetAddress peer = addressOf(request.getConnectionMetaData().getRemoteSocketAddress());
     boolean isTls = isTls(request);
     if (!isProxy(peer)) {
-      return new Caller(peer, !isNear(peer), isTls, peer.isLoopbackAddress());
+      return new Caller(peer, !isNear(peer), isTls, peer.isLoopbackAddress(), false);
     }
     HttpFields headers = request.getHeaders();
     warnIfNobodyIsNamed(request, peer);
     InetAddress client = client(peer, headers);
-    return new Caller(client, !isProxy(client) && !isNear(client), isTls || isHttps(headers), true);
+    return new Caller(
+        client, !isProxy(client) && !isNear(client), isTls || isHttps(headers), true, true);
   }
 
   /** Says it once. Only for POST, because the health checks of a proxy have no client to name. */

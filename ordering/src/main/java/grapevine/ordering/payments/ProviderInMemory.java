@@ -234,7 +234,10 @@ public final class ProviderInMemory implements PaymentProvider {
       stored = new Stored(parameters, now == Mishap.ERROR_AFTER ? null : answer);
       keys.put(key, stored);
     }
-    require(stored.parameters.equals(parameters), "The key was used with other parameters.");
+    if (!stored.parameters.equals(parameters)) {
+      // No refusal: the first call may have moved money.
+      throw new Failure("The key was used with other parameters.", false);
+    }
     if (stored.answer == null) {
       throw new Failure("The provider has had an error.", false);
     }

@@ -271,6 +271,11 @@ public record Order(
         : with(events, known.completed(null, uncoveredPence()));
   }
 
+  @JsonIgnore
+  public boolean isCompleted() {
+    return status.equals(OrderStatus.COMPLETED.publicName());
+  }
+
   /** Whether only its customer sees it: it was to be paid online, and never was. */
   @JsonIgnore
   public boolean isHidden() {
@@ -287,9 +292,7 @@ public record Order(
 
   /** What was collected at the door, also if an operator has cancelled the order since. */
   public long collectedPence() {
-    boolean wasCompleted =
-        status.equals(OrderStatus.COMPLETED.publicName())
-            || paymentOrAtDoor().collectedPence() != null;
+    boolean wasCompleted = isCompleted() || paymentOrAtDoor().collectedPence() != null;
     return wasCompleted ? atDoorPence() : 0;
   }
 

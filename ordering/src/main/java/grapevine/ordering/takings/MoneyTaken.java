@@ -77,8 +77,8 @@ public record MoneyTaken(
   }
 
   private static long beyondTotalPence(Order order) {
-    boolean isCompleted = order.status().equals(OrderStatus.COMPLETED.publicName());
-    long duePence = isCompleted ? Way.partsOf(order).getOrDefault(Way.atDoor(order), 0L) : 0;
+    long duePence =
+        order.isCompleted() ? Way.partsOf(order).getOrDefault(Way.atDoor(order), 0L) : 0;
     return Math.max(0, order.collectedPence() - duePence);
   }
 

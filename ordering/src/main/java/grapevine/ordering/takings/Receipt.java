@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.orders.OrderPayment;
-import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.restaurants.Vat;
@@ -138,13 +137,9 @@ public record Receipt(
             .toList();
   }
 
-  private static boolean isCompleted(Order order) {
-    return order.status().equals(OrderStatus.COMPLETED.publicName());
-  }
-
   private static String suppliedAt(Order order) {
     return order.events().stream()
-        .filter(event -> isCompleted(order) && event.status().equals(order.status()))
+        .filter(event -> order.isCompleted() && event.status().equals(order.status()))
         .map(Order.Event::at)
         .findFirst()
         .orElse(null);
@@ -171,7 +166,7 @@ public record Receipt(
   }
 
   private static Optional<String> whyNoReceipt(Order order) {
-    if (!isCompleted(order)) {
+    if (!order.isCompleted()) {
       return Optional.of("This is not a receipt, because the order is not completed.");
     }
     if (order.unpaidPence() > 0) {

@@ -6,7 +6,6 @@ import grapevine.ordering.Service;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderNumber;
-import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.takings.MoneyTaken;
 import grapevine.ordering.takings.Way;
@@ -98,12 +97,11 @@ final class OrdersFile {
    * As in the takings, only completed orders are paid or refunded. So the columns give their sums.
    */
   private static void addMoney(Order order, List<String> cells) {
-    boolean isCompleted = order.status().equals(OrderStatus.COMPLETED.publicName());
-    Map<Way, Long> parts = isCompleted ? Way.partsOf(order) : Map.of();
+    Map<Way, Long> parts = order.isCompleted() ? Way.partsOf(order) : Map.of();
     for (Way way : List.of(Way.CASH, Way.CARD_AT_DOOR, Way.AT_DOOR, Way.ONLINE, Way.UNPAID)) {
       cells.add(pounds(parts.getOrDefault(way, 0L)));
     }
-    cells.add(pounds(isCompleted ? MoneyTaken.refundedPence(order) : 0));
+    cells.add(pounds(order.isCompleted() ? MoneyTaken.refundedPence(order) : 0));
     cells.add(pounds(order.owedPence()));
   }
 

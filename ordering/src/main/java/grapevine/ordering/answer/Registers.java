@@ -39,8 +39,12 @@ public record Registers(CommittedState committed) {
   }
 
   /** A restaurant's choice that every order needs. {@link LastRows} must know its kind. */
-  public static <T extends KitchenEdit> Optional<T> remembered(
-      Class<T> type, OperationKind kind, String restaurantId, FactReader facts)
+  public static <T extends Operation> Optional<T> remembered(
+      Class<T> type,
+      OperationKind kind,
+      Function<T, String> restaurantOf,
+      String restaurantId,
+      FactReader facts)
       throws CommittedState.Outdated {
     return facts
         .memory()
@@ -54,7 +58,7 @@ public record Registers(CommittedState committed) {
                         type,
                         kind.register(restaurantId),
                         kind,
-                        set -> set.restaurantId().equals(restaurantId)));
+                        set -> restaurantOf.apply(set).equals(restaurantId)));
   }
 
   /** A register's value and the row that has it. */

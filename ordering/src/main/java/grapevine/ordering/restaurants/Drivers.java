@@ -32,7 +32,11 @@ public enum Drivers {
   /** The choice of a restaurant. */
   public static Drivers of(String restaurantId, FactReader facts) throws CommittedState.Outdated {
     return Registers.remembered(
-            KitchenEdit.SetDrivers.class, KitchenEdit.SetDrivers.KIND, restaurantId, facts)
+            KitchenEdit.SetDrivers.class,
+            KitchenEdit.SetDrivers.KIND,
+            KitchenEdit::restaurantId,
+            restaurantId,
+            facts)
         .map(KitchenEdit.SetDrivers::drivers)
         .orElse(PUBLIC);
   }

@@ -291,7 +291,7 @@ public sealed interface KitchenEdit extends Operation {
   }
 
   /**
-   * An operator names the Stripe account to which a marketplace pays a restaurant's orders.
+   * An operator names the Stripe account to which a restaurant's orders are paid.
    *
    * @param account null to take it away
    */

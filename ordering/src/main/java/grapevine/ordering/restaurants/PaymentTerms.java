@@ -45,23 +45,28 @@ public record PaymentTerms(List<PaymentMethod> methods, String account, Boolean 
         Registers.remembered(
                 KitchenEdit.SetPaymentMethods.class,
                 KitchenEdit.SetPaymentMethods.KIND,
+                KitchenEdit::restaurantId,
                 restaurantId,
                 facts)
             .map(KitchenEdit.SetPaymentMethods::methods)
             .orElse(isInvented ? List.of(PaymentMethod.values()) : List.of());
     Settings settings = facts.settings();
-    if (settings.business() == Settings.Business.ONE_RESTAURANT) {
-      return new PaymentTerms(methods, "", settings.onlinePayments());
-    }
     Optional<KitchenEdit.SetStripeAccount> given =
         Registers.remembered(
             KitchenEdit.SetStripeAccount.class,
             KitchenEdit.SetStripeAccount.KIND,
+            KitchenEdit::restaurantId,
             restaurantId,
             facts);
-    String usual = isInvented ? DEMO_ACCOUNT : null;
-    return new PaymentTerms(
-        methods, given.isPresent() ? given.get().account() : usual, settings.onlinePayments());
+    // A change of the business must not send a restaurant's money to somebody else, and an invented
+    // restaurant must not take real money.
+    boolean usesKeysAccount =
+        settings.business() == Settings.Business.ONE_RESTAURANT && !isInvented;
+    String account =
+        given
+            .map(KitchenEdit.SetStripeAccount::account)
+            .orElse(usesKeysAccount ? "" : isInvented && given.isEmpty() ? DEMO_ACCOUNT : null);
+    return new PaymentTerms(methods, account, settings.onlinePayments());
   }
 
   /** What a restaurant may state, each way once and in one sequence. */

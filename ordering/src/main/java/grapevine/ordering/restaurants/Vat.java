@@ -49,20 +49,8 @@ public record Vat(
 
   /** What a restaurant states now. */
   public static Vat of(String restaurantId, FactReader facts) throws CommittedState.Outdated {
-    long register = SetVat.KIND.register(restaurantId);
-    return facts
-        .memory()
-        .get(
-            "vat/" + restaurantId,
-            () -> register,
-            facts.committed(),
-            () ->
-                new Registers(facts.committed())
-                    .newest(
-                        SetVat.class,
-                        register,
-                        SetVat.KIND,
-                        set -> set.restaurantId().equals(restaurantId)))
+    return Registers.remembered(
+            SetVat.class, SetVat.KIND, SetVat::restaurantId, restaurantId, facts)
         .map(SetVat::vat)
         .orElse(NONE);
   }

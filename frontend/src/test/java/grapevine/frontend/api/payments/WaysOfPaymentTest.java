@@ -67,9 +67,32 @@ class WaysOfPaymentTest {
     assertThat(operator.get(path).text("account")).isEqualTo("acct_17");
     assertThat(done(ann.get(path)).has("account")).isFalse();
     assertThat(checkout(ann.post("/v1/orders", online)).account()).isEqualTo("acct_17");
+  }
 
-    done(operator.put("/v1/settings", "{'business':'ONE_RESTAURANT'}"));
+  @Test
+  void a_change_of_the_business_sends_no_restaurants_money_to_another_account() {
+    Takeaway takeaway = new Takeaway(frontEnd);
+    String online = takeaway.order(",'paymentMethod':'ONLINE'");
+    done(owner.put(takeaway.path() + "/payments", ALL));
+    done(operator.put(takeaway.path() + "/stripe-account", "{'account':'acct_17'}"));
+
+    done(operator.put("/v1/settings", "{'business':'ONE_RESTAURANT','onlinePayments':true}"));
+    assertThat(checkout(ann.post("/v1/orders", online)).account()).isEqualTo("acct_17");
+
+    done(operator.put(takeaway.path() + "/stripe-account", "{'account':''}"));
     assertThat(checkout(ann.post("/v1/orders", online)).account()).isEmpty();
+
+    done(operator.put("/v1/settings", "{'business':'MARKETPLACE'}"));
+    assertThat(ann.post("/v1/orders", online).refusal()).isEqualTo("409 PAYMENT_METHOD_REFUSED");
+  }
+
+  @Test
+  void an_invented_restaurant_is_never_paid_to_the_keys_own_account() {
+    done(operator.put("/v1/settings", "{'business':'ONE_RESTAURANT'}"));
+
+    HttpAnswer placed = ann.post("/v1/orders", OnlinePayments.order(PaymentMethod.ONLINE));
+
+    assertThat(checkout(placed).account()).isEqualTo("acct_demo");
   }
 
   @Test

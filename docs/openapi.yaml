@@ -1716,7 +1716,7 @@ paths:
       summary: Name a restaurant's Stripe Connect account (operators)
       x-roles: [OPERATOR]
       description: >-
-        A marketplace pays the restaurant's new orders to it. A single business uses the key's own account instead.
+        The restaurant's new orders are paid to it. Without one, a single business uses the key's own account.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       requestBody:
@@ -5860,7 +5860,7 @@ components:
         expiresAt: {$ref: '#/components/schemas/TimeOrNull'}
         restaurants: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/Id'}, description: 'The restaurants that the account owns'}
         jobs: {$ref: '#/components/schemas/Jobs'}
-        permissions: {type: object, maxProperties: 50, additionalProperties: {type: array, items: {enum: [COOK, MANAGE, HIRE]}},
+        permissions: {type: object, maxProperties: 50, additionalProperties: {type: array, items: {enum: [COOK, MANAGE, OWN]}},
           description: 'What each of your jobs comes with, by the id of the restaurant. Owners and operators have all permissions'}
         deliversForAll: {type: boolean, description: 'Whether you may take the deliveries that are offered to all'}
     NewPassword: {type: string, minLength: 8, maxLength: 200, description: 'The most common passwords are refused'}

@@ -46,15 +46,15 @@ const VIEWS = new Map([
   ['reviews', {tab: 'Reviews', needs: 'COOK', show: reviewsView}],
   ['profile', {tab: 'Profile', needs: 'MANAGE', show: profileView}],
   ['vat', {tab: 'VAT', needs: 'MANAGE', show: vatView}],
-  ['staff', {tab: 'Staff', needs: 'HIRE', show: staffView}],
-  ['webhooks', {tab: 'Webhooks', needs: 'HIRE', show: webhooksView}],
+  ['staff', {tab: 'Staff', needs: 'OWN', show: staffView}],
+  ['webhooks', {tab: 'Webhooks', needs: 'OWN', show: webhooksView}],
   ['ledger', {tab: 'Past', needs: 'COOK', show: ledgerView}],
 ]);
 
 /** What the last view of a restaurant was made for: {accountId, id, permissions, hasWorked}. */
 let shown = null;
 
-const permissionsAt = id => ['COOK', 'MANAGE', 'HIRE'].filter(permission => may(permission, id)).join();
+const permissionsAt = id => ['COOK', 'MANAGE', 'OWN'].filter(permission => may(permission, id)).join();
 
 async function startView({name, again, leaving}) {
   const me = account();

@@ -74,7 +74,7 @@ async function chosenDriver(order) {
     fill(drivers, names.length > 0
       ? h('p', {class: 'actions'}, names.map(name => choice(h('bdi', {}, name), {driver: name}, {class: 'main', 'data-driver': name})))
       : h('p', {}, 'The restaurant has no drivers yet. ',
-        may('HIRE', order.restaurantId) ? h('a', {href: address('staff', order.restaurantId)}, 'Invite one') : 'The owner can invite them.'));
+        may('OWN', order.restaurantId) ? h('a', {href: address('staff', order.restaurantId)}, 'Invite one') : 'The owner can invite them.'));
   }, problem => fill(drivers, notice('bad', h('p', {}, problem.message))));
   await answerOf(dialog);
   return chosen;

@@ -40,5 +40,5 @@ export async function driversChoice({argument: id, leaving}) {
     },
   }, h('h2', {}, 'Who delivers'), choices,
   h('p', {class: 'hint'}, 'You can always hand an order to one of your drivers, or take it out yourself. ',
-    may('HIRE', id) && h('a', {href: address('staff', id)}, 'Invite drivers')));
+    may('OWN', id) && h('a', {href: address('staff', id)}, 'Invite drivers')));
 }

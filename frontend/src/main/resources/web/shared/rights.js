@@ -46,7 +46,7 @@ export const jobAt = id => mine().jobs.get(id);
 
 const mayAsInsider = (permission, id) => mine().restaurants.includes(id) || (mine().permissions.get(id) ?? []).includes(permission);
 
-/** @param permission COOK, MANAGE or HIRE */
+/** @param permission COOK, MANAGE or OWN */
 export const may = (permission, id) => account()?.role === 'OPERATOR' || mayAsInsider(permission, id);
 
 /** Managers may not. */

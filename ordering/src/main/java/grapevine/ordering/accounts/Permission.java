@@ -17,7 +17,7 @@ public enum Permission {
   MANAGE("Only a restaurant's owner and managers can do this.", Job.MANAGER),
 
   /** What only the owner does: invite and remove staff, register webhooks, and refund. */
-  HIRE("Only a restaurant's owner can do this.");
+  OWN("Only a restaurant's owner can do this.");
 
   private final String rule;
 

@@ -87,7 +87,7 @@ record LinkApi(CallHandler calls, OperatorRights operators, SessionSigner signer
 
   private CompletableFuture<Void> allowed(ClusterCall call, Wanted body) {
     if (body.purpose() == Link.Purpose.STAFF) {
-      return operators.require(call, Permission.HIRE, body.restaurantId());
+      return operators.require(call, Permission.OWN, body.restaurantId());
     }
     operators.require(call);
     return CompletableFuture.completedFuture(null);

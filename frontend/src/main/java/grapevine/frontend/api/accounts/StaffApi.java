@@ -58,7 +58,7 @@ record StaffApi(CallHandler calls) {
    */
   private CompletableFuture<Reply> set(ClusterCall call, Job job) {
     String id = PathIds.restaurant(call.request());
-    return CallerRights.require(call, Permission.HIRE, id)
+    return CallerRights.require(call, Permission.OWN, id)
         .thenCompose(allowed -> call.ask(new RestaurantQuery.GetRestaurant(id, call.nowMillis())))
         .thenCompose(known -> AccountApi.living(call, call.request().capture(1)))
         .thenCompose(

@@ -142,9 +142,9 @@ record RefundApi(CallHandler calls) {
             seen -> {
               Order order = seen.answer().order();
               if (call.viewer().accountId() == null) {
-                throw ProblemCode.NOT_ALLOWED.refused(Permission.HIRE.rule());
+                throw ProblemCode.NOT_ALLOWED.refused(Permission.OWN.rule());
               }
-              return CallerRights.require(call, Permission.HIRE, order.restaurantId())
+              return CallerRights.require(call, Permission.OWN, order.restaurantId())
                   .thenApply(allowed -> order);
             });
   }

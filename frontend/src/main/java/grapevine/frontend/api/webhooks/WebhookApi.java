@@ -245,7 +245,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
 
   private CompletableFuture<Void> allowed(ClusterCall call, String restaurantId) {
     if (restaurantId != null) {
-      return operators.require(call, Permission.HIRE, restaurantId);
+      return operators.require(call, Permission.OWN, restaurantId);
     }
     operators.require(call);
     return CompletableFuture.completedFuture(null);

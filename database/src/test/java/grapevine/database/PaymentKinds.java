@@ -211,6 +211,6 @@ final class PaymentKinds {
     boolean isTaken = stage == Statement.Stage.TAKEN;
     List<Statement.Refunded> refunds =
         isTaken ? List.of(new Statement.Refunded(refund, 100, state, Universe.NOW)) : List.of();
-    return new Statement("cs_1", stage, null, "pi_1", isTaken ? PENCE : 0, null, refunds, null);
+    return new Statement("cs_1", stage, null, "pi_1", isTaken ? PENCE : 0, refunds, null);
   }
 }

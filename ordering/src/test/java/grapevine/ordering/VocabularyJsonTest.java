@@ -249,14 +249,13 @@ class VocabularyJsonTest {
             .replace("PAID", PAID));
     List<Statement.Refunded> refunds =
         List.of(new Statement.Refunded("f", 100, Refund.State.DONE, 4));
-    Statement said =
-        new Statement("cs_1", Statement.Stage.TAKEN, null, "pi_1", 800, null, refunds, null);
+    Statement said = new Statement("cs_1", Statement.Stage.TAKEN, null, "pi_1", 800, refunds, null);
     assertReadsBack(
         new NoteStatement(PAID, said, List.of("g"), false, 5),
         Operation.class,
         """
         {"op":"note-statement","orderId":"PAID","statement":{"checkoutId":"cs_1","stage":"TAKEN","url":null,\
-        "paymentId":"pi_1","takenPence":800,"holdEndsAtMillis":null,"refunds":[{"id":"f","pence":100,\
+        "paymentId":"pi_1","takenPence":800,"refunds":[{"id":"f","pence":100,\
         "state":"DONE","atMillis":4}],"dispute":null},"refused":["g"],"isOverdue":false,"atMillis":5}\
         """
             .replace("PAID", PAID));

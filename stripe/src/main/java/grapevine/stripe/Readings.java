@@ -1,12 +1,10 @@
 package grapevine.stripe;
 
-import com.stripe.model.Charge;
 import com.stripe.model.PaymentIntent;
 import grapevine.ordering.payments.Refund;
 import grapevine.ordering.payments.Statement;
 import grapevine.ordering.payments.Statement.Stage;
 import java.util.Map;
-import java.util.Optional;
 
 /** Stripe's objects in the words of our book. */
 final class Readings {
@@ -29,16 +27,6 @@ final class Readings {
       case TAKEN -> intent.getAmountReceived();
       case OPEN, RELEASED -> 0;
     };
-  }
-
-  /** Null if Stripe does not say. */
-  static Long holdEndsAtMillis(PaymentIntent intent) {
-    return Optional.ofNullable(intent.getLatestChargeObject())
-        .map(Charge::getPaymentMethodDetails)
-        .map(Charge.PaymentMethodDetails::getCard)
-        .map(Charge.PaymentMethodDetails.Card::getCaptureBefore)
-        .map(seconds -> seconds * 1_000)
-        .orElse(null);
   }
 
   static Statement.Refunded refunded(com.stripe.model.Refund refund) {

@@ -247,7 +247,6 @@ public final class StripeProvider implements PaymentProvider {
         isExpired ? null : session.getUrl(),
         session.getPaymentIntent(),
         0,
-        null,
         List.of(),
         null);
   }
@@ -256,8 +255,8 @@ public final class StripeProvider implements PaymentProvider {
       throws Failure {
     Stage stage = Readings.stage(intent);
     if (stage != Stage.TAKEN) {
-      Long endsAt = stage == Stage.HELD ? Readings.holdEndsAtMillis(intent) : null;
-      return new Statement(checkoutId, stage, null, intent.getId(), 0, endsAt, List.of(), null);
+
+      return new Statement(checkoutId, stage, null, intent.getId(), 0, List.of(), null);
     }
     RequestOptions options = in(checkout.account()).build();
     try {
@@ -267,7 +266,6 @@ public final class StripeProvider implements PaymentProvider {
           null,
           intent.getId(),
           Readings.pence(intent),
-          null,
           refundsOf(intent, options),
           disputeOf(intent, options));
     } catch (StripeException e) {

@@ -59,11 +59,11 @@ class StripeProviderTest {
 
     Payment paid = ledger.pay("order-1");
     Statement held = provider.read(ORDER, open.checkoutId());
-    long endsAt = NOW + Duration.ofDays(7).toMillis();
+
     assertThat(held)
         .isEqualTo(
             new Statement(
-                open.checkoutId(), Stage.HELD, null, paid.intentId(), 0, endsAt, List.of(), null));
+                open.checkoutId(), Stage.HELD, null, paid.intentId(), 0, List.of(), null));
 
     Statement taken = provider.take(ORDER, held, 2_000, "take");
     assertThat(taken.stage()).isEqualTo(Stage.TAKEN);

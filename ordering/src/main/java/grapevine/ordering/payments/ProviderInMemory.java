@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
  * it opens a second page or makes a second refund. Any thread may use it.
  */
 public final class ProviderInMemory implements PaymentProvider {
-  private static final long HOLD_MILLIS = TimeUnit.DAYS.toMillis(7);
 
   private final LongSupplier nowMillis;
   // By the id of the checkout.
@@ -71,7 +69,7 @@ public final class ProviderInMemory implements PaymentProvider {
           require(checkout.pence() >= Checkout.PENCE_MIN, "The amount is too small.");
           String id = "cs_" + (ledger.size() + 1);
           String url = "https://pay.invalid/" + id;
-          Statement open = new Statement(id, Stage.OPEN, url, null, 0, null, List.of(), null);
+          Statement open = new Statement(id, Stage.OPEN, url, null, 0, List.of(), null);
           ledger.put(id, new Entry(checkout, open, nowMillis.getAsLong()));
           return open;
         });
@@ -253,7 +251,6 @@ public final class ProviderInMemory implements PaymentProvider {
             null,
             isHeld ? from.checkoutId().replace("cs_", "pi_") : from.paymentId(),
             takenPence,
-            isHeld ? Long.valueOf(nowMillis.getAsLong() + HOLD_MILLIS) : null,
             List.of(),
             null));
   }
@@ -271,7 +268,6 @@ public final class ProviderInMemory implements PaymentProvider {
             null,
             taken.paymentId(),
             taken.takenPence(),
-            null,
             refunds,
             taken.dispute()));
   }

@@ -7,8 +7,6 @@ import java.util.List;
  *
  * @param url the provider's page, while the customer can pay there; else null
  * @param paymentId null until the customer has tried to pay
- * @param holdEndsAtMillis when the provider lets a hold lapse; null if there is none, or it has not
- *     said
  * @param refunds all of this payment, also those that somebody made at the provider
  * @param dispute the provider's word for the state of the customer's dispute; null if there is none
  */
@@ -18,7 +16,6 @@ public record Statement(
     String url,
     String paymentId,
     long takenPence,
-    Long holdEndsAtMillis,
     List<Refunded> refunds,
     String dispute) {
   public enum Stage {

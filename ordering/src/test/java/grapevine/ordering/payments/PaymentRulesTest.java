@@ -203,7 +203,7 @@ class PaymentRulesTest {
   private void tell(Stage stage, Refunded... refunds) {
     Statement said =
         new Statement(
-            "cs", stage, null, "pi", stage == Stage.TAKEN ? 2000 : 0, null, List.of(refunds), null);
+            "cs", stage, null, "pi", stage == Stage.TAKEN ? 2000 : 0, List.of(refunds), null);
     rules.note(new NoteStatement(ORDER, said, List.of(), false, 1));
   }
 

@@ -65,11 +65,11 @@ class MoneyCheckerTest {
   }
 
   private static Statement open() {
-    return new Statement("cs", Stage.OPEN, "url", null, 0, null, List.of(), null);
+    return new Statement("cs", Stage.OPEN, "url", null, 0, List.of(), null);
   }
 
   private static Statement taken(long pence, Refunded... refunds) {
-    return new Statement("cs", Stage.TAKEN, null, "pi", pence, null, List.of(refunds), null);
+    return new Statement("cs", Stage.TAKEN, null, "pi", pence, List.of(refunds), null);
   }
 
   private static Refunded refund(String id, long pence) {

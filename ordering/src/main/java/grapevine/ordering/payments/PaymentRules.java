@@ -56,8 +56,9 @@ public record PaymentRules(ForcedState state) {
     if (payment.decision() == null || payment.releases()) {
       return payment;
     }
-    long surplus =
-        Math.min(payment.coveredPence() - payment.decision().duePence(), payment.refundablePence());
+    // Earlier refunds count, because a person may have refunded the very dish that is taken off
+    // now.
+    long surplus = payment.refundablePence() - payment.decision().duePence();
     if (surplus <= 0) {
       return payment;
     }
@@ -68,7 +69,7 @@ public record PaymentRules(ForcedState state) {
     String reason =
         payment.decision().duePence() == 0
             ? "Nothing is to be paid online for this order."
-            : "The order costs less.";
+            : "Dishes were taken off the order.";
     return payment.plus(
         new Refund(Refund.AUTOMATIC + number, surplus, Refund.State.WANTED, reason, atMillis));
   }

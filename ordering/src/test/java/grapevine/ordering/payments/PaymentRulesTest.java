@@ -83,6 +83,18 @@ class PaymentRulesTest {
   }
 
   @Test
+  void a_correction_does_not_give_back_again_what_a_person_has_refunded() {
+    take();
+    refund("a", 500);
+
+    follow(1500L);
+    assertThat(refunds()).containsExactly("a 500 WANTED");
+
+    follow(1400L);
+    assertThat(refunds()).containsExactly("a 500 WANTED", "auto-1 100 WANTED");
+  }
+
+  @Test
   void refunds_add_up_to_at_most_what_was_taken() {
     take();
     refund("a", 1500);

@@ -61,7 +61,8 @@ final class ScannedBooks {
         throw new InvariantViolated(
             SameAsScan.NAME, member + " does not list that a book is behind: " + order);
       }
-      if (order.book() != null) {
+      // A refund by hand can make a book before any page was opened. Such a book has no action.
+      if (order.book() != null && order.book().payment().checkout() != null) {
         requireAction(member, state, Action.key(order.book().payment().task().id()), actions);
       }
     }

@@ -5907,6 +5907,7 @@ components:
       description: >-
         Most stand for an entry of the order's `events`. `order.claimed` and `order.unclaimed`: a courier has taken the delivery, or given it back.
         `order.payment_released`: the held money is gone although the order goes on; see `toCollectPence` and `unpaidPence`.
+        `order.refund`: one for each of `payment.refunds`, also for an automatic one and one made in Stripe's dashboard.
         `order.refund_failed`: see `owedPence`.
       enum: [order.placed, order.accepted, order.expired, order.rejected, order.cancelled, order.preparing, order.ready, order.out_for_delivery,
         order.delivery_failed, order.completed, order.delayed, order.shortened, order.handed_over, order.taken_back, order.claimed, order.unclaimed,

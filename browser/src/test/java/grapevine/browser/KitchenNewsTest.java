@@ -95,7 +95,9 @@ class KitchenNewsTest {
   void dishes_of_one_name_have_their_headings_and_a_bag_adds_up_on_a_narrow_roll() {
     String order = order(tomorrow());
     String[] both = {"1 \u00d7 Lamb tikka (Mains)", "1 \u00d7 Lamb tikka (Starters)"};
-    assertThat(browser.property(Workers.card(order) + " .what", "textContent")).contains(both);
+    assertThat(
+            browser.property(Workers.card(order) + " .what", "textContent").replace('\u00a0', ' '))
+        .contains(both);
     browser.click(Workers.press(order, "open"));
     assertThat(browser.text("[data-opened]")).contains(both);
     for (String button : List.of("print", "print-bag")) {

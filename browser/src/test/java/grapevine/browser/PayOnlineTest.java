@@ -31,6 +31,11 @@ class PayOnlineTest {
       };
       """;
 
+  /** The page waits for word of a payment until the test calls {@code losePatience()}. */
+  private static final String HOLD_PATIENCE =
+      "{ const set = setTimeout; setTimeout = (work, millis) => millis === %d ? (window.losePatience = work, 0) : set(work, millis); }"
+          .formatted(Customer.PAYING_MILLIS);
+
   @TempDir static Path folder;
 
   @RegisterExtension
@@ -116,16 +121,70 @@ class PayOnlineTest {
     worker.type("#short-" + order + "-why", "It was not in the bag");
     look(worker, "office");
     worker.press(Keys.ENTER);
-    customer.awaitText(".refunds", "refunded to the card");
+    customer.awaitText(".refunds", "sent to the card");
     worker.awaitGone(card + "[data-left]");
     worker.click(card + "[data-do^=cancel]");
     worker.type("#cancel-" + order + "-why", "The wrong house", Keys.ENTER);
 
     worker.awaitText(card, "Cancelled: The wrong house");
-    customer.awaitText(".refunds li:nth-child(2)", "refunded to the card");
+    customer.awaitText(".refunds li:nth-child(2)", "sent to the card");
     Payment payment = ledger.payment(order);
     assertThat(payment.refundedPence()).isEqualTo(payment.capturedPence());
     assertThat(worker.complaints()).isEmpty();
+  }
+
+  @Test
+  void a_return_without_a_payment_offers_the_ways_to_pay_only_after_the_check() {
+    String order = goToPay();
+    String back = ledger.payment(order).terms().cancelUrl();
+    customer.beforePages(HOLD_PATIENCE);
+    customer.visit(back);
+    customer.awaitText("#awaiting", "Checking whether you have paid");
+    customer.awaitTrue("document.querySelector('[data-door]') !== null");
+    assertThat(customer.isShown("#pay-now, [data-door]")).isFalse();
+
+    customer.run("losePatience()");
+    customer.find("#pay-now.main");
+    customer.find("[data-door=CASH]");
+
+    worker.visit(back);
+    worker.awaitText("h1", "This order was placed elsewhere");
+    worker.awaitText("main", "cannot tell whether it is paid");
+  }
+
+  @Test
+  void a_dish_that_is_taken_off_is_set_apart_for_the_packer_and_still_told_when_ready() {
+    openBoard();
+    Customer.fillBasket(customer, home);
+    customer.click("//li[@class='dish']//button[.='Add']/following::button[.='Add']");
+    Customer.toCheckout(customer);
+    Customer.sayWhere(customer);
+    customer.click("input[value=CASH]");
+    customer.type("#tip", "2", Keys.TAB);
+    customer.awaitText(".quote", "Tip");
+    assertThat(customer.text(".quote")).doesNotContain("Was ");
+    customer.click("#place");
+    String order = Customer.placed(customer);
+
+    worker.click(Workers.press(order, "accept"));
+    worker.click(Workers.press(order, "open"));
+    worker.click(Workers.pressOpened(order, "shorten"));
+    worker.type("[data-left='1']", "0");
+    worker.type("#short-" + order + "-why", "None left, sorry", Keys.ENTER);
+    String apart = "Taken off, do not pack: ";
+    worker.awaitText("[data-opened]", apart);
+    assertThat(worker.text("[data-opened]")).doesNotContain("0 \u00d7");
+    assertThat(print(order)).contains(apart).doesNotContain("0 \u00d7");
+    worker.click(Workers.pressOpened(order, "close"));
+    worker.awaitText(Workers.card(order), apart);
+    assertThat(worker.property(Workers.card(order) + " .what", "textContent"))
+        .containsOnlyOnce("\u00a0\u00d7\u00a0");
+    look(worker, "taken-off");
+
+    String[] owner = Workers.session(home, "Olga");
+    List.of("prepare", "ready").forEach(step -> Workers.move(home, order, step, owner));
+    customer.awaitText("[aria-current=step]", "Ready");
+    customer.awaitText("#shortened", "has taken dishes off your order: None left, sorry");
   }
 
   private void openBoard() {
@@ -212,7 +271,7 @@ class PayOnlineTest {
     worker.run(
         "const press = document.querySelector('[data-do=send-refund]'); press.click(); press.click()");
 
-    worker.awaitText(".refunds", "Refund of \u00a30.60: refunded to the card");
+    worker.awaitText(".refunds", "Refund of \u00a30.60: sent to the card");
     worker.awaitGone("[data-refund=amount]");
     customer.awaitText(".refunds", "Cold <b>chips");
     assertThat((Long) worker.run("return refunds")).isGreaterThan(1);

@@ -88,6 +88,11 @@ class WebhookPageTest {
     browser.click("dialog .main");
     browser.awaitText("#webhooks", "None yet.");
     assertThat(browser.complaints()).isEmpty();
+
+    browser.type("#webhook-url", "my till");
+    browser.click("#save-webhook");
+    String refusal = browser.text("#webhook-said .bad");
+    assertThat(browser.text("#webhook")).containsOnlyOnce(refusal);
   }
 
   private static HttpServer till() {

@@ -15,7 +15,7 @@ const FEE_PENCE_MAX = 2_000;
 export async function settingsView({leaving}) {
   let saved = await get('/v1/settings', {signal: leaving});
   const all = [businessChoice(saved.business), lookupsChoice(saved.postcodeLookups), couriersChoice(saved.openToCouriers), feeChoice(saved.serviceFee),
-    onlineChoice(saved.onlinePayments)];
+    onlineChoice(saved.onlinePayments, saved.playground)];
   return [
     h('h1', {}, 'Settings'),
     saving({
@@ -60,11 +60,11 @@ function couriersChoice(isOpen) {
     h('p', {class: 'hint'}, 'Then a stranger can take a delivery, and read the customer’s name, address and phone. Without it, you approve each courier.'));
 }
 
-function onlineChoice(isOn) {
+function onlineChoice(isOn, isPlayground) {
   const on = tick('Customers can pay online, with Stripe', {id: 'online-payments', checked: isOn});
   return group('Online payments', () => ({onlinePayments: on.input.checked}), on, playgroundNotice(),
-    h('p', {class: 'hint'}, 'Start every replica manager with ', h('code', {}, '--stripe-key-file'), ' first. Each restaurant then ticks “Card online” in its kitchen, under Payments. ',
-      'In a marketplace it also needs its Stripe account: enter that under Find.'));
+    h('p', {class: 'hint'}, !isPlayground && ['Start every replica manager with ', h('code', {}, '--stripe-key-file'), ' first. '],
+      'Each restaurant ticks “Card online” in its kitchen, under Payments. In a marketplace it also needs its Stripe account: enter that under Find.'));
 }
 
 function feeChoice(fee) {

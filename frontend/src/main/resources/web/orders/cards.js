@@ -136,6 +136,15 @@ export function withReason(id, label, question, work) {
 
 export const withChoices = line => `${dishName(line)}${line.choices.length ? ` (${line.choices.map(typed).join(', ')})` : ''}`;
 
+/** The lines of which something is still to be cooked and packed. */
+export const linesLeft = order => order.lines.filter(line => line.quantity > 0);
+
+/** Names the other lines apart from those, so that nobody packs them. Null if there are none. */
+export function takenOff(order) {
+  const gone = order.lines.filter(line => line.quantity === 0);
+  return gone.length > 0 ? `Taken off, do not pack: ${gone.map(withChoices).join(', ')}` : null;
+}
+
 /** The newest event with the order's status. */
 export const lastStep = order => order.events.filter(event => event.status === order.status).pop();
 
@@ -177,10 +186,11 @@ export function courierOf(order) {
 /** When the food is promised, as long as that is still to come. */
 export const dueAt = order => ['ACCEPTED', 'PREPARING'].includes(order.status) ? order.readyAt : null;
 
-export const linesOf = order => h('ul', {}, order.lines.map(line => h('li', {}, `${line.quantity} × ${dishName(line)}`,
+export const linesOf = order => [h('ul', {}, linesLeft(order).map(line => h('li', {}, `${line.quantity} × ${dishName(line)}`,
   line.choices.length > 0 && h('span', {class: 'soft small'}, ` ${line.choices.map(typed).join(', ')}`),
   line.ordered > line.quantity && h('span', {class: 'soft small'}, ` (was ${line.ordered})`), line.note && h('p', {class: 'typed'}, h('strong', {}, line.note)),
-  h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, 'Allergens not stated')))));
+  h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, 'Allergens not stated'))))),
+takenOff(order) && h('p', {}, h('strong', {}, takenOff(order)))];
 
 // A stream also waits when a busy server has refused it, so the words name no cause.
 const STATES = {connecting: 'Connecting …', live: 'Live: this page updates by itself.', waiting: 'No updates at the moment: trying again …'};

@@ -51,6 +51,7 @@ class Checkout {
     this.choice = this.chosen();
     this.missing = read('missing', []);
     this.quote = null;
+    this.quotedFor = null;
     this.turn = 0;
     this.price = h('section', {class: 'panel quote', 'aria-label': 'Price', 'aria-live': 'polite'});
     this.said = h('div', {'aria-live': 'assertive', id: 'said'});
@@ -200,7 +201,10 @@ class Checkout {
   }
 
   show(quote) {
-    const before = this.quote;
+    // The old price is news only if the customer has changed nothing.
+    const request = JSON.stringify(this.request());
+    const before = request === this.quotedFor && this.quote;
+    this.quotedFor = request;
     this.quote = quote;
     const isPriced = hasPrice(quote);
     this.showTime();

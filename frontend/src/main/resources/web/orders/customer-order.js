@@ -24,15 +24,20 @@ const OF_DRIVERS = ['HANDED_OVER', 'TAKEN_BACK'];
 // Also after a refusal, when the connection is fine.
 const LIVE = {live: 'Live: this page updates by itself.', waiting: 'No updates at the moment: trying again …'};
 
-export async function orderView({argument: id, leaving, again}) {
+export async function orderView({argument: id, query, leaving, again}) {
   const path = `/v1/orders/${encodeURIComponent(id)}`;
   const placed = justPlaced(id);
-  const first = placed ?? await get(path, {signal: leaving});
+  const hasReturned = query.get('from') === 'payment';
+  const first = placed ?? await get(path, {signal: leaving})
+    .catch(problem => hasReturned && problem.code === 'ORDER_UNKNOWN' ? null : Promise.reject(problem));
+  if (!first) {
+    return placedElsewhere();
+  }
   const {phone} = await profileOf({id: first.restaurantId, services: true});
   const live = h('p', {class: 'soft small', id: 'live', role: 'status'});
   const status = h('p', {role: 'status', id: 'status', class: 'stands'});
   const state = h('div');
-  const awaiting = awaitingPanel(first, {isNew: placed !== null, changed: order => show(order), leaving});
+  const awaiting = awaitingPanel(first, {isNew: placed !== null, hasReturned, changed: order => show(order), leaving});
   const basket = h('div');
   // Created once, so that it stays open while the order changes.
   const events = h('ul');
@@ -102,6 +107,12 @@ export async function orderView({argument: id, leaving, again}) {
   ];
 }
 
+/** Stripe sends people back here whether or not they have paid. */
+const placedElsewhere = () => [
+  h('h1', {}, 'This order was placed elsewhere'),
+  notice('info', h('p', {}, 'This browser does not know the order, so it cannot tell whether it is paid. ',
+    'To see how it stands, go back to where you placed it: the terminal, the app or the other browser.'))];
+
 /** Money that has moved online can still go back after the order is over. */
 const mayChange = order => !isOver(order.status) || !order.settled || ['HELD', 'RELEASING', 'TAKEN'].includes(order.payment?.online);
 
@@ -144,11 +155,13 @@ function trouble(order) {
     const reason = lastOf(order.events.filter(event => event.status === order.status))?.reason;
     return reason ? notice('bad', h('p', {class: 'typed'}, `Reason: ${reason}`)) : null;
   }
-  if (last.status === 'SHORTENED') {
-    return notice('warn', h('p', {class: 'typed'}, `The ${last.by} has taken dishes off your order`, last.reason ? `: ${last.reason}` : '.'),
-      mayCancel(order) && h('p', {}, 'You can still cancel it.'));
-  }
-  return last.status === 'DELAYED' ? notice('warn', h('p', {class: 'typed'}, 'It will take longer', last.reason ? `: ${last.reason}` : '.')) : null;
+  // Dishes that were taken off stay off, so that notice stays too. A delay is over with the next step.
+  const shortened = lastOf(order.events.filter(event => event.status === 'SHORTENED'));
+  return [
+    shortened && notice('warn', h('p', {class: 'typed', id: 'shortened'}, `The ${shortened.by} has taken dishes off your order`, shortened.reason ? `: ${shortened.reason}` : '.'),
+      mayCancel(order) && h('p', {}, 'You can still cancel it.')),
+    last.status === 'DELAYED' && notice('warn', h('p', {class: 'typed'}, 'It will take longer', last.reason ? `: ${last.reason}` : '.')),
+  ];
 }
 
 const happened = (order, event) => h('li', {class: 'typed'}, h('time', {datetime: event.at}, when(event.at)),

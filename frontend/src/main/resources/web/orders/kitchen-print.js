@@ -4,7 +4,7 @@ import {dueText} from '../payments/due.js';
 import {h, parts} from '../shared/dom.js';
 import {addressLines, clock, isOver, money} from '../shared/format.js';
 import {read, write} from '../shared/store.js';
-import {doorNoteOf, dueAt, isInHouse, withChoices} from './cards.js';
+import {doorNoteOf, dueAt, isInHouse, linesLeft, takenOff, withChoices} from './cards.js';
 
 // Always with the date: nobody knows when paper is read.
 const DATED = new Intl.DateTimeFormat('en-GB',
@@ -14,7 +14,8 @@ const PRINTED_MAX = 200;
 
 /** @param isForBag otherwise it is for the kitchen */
 export function printOrder(order, isForBag) {
-  const sheet = h('section', {class: isForBag ? 'sheet bag' : 'sheet'}, head(order), isForBag ? bag(order) : kitchen(order));
+  const sheet = h('section', {class: isForBag ? 'sheet bag' : 'sheet'}, head(order), isForBag ? bag(order) : kitchen(order),
+    takenOff(order) && h('p', {class: 'warned'}, takenOff(order)));
   // A browser that does not report the end of printing has left the last sheet behind.
   tidy();
   document.body.append(sheet);
@@ -53,7 +54,7 @@ function kitchen(order) {
     order.mentionsAllergy && h('p', {class: 'warned'}, 'Allergy'),
     order.note && h('p', {class: 'typed warned'}, order.note),
     order.mentionsAllergy && doorNoteOf(order),
-    h('ul', {}, order.lines.map(line => h('li', {}, dish(line), line.ordered > line.quantity && h('strong', {}, ` (was ${line.ordered})`),
+    h('ul', {}, linesLeft(order).map(line => h('li', {}, dish(line), line.ordered > line.quantity && h('strong', {}, ` (was ${line.ordered})`),
       line.note && h('p', {class: 'typed warned'}, line.note)))),
   ];
 }
@@ -67,7 +68,7 @@ function bag(order) {
     to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to), order.postcode, to.phone) : parts(to.name, to.phone)),
     doorNoteOf(order),
     isNoteForBag(order) && order.note && h('p', {class: 'typed'}, order.note),
-    h('table', {}, h('tbody', {}, order.lines.map(line => amount(dish(line), line.linePence)),
+    h('table', {}, h('tbody', {}, linesLeft(order).map(line => amount(dish(line), line.linePence)),
       [['Voucher', -order.discountPence], ['Delivery', order.deliveryFeePence], ['Service', order.serviceFeePence], ['Tip', order.tipPence]]
         .filter(([, pence]) => pence !== 0).map(([label, pence]) => amount(label, pence)),
       amount(h('strong', {}, 'Total'), order.totalPence))),

@@ -4,7 +4,7 @@ import {dueMark} from '../payments/due.js';
 import {button, fill, h} from '../shared/dom.js';
 import {clockLeft, plural, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
-import {commander, courierOf, dueAt, startCooking, withChoices} from './cards.js';
+import {commander, courierOf, dueAt, linesLeft, startCooking, takenOff, withChoices} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
 import {deliverySteps} from './kitchen-delivery.js';
 import {outdatedMark} from './kitchen-print.js';
@@ -36,6 +36,7 @@ export function ticket(first, board) {
   const mark = () => fill(marks, dueMark(now), outdatedMark(now),
     (now.mentionsAllergy || talk.mentionsAllergy) && h('strong', {class: 'mark bad'}, 'Allergy'),
     talk.unread > 0 && h('strong', {class: 'mark warn'}, plural(talk.unread, 'new message')),
+    takenOff(now) && h('strong', {class: 'mark warn'}, takenOff(now)),
     now.byTelephone && h('span', {class: 'mark'}, 'By telephone'),
     now.wantedAt && h('strong', {class: 'mark'}, `For ${when(now.wantedAt)}`),
     now.note && h('span', {class: 'mark'}, now.note),
@@ -87,8 +88,9 @@ export function ticket(first, board) {
   };
 }
 
-const dishes = order => `${order.service === 'DELIVERY' ? 'Delivery' : 'Collection'}: ${order.lines.map(line =>
-  `${line.quantity} × ${withChoices(line)}${line.note ? `: ${typed(line.note)}` : ''}`).join(', ')}`;
+// No line may break between a number and its dish.
+const dishes = order => `${order.service === 'DELIVERY' ? 'Delivery' : 'Collection'}: ${linesLeft(order).map(line =>
+  `${line.quantity}\u00a0×\u00a0${withChoices(line)}${line.note ? `: ${typed(line.note)}` : ''}`).join(', ')}`;
 
 export const nameAndPhone = order => order.deliverTo
   ? [h('bdi', {}, order.deliverTo.name), order.deliverTo.phone && h('bdi', {}, order.deliverTo.phone)] : 'No name';

@@ -6,7 +6,7 @@ import {clock, money} from '../shared/format.js';
 import {progress} from '../shared/router.js';
 import {atTheDoor, playgroundNotice, WAYS, where, whereAndHow} from './ways.js';
 
-/** So long the page only waits: for Stripe's page, or for word of a payment. Then it offers the other ways too. */
+/** So long the page only waits: for Stripe's page, or for word of a payment. Then it offers the ways to pay. */
 const PATIENCE_MILLIS = 9_000;
 
 /** The address comes from outside, so nothing but a web page is opened. */
@@ -18,9 +18,10 @@ const cameByBack = () => performance.getEntriesByType('navigation')[0]?.type ===
  * Returns an element with show(order). It is hidden unless the order waits.
  *
  * @param isNew whether this page has just placed the order. Only then does it go to Stripe unasked, so Back never bounces
+ * @param hasReturned whether Stripe's page has sent the customer here, who has then probably paid
  * @param changed is called with the order after the customer has chosen the door
  */
-export function awaitingPanel(first, {isNew, changed, leaving}) {
+export function awaitingPanel(first, {isNew, hasReturned, changed, leaving}) {
   const path = `/v1/orders/${encodeURIComponent(first.id)}`;
   const state = h('div');
   const online = h('p', {class: 'actions'});
@@ -29,7 +30,7 @@ export function awaitingPanel(first, {isNew, changed, leaving}) {
   const element = h('div', {id: 'awaiting'});
   let now = first;
   /** opening, checking or offering */
-  let phase = isNew ? 'opening' : pageOf(first) && !cameByBack() ? 'checking' : 'offering';
+  let phase = isNew ? 'opening' : hasReturned && pageOf(first) && !cameByBack() ? 'checking' : 'offering';
   let shown = '';
   element.show = order => {
     now = order;
@@ -42,8 +43,8 @@ export function awaitingPanel(first, {isNew, changed, leaving}) {
     const which = `${element.hidden} ${phase} ${url}`;
     if (shown !== which && !element.hidden) {
       fill(state, words(order, phase, url));
-      fill(online, url && h('a', {href: url, class: phase === 'offering' ? 'button main' : 'button quiet', id: 'pay-now'}, `Pay now: ${money(order.totalPence)}`));
-      door.hidden = phase === 'opening';
+      fill(online, phase === 'offering' && url && h('a', {href: url, class: 'button main', id: 'pay-now'}, `Pay now: ${money(order.totalPence)}`));
+      door.hidden = phase !== 'offering';
     }
     shown = which;
   };
@@ -70,7 +71,7 @@ function words(order, phase, url) {
     phase === 'checking' && progress('Checking whether you have paid …'),
     phase === 'offering' && !url
       && notice('warn', h('p', {id: 'no-page'}, `Paying online does not work at the moment. You can wait here, or pay ${where(order.service)} instead.`)),
-    h('p', {}, 'The restaurant has not seen this order yet. Unless it is paid by ', h('time', {datetime: order.payment.payBy}, clock(order.payment.payBy)), ', it ends.',
+    phase !== 'checking' && h('p', {}, 'The restaurant has not seen this order yet. Unless it is paid by ', h('time', {datetime: order.payment.payBy}, clock(order.payment.payBy)), ', it ends.',
       phase === 'offering' && url && ' If you have just paid, wait here: you cannot pay twice.'),
   ];
 }

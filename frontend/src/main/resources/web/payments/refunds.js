@@ -8,7 +8,7 @@ import {money, when} from '../shared/format.js';
 const STATES = {
   WANTED: 'not sent to Stripe yet',
   PENDING: 'waiting at Stripe',
-  DONE: 'refunded to the card',
+  DONE: 'sent to the card',
   FAILED: 'failed',
   STOPPED: 'not made',
   BY_HAND: 'given back by the restaurant itself',

@@ -41,7 +41,6 @@ function form(restaurantId, load) {
   const wrong = h('p', {class: 'wrong', role: 'alert'});
   return saving({
     id: 'webhook', label: 'Add the webhook',
-    fields: () => ({'/url': url}),
     read() {
       const types = all.input.checked ? undefined : ticks.filter(each => each.input.checked).map(each => each.input.value);
       wrong.textContent = types?.length === 0 ? 'Tick at least one event.' : '';

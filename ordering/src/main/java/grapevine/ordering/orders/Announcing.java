@@ -91,13 +91,22 @@ public record Announcing(
       events.add(WebhookEvent.of(EventType.PAYMENT_RELEASED, "", 0));
     }
     for (Refund refund : book.refunds()) {
-      // A refund that was made at the provider has no row of its own.
-      if (refund.reason() == null) {
+      if (isMadeWithoutRow(refund)) {
         events.add(WebhookEvent.of(EventType.REFUND, refund.id(), refund.atMillis()));
       }
       if (refund.state() == Refund.State.FAILED) {
         events.add(WebhookEvent.of(EventType.REFUND_FAILED, refund.id(), 0));
       }
     }
+  }
+
+  /**
+   * Only a refund that a person has asked for here has a row, which is in the history. An automatic
+   * one counts when it has reached the provider, because until then another can take its place.
+   */
+  private static boolean isMadeWithoutRow(Refund refund) {
+    boolean isMade =
+        refund.state() != Refund.State.WANTED && refund.state() != Refund.State.STOPPED;
+    return isMade && (refund.isAutomatic() || refund.reason() == null);
   }
 }

@@ -125,7 +125,9 @@ record Placement(
   private Billing billing(PaymentTerms terms, Vat vat) {
     PaymentMethod method = request.paymentMethod();
     if (method == PaymentMethod.ONLINE) {
-      return new Billing(method, terms.account(), origin + "/#/order/" + orderId(), vat);
+      // The query tells the order's page that the browser comes back from the provider.
+      String page = origin + "/#/order/" + orderId() + "?from=payment";
+      return new Billing(method, terms.account(), page, vat);
     }
     return method == null && vat == null ? null : new Billing(method, null, null, vat);
   }

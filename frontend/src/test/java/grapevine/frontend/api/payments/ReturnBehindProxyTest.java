@@ -46,6 +46,6 @@ class ReturnBehindProxyTest {
     payments.run();
 
     assertThat(payments.book(id).checkout().returnUrl())
-        .isEqualTo("https://order.example.org/#/order/" + id);
+        .isEqualTo("https://order.example.org/#/order/" + id + "?from=payment");
   }
 }

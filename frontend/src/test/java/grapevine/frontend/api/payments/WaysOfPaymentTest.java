@@ -195,7 +195,7 @@ class WaysOfPaymentTest {
             value,
             header,
             value);
-    String page = "/#/order/" + placed.text("id");
+    String page = "/#/order/" + placed.text("id") + "?from=payment";
     String url = checkout(placed).returnUrl();
     assertThat(url).endsWith(page);
     return url.replace(page, "");

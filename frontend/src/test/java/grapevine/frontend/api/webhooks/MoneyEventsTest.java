@@ -74,6 +74,34 @@ class MoneyEventsTest {
     assertThat(types()).containsOnlyOnce("order.refund", "order.refund_failed").hasSize(6);
   }
 
+  @Test
+  void each_refund_of_a_completed_order_is_announced_once_whoever_has_caused_it() {
+    String id = payments.held(ann);
+    owner.work(id, "accept", "prepare", "ready", "hand-over", "pick-up", "deliver");
+    assertThat(refundEvents()).isZero();
+
+    done(owner.post("/v1/orders/" + id + "/refunds", "{'pence':50,'reason':'Cold'}"));
+    assertThat(refundEvents()).isOne();
+
+    payments.provider().refundAtProvider(payments.statement(id).checkoutId(), 100);
+    payments.ask(id);
+    assertThat(refundEvents()).isEqualTo(2);
+
+    Person operator = Person.account(frontEnd, "boss", Role.OPERATOR);
+    done(operator.post("/v1/orders/" + id + "/cancel", "{'reason':'The wrong house'}"));
+    assertThat(refundEvents()).isEqualTo(3);
+
+    payments.ask(id);
+    assertThat(payments.book(id).refunds())
+        .extracting(Refund::isAutomatic)
+        .containsExactly(false, false, true);
+    assertThat(refundEvents()).isEqualTo(3);
+  }
+
+  private long refundEvents() {
+    return types().stream().filter("order.refund"::equals).count();
+  }
+
   private List<String> types() {
     payments.run();
     return done(owner.get("/v1/webhooks/" + webhook + "/deliveries")).findValuesAsText("type");

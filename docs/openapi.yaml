@@ -5123,18 +5123,23 @@ components:
     MoneyTaken:
       type: object
       additionalProperties: false
-      required: [ways, refundedPence, owedPence, overpaidPence, drivers]
+      description: The cash book of the days' orders, also of those that are open or lost
+      required: [ways, toCardsPence, byHandPence, leftPence, underWayPence, owedPence, overpaidPence, unpaidPence, drivers]
       properties:
         ways:
           type: array
-          description: They add up to the total. An order that was paid in two ways counts for both
+          description: What was charged or collected, before any refund. An order that was paid in two ways counts for both
           items:
             type: object
             additionalProperties: false
             required: [way, orders, totalPence]
             properties: {way: {$ref: '#/components/schemas/Way'}, orders: {type: integer}, totalPence: {type: integer}}
-        refundedPence: {type: integer, minimum: 0, description: 'What people have given back of completed orders. It is not taken off the total'}
-        owedPence: {type: integer, minimum: 0, description: 'Refunds that have failed, also of lost orders'}
+        toCardsPence: {type: integer, minimum: 0, description: 'Refunds that Stripe has made'}
+        byHandPence: {type: integer, minimum: 0, description: 'What the restaurant has given back itself'}
+        leftPence: {type: integer, description: 'What came in, less those two'}
+        underWayPence: {type: integer, minimum: 0, description: 'Refunds that Stripe has yet to make'}
+        owedPence: {type: integer, minimum: 0, description: 'Refunds that have failed'}
+        unpaidPence: {type: integer, minimum: 0, description: 'Food that was handed over as paid, but whose money was released or refunded'}
         overpaidPence: {type: integer, minimum: 0, description: 'Collected at the door for orders that an operator has corrected since, and not refunded yet'}
         drivers:
           type: array
@@ -5328,11 +5333,12 @@ components:
     OrderPayment:
       type: object
       additionalProperties: false
-      required: [onlinePence, refunds]
+      required: [onlinePence, takenPence, refunds]
       properties:
         method: {$ref: '#/components/schemas/PaymentMethod', description: 'Absent if nobody has said how it is paid at the door'}
         online: {enum: [UNPAID, HELD, TAKEN, RELEASING, RELEASED], description: 'Where the money stands at Stripe. Absent if the order was never to be paid there'}
         onlinePence: {$ref: '#/components/schemas/Pence', description: 'What is held or taken there, less automatic refunds'}
+        takenPence: {$ref: '#/components/schemas/Pence', description: 'What the card was charged, before any refund'}
         url: {type: string, description: 'The page to pay on. It comes a moment after the order, and goes when the order stops waiting'}
         payBy: {$ref: '#/components/schemas/Time', description: 'When a waiting order ends'}
         openedAt: {$ref: '#/components/schemas/Time', description: 'When an order that was to be paid online reached the kitchen'}

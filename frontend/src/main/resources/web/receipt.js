@@ -53,9 +53,14 @@ const sums = receipt => h('table', {id: 'sums'}, h('tbody', {},
     .filter(([, pence]) => pence !== 0).map(([label, pence]) => sum(label, pence)),
   sum('Total', receipt.totalPence, {class: 'total'})));
 
+/** The API has one share for all that has no rate. The service fee and the tip are named, so that they do not look forgotten. */
+const shares = ({vat: all, serviceFeePence, tipPence}) => all.flatMap(share => share.percent !== undefined ? [share] : [
+  {grossPence: share.grossPence - serviceFeePence - tipPence}, {name: 'Service fee', grossPence: serviceFeePence}, {name: 'Tip', grossPence: tipPence},
+]).filter(share => share.grossPence > 0);
+
 const vat = receipt => receipt.vat.length > 0 && h('table', {id: 'vat'},
   h('thead', {}, h('tr', {}, h('th', {}, 'VAT rate'), ['Net', 'VAT', 'Gross'].map(title => figure(title, 'th')))),
-  h('tbody', {}, receipt.vat.map(({percent, grossPence, vatPence}) => h('tr', {}, h('th', {scope: 'row'}, rate(percent)),
+  h('tbody', {}, shares(receipt).map(({name, percent, grossPence, vatPence}) => h('tr', {}, h('th', {scope: 'row'}, name ?? rate(percent)),
     (percent === undefined ? ['', ''] : [money(grossPence - vatPence), money(vatPence)]).map(text => figure(text)),
     figure(money(grossPence))))));
 

@@ -74,7 +74,7 @@ class PayOnlineTest {
     failAndRepay(order);
 
     customer.click("a[href='#/orders']");
-    customer.awaitText(".standing", "Paid online \u00b7 \u00a30.60 refunded");
+    customer.awaitText(".standing", pounds(takenPence) + " paid online \u00b7 \u00a30.60 refunded");
     customer.click(".receipt-link");
     customer.awaitShown(pounds(takenPence));
     assertThat(customer.url()).endsWith("/receipt#" + order);
@@ -296,7 +296,7 @@ class PayOnlineTest {
     return (String) worker.run("return document.querySelector('.sheet').textContent");
   }
 
-  private static String pounds(long pence) {
+  static String pounds(long pence) {
     return String.format(Locale.ROOT, "\u00a3%d.%02d", pence / 100, pence % 100);
   }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /** An owner states VAT, prints a receipt, and reads what a driver has to hand in. */
 class ReceiptPageTest {
@@ -51,11 +52,49 @@ class ReceiptPageTest {
     browser.visit(home + "/receipt#" + order);
     browser.awaitText("#seller", "VAT number GB123456789");
     browser.awaitText("#vat", "20%");
+    assertThat(browser.text("#vat")).contains("Tip");
     browser.awaitText("#paid", "Paid in cash");
     assertThat(browser.count("#goods tbody tr")).isEqualTo(Bounds.LINES);
     Workers.look(browser, "receipt");
     assertThat(sheets()).isEqualTo(1);
+    givesBackWhatWasPaidTooMuch(home, order);
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  /** An operator takes one dish off. The driver still hands in all that was collected. */
+  private void givesBackWhatWasPaidTooMuch(String home, String order) {
+    Workers.account(home, "Boss", "OPERATOR");
+    var corrected =
+        Customer.post(
+            home + "/v1/orders/" + order + "/shorten",
+            "{\"lines\":[{\"line\":0,\"quantity\":0}],\"reason\":\"Missing\"}",
+            Workers.session(home, "Boss"));
+    long collectedPence = corrected.path("toCollectPence").asLong();
+    String difference =
+        PayOnlineTest.pounds(collectedPence - corrected.path("totalPence").asLong());
+
+    browser.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
+    browser.awaitText("#refunds", "Give back " + difference);
+    browser.type("#find", "Ada", Keys.ENTER);
+    browser.click("#found [data-do=open]");
+    browser.awaitText(".money-trouble", "Give the customer " + difference + " back");
+    browser.click(Workers.pressOpened(order, "refund"));
+    browser.click(Workers.pressOpened(order, "refund-difference"));
+    browser.type("[data-refund=reason]", "Missing", Keys.ENTER);
+    browser.awaitText(".refunds", "Refund of " + difference);
+    browser.click(Workers.pressOpened(order, "close"));
+    browser.awaitText(
+        "#found",
+        PayOnlineTest.pounds(collectedPence) + " paid \u00b7 " + difference + " refunded");
+    browser.awaitText("#ways", "Given back by hand");
+    assertThat(browser.text("#refunds")).isEmpty();
+    browser.picture("cash-book");
+
+    try (Browser driver = Browser.open(Browser.PHONE)) {
+      Workers.logIn(driver, home + "/courier", "Dev");
+      driver.click("a[href='#/finished']");
+      driver.awaitText(".hand-in", "Cash to hand in: " + PayOnlineTest.pounds(collectedPence));
+    }
   }
 
   private static String deliveredInCash(String home) {

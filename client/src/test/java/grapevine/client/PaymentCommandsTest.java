@@ -129,7 +129,9 @@ class PaymentCommandsTest {
   @Test
   void a_refund_needs_an_amount_or_the_word_for_all() {
     answer =
-        order("COMPLETED", "'paid':true,'payment':{'refunds':[{'pence':450,'state':'FAILED'}]}");
+        order(
+            "COMPLETED",
+            "'paid':true,'payment':{'takenPence':900,'refunds':[{'pence':450,'state':'FAILED'}]}");
 
     assertThat(client.runFirst("refund", "o-77", "--reason", "Cold")).isEqualTo(2);
     assertThat(client.runFirst("refund", "o-77", "--reason", "Cold", "--all")).isZero();
@@ -140,7 +142,9 @@ class PaymentCommandsTest {
         .containsExactly(
             "/v1/orders/o-77/refunds {\"reason\":\"Cold\"}",
             "/v1/orders/o-77/refunds {\"pence\":450,\"reason\":\"Cold\"}");
-    assertThat(client.out).contains("Refund of \u00a34.50: FAILED, so the restaurant owes it");
+    assertThat(client.out)
+        .contains(
+            "Paid online: \u00a39.00", "Refund of \u00a34.50: FAILED, so the restaurant owes it");
   }
 
   @Test
@@ -160,7 +164,7 @@ class PaymentCommandsTest {
   void the_takings_say_what_each_driver_hands_in() {
     now =
         """
-        {"from":"2026-12-01","to":"2026-12-01","totalPence":3000,"money":{"refundedPence":100,\
+        {"from":"2026-12-01","to":"2026-12-01","totalPence":3000,"money":{"toCardsPence":100,"leftPence":2900,\
         "ways":[{"way":"CASH","orders":1,"totalPence":1000},{"way":"AT_DOOR","orders":2,"totalPence":2000}],\
         "drivers":[{"name":"Dev","cashPence":1000,"cardPence":0,"notStatedPence":700}]}}""";
 
@@ -168,7 +172,8 @@ class PaymentCommandsTest {
 
     assertThat(client.out)
         .containsSubsequence("1 in cash", "10.00", "2 at the door, not stated", "20.00")
-        .containsSubsequence("Refunded", "1.00", "To hand in", "Dev", "10.00", "0.00", "7.00");
+        .containsSubsequence("Refunded to cards", "1.00", "Left", "29.00", "1.00 less")
+        .containsSubsequence("To hand in", "Dev", "10.00", "0.00", "7.00");
   }
 
   private static String order(String status, String fields) {

@@ -1,6 +1,7 @@
-// The deliveries that a courier has finished, with the tips of each day. It shows nothing of the customers.
+// The deliveries that a courier has finished, with each day's tips and cash. It shows nothing of the customers.
 
 import {lastStep} from '../orders/cards.js';
+import {collected} from '../payments/due.js';
 import {get, withQuery} from '../shared/api.js';
 import {button, fill, h, notice} from '../shared/dom.js';
 import {clock, money, plural, statusText} from '../shared/format.js';
@@ -29,6 +30,7 @@ export async function historyView({leaving}) {
 const brief = order => ({
   id: order.id, number: order.number, restaurantName: order.restaurantName, status: order.status,
   at: Date.parse(lastStep(order)?.at ?? order.placedAt), tipPence: order.status === 'COMPLETED' ? order.tipPence : 0,
+  method: order.payment?.method, collectedPence: collected(order),
 });
 
 /** [date, deliveries] for each day, the newest first. */
@@ -48,7 +50,19 @@ function day(date, deliveries, isCut) {
   return h('section', {class: 'panel editor'},
     h('div', {class: 'row'}, h('h2', {}, dayOf(`${date}T12:00Z`, new Date(`${today()}T12:00Z`))),
       h('strong', {class: 'tips'}, isCut && 'At least ', `${plural(arrived, 'delivery', 'deliveries')}, ${money(tips)} in tips`)),
+    handIn(deliveries, isCut),
     h('ul', {class: 'plain'}, deliveries.map(each => h('li', {class: 'line', 'data-finished': each.id},
       h('span', {}, `${clock(each.at)} · ${each.number} · `, h('bdi', {}, each.restaurantName)),
       h('span', {}, each.status !== 'COMPLETED' ? statusText(each.status) : each.tipPence > 0 ? `Tip ${money(each.tipPence)}` : 'No tip')))));
+}
+
+/** The same sums as the restaurant sees in its takings. */
+function handIn(deliveries, isCut) {
+  const sum = isWanted => deliveries.filter(each => isWanted(each.method)).reduce((all, each) => all + each.collectedPence, 0);
+  const parts = [
+    ['Cash to hand in', sum(method => method === 'CASH')],
+    ['Taken by card', sum(method => method === 'CARD_AT_DOOR')],
+    ['Collected, not stated how', sum(method => method !== 'CASH' && method !== 'CARD_AT_DOOR')],
+  ].filter(([, pence]) => pence > 0).map(([label, pence]) => `${label}: ${isCut ? 'at least ' : ''}${money(pence)}.`);
+  return parts.length > 0 && h('p', {class: 'hand-in'}, h('strong', {}, parts.join(' ')), ' That includes tips and fees.');
 }

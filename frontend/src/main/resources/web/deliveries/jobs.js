@@ -177,9 +177,10 @@ function ownCard(first) {
   const wrong = h('div', {'aria-live': 'assertive'});
   const way = deliverTo(first).filter(Boolean);
   const from = pickUpFrom(first);
+  const due = h('p');
   const summary = h('summary');
   const lines = h('div');
-  const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, actions,
+  const element = h('li', {class: 'panel ticket job', 'data-order': first.id}, h('h3', {}, first.number, state), open, wrong, from, due, actions,
     h('div', {class: 'row'}, h('details', {}, summary, lines),
       h('a', {href: address('order', first.id)}, 'Messages', h('span', {class: 'unseen'}, ` about the order ${first.number}`))));
   const doing = (command, body) => press(first.id, command, body);
@@ -191,7 +192,8 @@ function ownCard(first) {
     const status = waits.length ? LATER[lastOf(waits)] : now.status;
     fill(state, statusText(now.status), readyAt(now));
     // The kitchen can take dishes off, and a hold can lapse.
-    fill(summary, dueMark(now), ` · ${dishes(now)}`);
+    fill(due, dueMark(now));
+    fill(summary, dishes(now));
     fill(lines, linesOf(now));
     fill(open, waits.length > 0 && `${waits.map(each => WAITING[each]).join(', ')}: not sent yet. It will be, as soon as there is a connection.`);
     if (shown !== status) {

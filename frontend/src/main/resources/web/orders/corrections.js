@@ -1,7 +1,8 @@
 // Takes dishes off an order, and lets an operator correct one that is completed.
 
-import {isPaidOnline} from '../payments/due.js';
+import {givenBack, isPaidOnline} from '../payments/due.js';
 import {button, field, h} from '../shared/dom.js';
+import {money} from '../shared/format.js';
 import {withChoices, withReason} from './cards.js';
 
 /**
@@ -34,8 +35,10 @@ export function shortening(order, command) {
   return {open, form};
 }
 
-const whoGivesBack = order => isPaidOnline(order)
-  ? 'What was paid too much goes back to the card by itself.' : 'This moves no money: the restaurant gives back what it has collected.';
+const whoGivesBack = order => [
+  isPaidOnline(order) ? 'What was paid too much goes back to the card by itself.' : 'This moves no money: the restaurant gives back what was paid too much.',
+  givenBack(order) > 0 && `Earlier refunds count: ${money(givenBack(order))} does not go back a second time.`,
+].filter(Boolean).join(' ');
 
 /** What an operator can do with a completed order. */
 export function corrections(order, command) {

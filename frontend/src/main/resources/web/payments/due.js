@@ -14,6 +14,19 @@ export const isPaidOnline = order => order.paid === true && toCollect(order) ===
 /** Whether it came in as paid, and its hold has ended or its money has gone back since. */
 export const isNoLongerPaid = order => order.payment?.method === 'ONLINE' && Boolean(order.payment.openedAt) && toCollect(order) > 0 && !isOver(order.status);
 
+/** What was collected at the door. An operator's correction does not change it. */
+export const collected = order => order.payment?.collectedPence ?? (order.status === 'COMPLETED' ? toCollect(order) : 0);
+
+/** What people have refunded, or tried to. Automatic refunds are taken off onlinePence already. */
+export const givenBack = order => (order.payment?.refunds ?? [])
+  .filter(refund => !refund.automatic && refund.state !== 'STOPPED').reduce((sum, refund) => sum + refund.pence, 0);
+
+/** What was collected at the door beyond the corrected total, and is not given back yet. */
+export function overpaid(order) {
+  const duePence = order.status === 'COMPLETED' ? Math.max(0, order.totalPence - (order.payment?.onlinePence ?? 0)) : 0;
+  return Math.max(0, collected(order) - duePence - givenBack(order));
+}
+
 /** PAID, or the sum with its way. Empty if nothing will be handed over. */
 export function dueText(order) {
   const how = HOW[order.payment?.method] ?? 'way not stated';
@@ -45,6 +58,7 @@ export function moneyTrouble(order) {
   const all = [
     isNoLongerPaid(order) && `This order was paid online, and no longer is. Collect ${money(toCollect(order))} when you hand it over.`,
     order.unpaidPence > 0 && `Food without money: it was handed over as paid, but ${money(order.unpaidPence)} was released or refunded.`,
+    overpaid(order) > 0 && `The order was corrected after it was paid. Give the customer ${money(overpaid(order))} back, and note it as a refund.`,
     order.owedPence > 0 && `A refund has failed. The restaurant owes the customer ${money(order.owedPence)}.`,
     order.payment?.dispute && `The customer has disputed the payment. Stripe says: ${order.payment.dispute.replaceAll('_', ' ')}.`,
   ].filter(Boolean);

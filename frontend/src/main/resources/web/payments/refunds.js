@@ -4,6 +4,7 @@ import {penceOf, pounds} from '../shared/amounts.js';
 import {newKey, post} from '../shared/api.js';
 import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
 import {money, when} from '../shared/format.js';
+import {collected, givenBack, overpaid} from './due.js';
 
 const STATES = {
   WANTED: 'not sent to Stripe yet',
@@ -23,15 +24,23 @@ export function refundList(order, after = () => null) {
     refund.reason && h('p', {class: 'typed small'}, refund.reason), after(refund))));
 }
 
+/** For lists: what was paid, and what of it has gone back or is to. Empty if nothing is. */
+export function refundsInBrief(order) {
+  const {takenPence = 0, refunds = []} = order.payment ?? {};
+  const sum = (...states) => refunds.filter(refund => states.includes(refund.state)).reduce((all, refund) => all + refund.pence, 0);
+  const said = pairs => pairs.filter(([pence]) => pence > 0).map(([pence, words]) => `${money(pence)} ${words}`);
+  const back = said([[sum('DONE', 'BY_HAND'), 'refunded'], [sum('WANTED', 'PENDING'), 'is being refunded'],
+    [sum('FAILED') + overpaid(order), 'is owed by the restaurant']]);
+  return back.length === 0 ? '' : [...said([[takenPence, 'paid online'], [collected(order), 'paid']]), ...back].join(' · ');
+}
+
 export const receiptLink = order => order.status === 'COMPLETED' && h('a', {href: `/receipt#${encodeURIComponent(order.id)}`, class: 'receipt-link'}, 'Receipt');
 
 /** What can still be given back, and whether Stripe does that. The cluster has the last word. */
 function refundable(order) {
-  const {online, onlinePence = 0, collectedPence, refunds = []} = order.payment ?? {};
-  const given = refunds.filter(refund => !refund.automatic && refund.state !== 'STOPPED').reduce((sum, refund) => sum + refund.pence, 0);
+  const {online, onlinePence = 0} = order.payment ?? {};
   const isOnline = online === 'TAKEN' && onlinePence > 0;
-  const paidPence = isOnline ? onlinePence : collectedPence ?? (order.status === 'COMPLETED' ? order.toCollectPence ?? 0 : 0);
-  return {isOnline, leftPence: paidPence - given};
+  return {isOnline, leftPence: (isOnline ? onlinePence : collected(order)) - givenBack(order), overpaidPence: overpaid(order)};
 }
 
 /**
@@ -59,7 +68,8 @@ export function refundPanel(orderId, changed) {
     const refunds = JSON.stringify(order.payment?.refunds ?? []);
     if (shown !== refunds) {
       shown = refunds;
-      fill(list, refundList(order, repaid));
+      const all = refundList(order, repaid);
+      fill(list, all && order.payment.takenPence > 0 && h('p', {}, `Paid online: ${money(order.payment.takenPence)}.`), all);
     }
     form.show(refundable(order));
   };
@@ -69,22 +79,25 @@ export function refundPanel(orderId, changed) {
 function refundForm(path, said, changed) {
   const amount = field('How much, in pounds', {'data-refund': 'amount', ...pounds(undefined, {minPence: 1})});
   const why = field('Why? The customer reads this.', {'data-refund': 'reason', required: true, maxlength: REASON_CHARS_MAX});
-  const all = button('', () => {
-    amount.input.value = (leftPence / 100).toFixed(2);
+  const offer = (name, pence) => button('', () => {
+    amount.input.value = (pence() / 100).toFixed(2);
     amount.input.dispatchEvent(new Event('change'));
     amount.say('');
     why.input.focus();
-  }, {class: 'quiet', 'data-do': 'refund-all'});
+  }, {class: 'quiet', 'data-do': name});
+  const difference = offer('refund-difference', () => overpaidPence);
+  const all = offer('refund-all', () => leftPence);
   [amount, why].forEach(each => each.input.addEventListener('input', () => each.say('')));
   const how = h('p', {class: 'small'});
   const press = h('button', {type: 'submit', class: 'main', 'data-do': 'send-refund'}, 'Refund');
   const back = button('Back', () => turn(false), {class: 'quiet'});
   let leftPence = 0;
+  let overpaidPence = 0;
   /** A refund whose answer is missing. Until that arrives, the form can only send the same again. */
   let sent = null;
   const keep = request => {
     sent = request;
-    [amount.input, why.input, all, back].forEach(each => (each.disabled = sent !== null));
+    [amount.input, why.input, difference, all, back].forEach(each => (each.disabled = sent !== null));
   };
   const typed = () => {
     amount.say(penceOf(amount) > leftPence ? `At most ${money(leftPence)} can be refunded.` : '');
@@ -117,7 +130,7 @@ function refundForm(path, said, changed) {
       await send(request);
       press.removeAttribute('aria-busy');
     }
-  }}, how, amount, h('p', {}, all), why, h('p', {class: 'actions'}, press, back));
+  }}, how, amount, h('p', {class: 'actions'}, difference, all), why, h('p', {class: 'actions'}, press, back));
   const open = button('Refund …', () => turn(true), {class: 'quiet', 'aria-expanded': 'false', 'data-do': 'refund'});
   const turn = isOpen => {
     form.hidden = !isOpen;
@@ -126,7 +139,9 @@ function refundForm(path, said, changed) {
   };
   const element = h('div', {}, h('p', {class: 'actions'}, open), form);
   element.show = now => {
-    leftPence = now.leftPence;
+    ({leftPence, overpaidPence} = now);
+    difference.hidden = overpaidPence === 0 || overpaidPence === leftPence;
+    difference.textContent = `What was paid too much: ${money(overpaidPence)}`;
     element.hidden = leftPence <= 0 && sent === null;
     all.textContent = `All that is left: ${money(Math.max(0, leftPence))}`;
     how.textContent = now.isOnline ? 'The money goes back to the customer’s card. This cannot be undone.'

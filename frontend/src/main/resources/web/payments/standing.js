@@ -2,8 +2,8 @@
 
 import {h, notice} from '../shared/dom.js';
 import {endedUnpaid, isOver, money} from '../shared/format.js';
-import {isNoLongerPaid, toCollect} from './due.js';
-import {receiptLink, refundList} from './refunds.js';
+import {isNoLongerPaid, overpaid, toCollect} from './due.js';
+import {receiptLink, refundList, refundsInBrief} from './refunds.js';
 import {where, whereAndHow} from './ways.js';
 
 const isLost = ({status}) => isOver(status) && status !== 'COMPLETED';
@@ -22,6 +22,7 @@ export function standing(order) {
     order.unpaidPence > 0 && notice('warn', h('p', {}, `${money(order.unpaidPence)} of this order is not paid, because the online payment was released or refunded.`)),
     refundList(order),
     order.owedPence > 0 && notice('bad', h('p', {id: 'owed'}, `The restaurant owes you ${money(order.owedPence)}. Ask it to pay you back in another way.`)),
+    overpaid(order) > 0 && notice('warn', h('p', {id: 'overpaid'}, `The order was corrected after you paid. The restaurant owes you ${money(overpaid(order))}.`)),
     receiptLink(order) && h('p', {}, receiptLink(order)),
   ];
 }
@@ -31,9 +32,9 @@ const lapsed = order => [
   ` Pay ${where(order.service)} instead: `, h('strong', {}, money(toCollect(order))), '.'];
 
 function sentences(order) {
-  const {method, online, onlinePence} = order.payment ?? {};
+  const {method, online, onlinePence, takenPence} = order.payment ?? {};
   if (isLost(order)) {
-    return [online === 'UNPAID' ? 'Nothing was taken from your card.' : online === 'TAKEN' ? 'It was paid online.' : OF_A_HOLD[online]];
+    return [online === 'UNPAID' ? 'Nothing was taken from your card.' : online === 'TAKEN' ? `Paid online: ${money(takenPence)}.` : OF_A_HOLD[online]];
   }
   if (order.status === 'COMPLETED' && toCollect(order) > 0) {
     return [`Paid ${order.service === 'DELIVERY' ? 'at the door' : 'at the counter'}: ${money(toCollect(order))}.`, OF_A_HOLD[online]];
@@ -46,20 +47,17 @@ function sentences(order) {
     return isReady ? [`${money(order.totalPence)} is being taken from your card.`]
       : [`${money(onlinePence)} is held on your card.`, `${onlinePence > order.totalPence ? `Only ${money(order.totalPence)}` : 'It'} is taken when the food is ready.`];
   }
-  return [online === 'TAKEN' ? onlinePence > 0 && `Paid online: ${money(onlinePence)}.` : OF_A_HOLD[online]];
+  return [online === 'TAKEN' ? `Paid online: ${money(takenPence)}.` : OF_A_HOLD[online]];
 }
 
 /** A few words for the list of orders. Empty if the status says it all. */
 export function standingInBrief(order) {
-  const {method, online, refunds = []} = order.payment ?? {};
-  const sum = (...states) => refunds.filter(refund => states.includes(refund.state)).reduce((all, refund) => all + refund.pence, 0);
-  const [back, coming] = [sum('DONE', 'BY_HAND'), sum('WANTED', 'PENDING')];
+  const {method, online} = order.payment ?? {};
+  const back = refundsInBrief(order);
   return [
     order.status === 'AWAITING_PAYMENT' || endedUnpaid(order) ? ''
       : !isOver(order.status) && toCollect(order) > 0 ? `Pay ${money(toCollect(order))} ${whereAndHow(order.service, method)}${isNoLongerPaid(order) ? ' instead' : ''}`
-        : {HELD: 'Held on your card', TAKEN: 'Paid online', RELEASING: 'The hold is being released', RELEASED: 'The hold is released'}[online],
-    back > 0 && `${money(back)} refunded`,
-    coming > 0 && `${money(coming)} is being refunded`,
-    order.owedPence > 0 && `The restaurant owes you ${money(order.owedPence)}`,
+        : {HELD: 'Held on your card', TAKEN: !back && 'Paid online', RELEASING: 'The hold is being released', RELEASED: 'The hold is released'}[online],
+    back,
   ].filter(Boolean).join(' · ');
 }

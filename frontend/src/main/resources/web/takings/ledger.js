@@ -2,6 +2,7 @@
 
 import {settings} from '../orders/kitchen-accept.js';
 import {openOrder} from '../orders/kitchen-order.js';
+import {refundsInBrief} from '../payments/refunds.js';
 import {get, withQuery} from '../shared/api.js';
 import {button, field, fill, h, notice} from '../shared/dom.js';
 import {dishName, money, plural, statusText, when} from '../shared/format.js';
@@ -15,10 +16,12 @@ const MONTH_DAYS = 31;
 
 export function ledgerView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
-  return [h('h1', {}, 'Past orders'), finding(path, leaving), may('MANAGE', id) && takings(path, leaving)];
+  const sums = may('MANAGE', id) ? takings(path, leaving) : null;
+  return [h('h1', {}, 'Past orders'), finding(path, leaving, () => sums?.look()), sums];
 }
 
-function finding(path, leaving) {
+/** @param changed is called when an order has changed while it was open */
+function finding(path, leaving, changed) {
   const words = field('Number, name, phone or dish', {id: 'find', required: true, minlength: 2, autocomplete: 'off'});
   const found = h('ul', {class: 'plain', id: 'found', 'aria-live': 'polite'});
   const more = h('p');
@@ -26,7 +29,7 @@ function finding(path, leaving) {
     fill(more, progress('Searching …'));
     try {
       const page = await get(withQuery(`${path}/orders/search`, {q: words.input.value.trim(), cursor}), {signal: leaving});
-      found.append(...page.items.map(row));
+      found.append(...page.items.map(order => row(order, changed)));
       fill(more, found.childElementCount === 0 && 'Nothing found. ',
         page.nextCursor && button('Search older orders', () => look(page.nextCursor), {id: 'older'}));
     } catch (problem) {
@@ -40,14 +43,30 @@ function finding(path, leaving) {
   }}, h('h2', {}, 'Find an order'), words, h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Find')), found, more);
 }
 
-function row(order) {
-  return h('li', {class: 'line', 'data-order': order.id},
-    button(order.number, () => openOrder(order, settings().minutes), {class: 'quiet', 'data-do': 'open', 'aria-haspopup': 'dialog'}),
-    h('span', {}, h('bdi', {}, order.deliverTo?.name ?? 'No name'), ` · ${when(order.placedAt)} · ${money(order.totalPence)} · ${statusText(order.status)}`,
-      order.byTelephone && ' · By telephone',
-      h('span', {class: 'soft small'}, ` ${order.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')}`)));
+function row(first, changed) {
+  let order = first;
+  const words = h('span', {}, brief(order));
+  const open = () => {
+    const opened = openOrder(order, settings().minutes);
+    opened.closed.then(() => {
+      if (JSON.stringify(opened.order()) !== JSON.stringify(order)) {
+        order = opened.order();
+        fill(words, brief(order));
+        changed();
+      }
+    });
+  };
+  return h('li', {class: 'line', 'data-order': order.id}, button(order.number, open, {class: 'quiet', 'data-do': 'open', 'aria-haspopup': 'dialog'}), words);
 }
 
+const brief = order => [
+  h('bdi', {}, order.deliverTo?.name ?? 'No name'),
+  [when(order.placedAt), money(order.totalPence), statusText(order.status), refundsInBrief(order), order.byTelephone && 'By telephone']
+    .filter(Boolean).map(text => ` · ${text}`).join(''),
+  h('span', {class: 'soft small'}, ` ${order.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')}`),
+];
+
+/** Returns an element with look(), which adds up again. */
 function takings(path, leaving) {
   const now = today();
   const from = field('From', {type: 'date', id: 'from', value: now, max: now, required: true});
@@ -79,12 +98,13 @@ function takings(path, leaving) {
     }
   };
   look();
-  return h('form', {class: 'panel', onsubmit: event => {
+  const form = h('form', {class: 'panel', onsubmit: event => {
     event.preventDefault();
     look();
   }}, h('h2', {}, 'Takings'), h('p', {class: 'soft small'}, 'A day ends at 04:00 in London.'), h('div', {class: 'pair'}, from, to),
   h('p', {class: 'actions'}, h('button', {type: 'submit', class: 'main'}, 'Show'), choose('Today', now), choose('This month', `${now.slice(0, 8)}01`),
     choose('This year', `${now.slice(0, 5)}01-01`), button('Download the orders (CSV)', download, {id: 'download'})), sums);
+  return Object.assign(form, {look});
 }
 
 /** The first time, many months take longer than an answer may. Each part is remembered, so the whole is quick afterwards. */
@@ -99,11 +119,12 @@ async function inParts(path, {from, to}, leaving, show) {
 
 const SERVICES = {DELIVERY: 'Deliveries', COLLECTION: 'Collections'};
 
+const line = (label, count, pence) => h('tr', {}, h('th', {scope: 'row'}, label), h('td', {class: 'figure'}, count), h('td', {class: 'figure'}, money(pence)));
+
 function table(sum) {
   const hasFees = 'serviceFeePence' in sum;
   // The list of dishes has only those that were sold most.
   const dishesPence = sum.totalPence + sum.discountPence - sum.deliveryFeePence - (sum.serviceFeePence ?? 0) - sum.tipPence;
-  const line = (label, count, pence) => h('tr', {}, h('th', {scope: 'row'}, label), h('td', {class: 'figure'}, count), h('td', {class: 'figure'}, money(pence)));
   return [
     h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, ''), h('th', {class: 'figure'}, 'Number'), h('th', {class: 'figure'}, 'Sum'))),
       h('tbody', {}, line('Completed orders', sum.orders, sum.totalPence), sum.services.map(each => line(SERVICES[each.service], each.orders, each.totalPence))),
@@ -112,8 +133,7 @@ function table(sum) {
         line('Delivery fees', '', sum.deliveryFeePence), sum.serviceFeePence > 0 && line('Service fees', '', sum.serviceFeePence),
         // A plain minus would show nothing as -£0.00.
         line('Tips', '', sum.tipPence), line('Vouchers', '', 0 - sum.discountPence)),
-      sum.money?.ways.length > 0 && h('tbody', {id: 'ways'}, h('tr', {}, h('th', {scope: 'rowgroup', colspan: 3, class: 'soft'}, 'How the total was paid')),
-        sum.money.ways.map(each => line(WAYS[each.way], each.orders, each.totalPence)))),
+      sum.money && cashBook(sum)),
     sum.money && afterwards(sum),
     h('p', {class: 'small'}, `${plural(sum.open, 'order')} not finished, ${sum.lost} lost: expired, rejected, cancelled or not delivered.`),
     sum.money && drivers(sum.money.drivers),
@@ -122,12 +142,22 @@ function table(sum) {
   ];
 }
 
-function afterwards({totalPence, money: {ways, refundedPence, owedPence, overpaidPence}}) {
-  const unpaidPence = ways.find(each => each.way === 'UNPAID')?.totalPence ?? 0;
+/** What was really charged, collected and given back, so that it can be matched to Stripe and to the till. */
+const cashBook = ({totalPence, money: {ways, toCardsPence, byHandPence, leftPence}}) => (ways.length > 0 || totalPence > 0) && h('tbody', {id: 'ways'},
+  h('tr', {}, h('th', {scope: 'rowgroup', colspan: 3, class: 'soft'}, 'Money in and out')),
+  ways.map(each => line(WAYS[each.way], each.orders, each.totalPence)),
+  toCardsPence > 0 && line('Refunded to cards', '', -toCardsPence), byHandPence > 0 && line('Given back by hand', '', -byHandPence),
+  line(h('strong', {}, 'Left'), '', leftPence));
+
+function afterwards({totalPence, money: {leftPence, underWayPence, owedPence, overpaidPence, unpaidPence}}) {
+  const more = leftPence - totalPence;
   return h('div', {id: 'refunds'},
-    refundedPence + unpaidPence > 0 && h('p', {}, `Refunded: ${money(refundedPence)}. That leaves ${money(totalPence - refundedPence - unpaidPence)} of the total.`),
+    more > 0 && h('p', {}, `That is ${money(more)} more than the completed orders: some money has yet to go back, or is for orders that are not completed.`),
+    more < 0 && h('p', {}, `That is ${money(-more)} less than the completed orders: some money was refunded, or has not been taken.`),
+    underWayPence > 0 && h('p', {}, `Refunds under way, not taken off yet: ${money(underWayPence)}.`),
     owedPence > 0 && notice('bad', h('p', {}, `You owe customers ${money(owedPence)}, because refunds have failed.`)),
-    overpaidPence > 0 && notice('warn', h('p', {}, `Customers paid ${money(overpaidPence)} too much at the door for orders that were corrected later.`)));
+    overpaidPence > 0 && notice('warn', h('p', {}, `Give back ${money(overpaidPence)}: it was paid at the door for orders that were corrected later.`)),
+    unpaidPence > 0 && notice('warn', h('p', {}, `${WAYS.UNPAID}: ${money(unpaidPence)}.`)));
 }
 
 const drivers = all => all.length > 0 && [

@@ -45,7 +45,7 @@ class WebPagesTest {
           Map.entry("deliveries", Set.of("accounts", "places", "orders", "payments")),
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("webhooks", Set.of("restaurants")),
-          Map.entry("takings", Set.of("orders")),
+          Map.entry("takings", Set.of("orders", "payments")),
           Map.entry("office", Set.of("orders", "restaurants", "payments")),
           Map.entry("diagram", Set.of()),
           Map.entry("cluster", Set.of("diagram")));

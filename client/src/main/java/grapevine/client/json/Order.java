@@ -49,7 +49,12 @@ public record Order(
   public record Recipient(FreeText name, FreeText line1, FreeText line2, FreeText phone) {}
 
   public record Payment(
-      String method, String online, String url, String payBy, List<Refund> refunds) {}
+      String method,
+      String online,
+      long takenPence,
+      String url,
+      String payBy,
+      List<Refund> refunds) {}
 
   public record Refund(long pence, String state) {}
 

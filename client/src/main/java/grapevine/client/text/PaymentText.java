@@ -54,6 +54,9 @@ public final class PaymentText {
       if (order.payment().online().equals("RELEASED")) {
         lines.add("The money that was held online is released.");
       }
+      if (order.payment().takenPence() > 0 && !order.payment().refunds().isEmpty()) {
+        lines.add("Paid online: " + screen.money(order.payment().takenPence()));
+      }
       order.payment().refunds().forEach(refund -> lines.add(refund(screen, refund)));
     }
     return lines.stream().flatMap(line -> screen.wrap(line).stream()).toList();

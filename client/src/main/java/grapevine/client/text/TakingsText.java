@@ -27,9 +27,13 @@ public final class TakingsText {
 
   private record Paid(
       List<ByWay> ways,
-      long refundedPence,
+      long toCardsPence,
+      long byHandPence,
+      long leftPence,
+      long underWayPence,
       long owedPence,
       long overpaidPence,
+      long unpaidPence,
       List<Driver> drivers) {}
 
   private record ByWay(String way, int orders, long totalPence) {}
@@ -57,7 +61,7 @@ public final class TakingsText {
     lines.addAll(parts(screen, takings));
     lines.add("%d not finished, %d lost".formatted(takings.open(), takings.lost()));
     if (takings.money() != null) {
-      lines.addAll(ways(screen, takings.money()));
+      lines.addAll(cashBook(screen, takings.money(), takings.totalPence()));
       lines.addAll(drivers(screen, takings.money().drivers()));
     }
     if (!takings.dishes().isEmpty()) {
@@ -88,23 +92,31 @@ public final class TakingsText {
     return lines;
   }
 
-  private static List<String> ways(Screen screen, Paid paid) {
-    List<String> lines = new ArrayList<>();
-    if (!paid.ways().isEmpty()) {
-      lines.addAll(List.of("", "How the total was paid:"));
+  private static List<String> cashBook(Screen screen, Paid paid, long totalPence) {
+    if (paid.ways().isEmpty() && totalPence == 0) {
+      return List.of();
     }
+    List<String> lines = new ArrayList<>(List.of("", "Money in and out:"));
     for (ByWay part : paid.ways()) {
       String way =
-          switch (part.way()) {
-            case "AT_DOOR" -> "at the door, not stated how";
-            case "UNPAID" -> "handed over without payment";
-            default -> PaymentText.way(part.way());
-          };
+          part.way().equals("AT_DOOR")
+              ? "at the door, not stated how"
+              : PaymentText.way(part.way());
       lines.add(screen.bill(part.orders() + " " + way, screen.money(part.totalPence())));
     }
-    QuoteText.addAmount(lines, screen, "Refunded since", paid.refundedPence());
+    QuoteText.addAmount(lines, screen, "Refunded to cards", -paid.toCardsPence());
+    QuoteText.addAmount(lines, screen, "Given back by hand", -paid.byHandPence());
+    lines.add(screen.bill("Left", screen.money(paid.leftPence())));
+    long more = paid.leftPence() - totalPence;
+    if (more != 0) {
+      lines.add(
+          "That is %s %s than the completed orders."
+              .formatted(screen.money(Math.abs(more)), more > 0 ? "more" : "less"));
+    }
+    QuoteText.addAmount(lines, screen, "Refunds under way", paid.underWayPence());
     QuoteText.addAmount(lines, screen, "Owed, because refunds failed", paid.owedPence());
-    QuoteText.addAmount(lines, screen, "Overpaid for corrected orders", paid.overpaidPence());
+    QuoteText.addAmount(lines, screen, "To give back after corrections", paid.overpaidPence());
+    QuoteText.addAmount(lines, screen, "Handed over without payment", paid.unpaidPence());
     return lines;
   }
 

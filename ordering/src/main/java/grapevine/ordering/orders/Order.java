@@ -325,6 +325,12 @@ public record Order(
         .sum();
   }
 
+  /** What was collected at the door beyond the corrected total, and is not given back yet. */
+  public long overpaidPence() {
+    long duePence = isCompleted() ? uncoveredPence() : 0;
+    return Math.max(0, collectedPence() - duePence - paymentOrAtDoor().refundedPence());
+  }
+
   /** What people can still refund, of money that was taken online or collected at the door. */
   public long refundablePence() {
     OrderPayment known = paymentOrAtDoor();

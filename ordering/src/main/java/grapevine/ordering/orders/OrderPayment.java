@@ -15,6 +15,7 @@ import java.util.List;
  * @param online where the money stands at the provider; null if the order was never to be paid
  *     there
  * @param onlinePence how much of the price is held or taken there
+ * @param takenPence what the card was charged, before any refund
  * @param url the provider's page, while the customer can pay there
  * @param payBy when the order ends if it is still unpaid; null if it is not waiting for that
  * @param openedAt when an order that was to be paid online reached the kitchen
@@ -28,6 +29,7 @@ public record OrderPayment(
     PaymentMethod method,
     Online online,
     long onlinePence,
+    long takenPence,
     String url,
     String payBy,
     String openedAt,
@@ -37,7 +39,7 @@ public record OrderPayment(
     Long collectedPence) {
   /** Paid at the door, in a way that nobody has stated. */
   static final OrderPayment AT_DOOR =
-      new OrderPayment(null, null, 0, null, null, null, List.of(), null, null, null);
+      new OrderPayment(null, null, 0, 0, null, null, null, List.of(), null, null, null);
 
   public enum Online {
     UNPAID,
@@ -70,6 +72,7 @@ public record OrderPayment(
         paying.atDoor() == null ? chosen : paying.atDoor().method(),
         paying.isOnline() ? online(book) : null,
         isCovered ? book.coveredPence() : 0,
+        said != null && said.stage() == Statement.Stage.TAKEN ? said.takenPence() : 0,
         isWaiting && said != null ? said.url() : null,
         isWaiting ? Rfc3339.ofMillis(placed.checkout().payByMillis()) : null,
         paying.openedAtMillis() == null ? null : Rfc3339.ofMillis(paying.openedAtMillis()),
@@ -92,6 +95,7 @@ public record OrderPayment(
         method,
         online,
         onlinePence,
+        takenPence,
         null,
         null,
         openedAt,
@@ -106,6 +110,7 @@ public record OrderPayment(
         method,
         online,
         onlinePence,
+        takenPence,
         null,
         payBy,
         openedAt,
@@ -117,7 +122,17 @@ public record OrderPayment(
 
   OrderPayment completed(Boolean asPaid, Long collected) {
     return new OrderPayment(
-        method, online, onlinePence, url, payBy, openedAt, refunds, dispute, asPaid, collected);
+        method,
+        online,
+        onlinePence,
+        takenPence,
+        url,
+        payBy,
+        openedAt,
+        refunds,
+        dispute,
+        asPaid,
+        collected);
   }
 
   private static Online online(Payment book) {

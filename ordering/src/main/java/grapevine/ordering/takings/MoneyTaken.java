@@ -4,32 +4,39 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Service;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderPayment;
-import grapevine.ordering.orders.OrderStatus;
-import grapevine.ordering.payments.Refund;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How the takings were paid, and who has the money that was paid at the door.
+ * The cash book of some orders, whatever has become of them. It can be matched to the provider's
+ * account and to the till.
  *
- * @param ways they add up to the total of the takings
- * @param refundedPence as in {@link #refundedPence(Order)}, of completed orders
- * @param owedPence refunds that have failed, also of orders that came to nothing
- * @param overpaidPence as in {@link #overpaidPence(Order)}
+ * @param ways what was charged or collected, before any refund
+ * @param toCardsPence refunds that the provider has made
+ * @param byHandPence what the restaurant has given back itself
+ * @param leftPence what came in, less those two
+ * @param underWayPence refunds that the provider has yet to make
+ * @param owedPence refunds that have failed
+ * @param overpaidPence as in {@link Order#overpaidPence}
+ * @param unpaidPence as in {@link Order#unpaidPence}
  * @param drivers those who have collected money, in the order of their ids
  */
 public record MoneyTaken(
     List<OfWay> ways,
-    long refundedPence,
+    long toCardsPence,
+    long byHandPence,
+    long leftPence,
+    long underWayPence,
     long owedPence,
     long overpaidPence,
+    long unpaidPence,
     List<Driver> drivers) {
   /** Any further drivers share the entry without an id. */
   public static final int DRIVERS_MAX = 1_000;
 
-  public static final MoneyTaken NONE = new MoneyTaken(List.of(), 0, 0, 0, List.of());
+  public static final MoneyTaken NONE = new Sum().money();
 
   public MoneyTaken {
     ways = List.copyOf(ways);
@@ -63,38 +70,28 @@ public record MoneyTaken(
     }
   }
 
-  /**
-   * What people have given back of an order's total. Automatic refunds are left out, and so is what
-   * made up for a correction: the total is lower by those already.
-   */
-  public static long refundedPence(Order order) {
-    return Math.max(0, givenBackPence(order) - beyondTotalPence(order));
+  public static MoneyTaken of(Order order) {
+    Sum sum = new Sum();
+    sum.add(order);
+    return sum.money();
   }
 
-  /** What was collected at the door beyond an order's corrected total, and is not refunded yet. */
-  static long overpaidPence(Order order) {
-    return Math.max(0, beyondTotalPence(order) - givenBackPence(order));
-  }
-
-  private static long beyondTotalPence(Order order) {
-    long duePence =
-        order.isCompleted() ? Way.partsOf(order).getOrDefault(Way.atDoor(order), 0L) : 0;
-    return Math.max(0, order.collectedPence() - duePence);
-  }
-
-  private static long givenBackPence(Order order) {
-    return order.payment() == null
-        ? 0
-        : order.payment().refunds().stream()
-            .filter(refund -> !refund.automatic())
-            .filter(refund -> refund.state() != Refund.State.STOPPED)
-            .filter(refund -> refund.state() != Refund.State.FAILED)
-            .mapToLong(OrderPayment.Refunded::pence)
-            .sum();
+  /** What came in by this way. */
+  public long pence(Way way) {
+    return ways.stream().filter(part -> part.way == way).mapToLong(OfWay::totalPence).sum();
   }
 
   MoneyTaken with(List<Driver> named) {
-    return new MoneyTaken(ways, refundedPence, owedPence, overpaidPence, named);
+    return new MoneyTaken(
+        ways,
+        toCardsPence,
+        byHandPence,
+        leftPence,
+        underWayPence,
+        owedPence,
+        overpaidPence,
+        unpaidPence,
+        named);
   }
 
   /** Adds up orders, or the money of several days. Used by one thread. */
@@ -103,17 +100,20 @@ public record MoneyTaken(
 
     private final Map<Way, OfWay> ways = new EnumMap<>(Way.class);
     private final Map<String, Driver> drivers = new TreeMap<>();
-    private long refundedPence;
+    private long toCardsPence;
+    private long byHandPence;
+    private long underWayPence;
     private long owedPence;
     private long overpaidPence;
+    private long unpaidPence;
 
-    void add(Order order, OrderStatus status) {
-      owedPence += order.owedPence();
-      overpaidPence += overpaidPence(order);
-      if (status == OrderStatus.COMPLETED) {
-        refundedPence += refundedPence(order);
-        Way.partsOf(order).forEach((way, pence) -> count(new OfWay(way, 1, pence)));
+    void add(Order order) {
+      Way.paidFor(order).forEach((way, pence) -> count(new OfWay(way, 1, pence)));
+      if (order.payment() != null) {
+        order.payment().refunds().forEach(this::count);
       }
+      overpaidPence += order.overpaidPence();
+      unpaidPence += order.unpaidPence();
       // A later correction of the order takes nothing out of the driver's pocket.
       long pence = order.collectedPence();
       if (order.service() == Service.DELIVERY && pence > 0) {
@@ -130,11 +130,24 @@ public record MoneyTaken(
     }
 
     void add(MoneyTaken other) {
-      refundedPence += other.refundedPence;
+      toCardsPence += other.toCardsPence;
+      byHandPence += other.byHandPence;
+      underWayPence += other.underWayPence;
+      unpaidPence += other.unpaidPence;
       owedPence += other.owedPence;
       overpaidPence += other.overpaidPence;
       other.ways.forEach(this::count);
       other.drivers.forEach(this::count);
+    }
+
+    private void count(OrderPayment.Refunded refund) {
+      switch (refund.state()) {
+        case DONE -> toCardsPence += refund.pence();
+        case BY_HAND -> byHandPence += refund.pence();
+        case WANTED, PENDING -> underWayPence += refund.pence();
+        case FAILED -> owedPence += refund.pence();
+        case STOPPED -> {}
+      }
     }
 
     private void count(OfWay part) {
@@ -154,11 +167,16 @@ public record MoneyTaken(
     }
 
     MoneyTaken money() {
+      long inPence = ways.values().stream().mapToLong(OfWay::totalPence).sum();
       return new MoneyTaken(
           List.copyOf(ways.values()),
-          refundedPence,
+          toCardsPence,
+          byHandPence,
+          inPence - toCardsPence - byHandPence,
+          underWayPence,
           owedPence,
           overpaidPence,
+          unpaidPence,
           List.copyOf(drivers.values()));
     }
   }

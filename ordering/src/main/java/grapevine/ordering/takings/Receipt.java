@@ -10,7 +10,6 @@ import grapevine.ordering.restaurants.Vat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * An order's receipt, as API v1 shows it. It is a simplified VAT invoice only if it has all that
@@ -85,7 +84,7 @@ public record Receipt(
     Optional<String> noInvoice = whyNoInvoice(order, seller, lines);
     List<String> notes = new ArrayList<>();
     noReceipt.or(() -> noInvoice).ifPresent(notes::add);
-    if (MoneyTaken.overpaidPence(order) > 0) {
+    if (order.overpaidPence() > 0) {
       notes.add("The order was corrected after it was paid. The difference is not refunded yet.");
     }
     if (seller.vatNumber != null) {
@@ -145,24 +144,13 @@ public record Receipt(
         .orElse(null);
   }
 
-  /** What has changed hands. Less the refunds, that is the total, unless a note says why not. */
   private static List<Paid> paid(Order order) {
-    OrderPayment payment = order.payment();
-    long online = 0;
-    if (payment != null && payment.online() == OrderPayment.Online.TAKEN) {
-      online =
-          payment.onlinePence()
-              + refunds(order).stream()
-                  .filter(OrderPayment.Refunded::automatic)
-                  .mapToLong(OrderPayment.Refunded::pence)
-                  .sum();
+    List<Paid> paid = new ArrayList<>();
+    Way.paidFor(order).forEach((way, pence) -> paid.add(new Paid(way, pence)));
+    if (order.unpaidPence() > 0) {
+      paid.add(new Paid(Way.UNPAID, order.unpaidPence()));
     }
-    return Stream.of(
-            new Paid(Way.atDoor(order), order.collectedPence()),
-            new Paid(Way.ONLINE, online),
-            new Paid(Way.UNPAID, order.unpaidPence()))
-        .filter(part -> part.pence > 0)
-        .toList();
+    return paid;
   }
 
   private static Optional<String> whyNoReceipt(Order order) {
@@ -173,8 +161,7 @@ public record Receipt(
       return Optional.of("This is not a receipt, because the order is not paid in full.");
     }
     boolean isOnlyHeld =
-        Way.partsOf(order).containsKey(Way.ONLINE)
-            && order.payment().online() != OrderPayment.Online.TAKEN;
+        order.isPaidOnline() && order.payment().online() != OrderPayment.Online.TAKEN;
     return isOnlyHeld
         ? Optional.of("This is not a receipt yet: the money is held, and has not been taken.")
         : Optional.empty();
@@ -215,7 +202,10 @@ public record Receipt(
     if (order.serviceFeePence() + order.tipPence() > 0) {
       notes.add("No rate is stated for service fees and tips.");
     }
-    if (MoneyTaken.refundedPence(order) > 0) {
+    // Refunds that only make up for a correction leave the total, and so the VAT, as it is shown.
+    MoneyTaken money = MoneyTaken.of(order);
+    long keptPence = money.leftPence() - money.underWayPence() - money.owedPence();
+    if (order.isCompleted() && !refunds(order).isEmpty() && keptPence < order.totalPence()) {
       notes.add("The VAT is that of the total before refunds. This is not a credit note.");
     }
   }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a restaurant took in a time. Only completed orders count; the others are only numbers.
+ * What a restaurant took in a time. Only completed orders count, except in {@code money}.
  *
  * @param serviceFeePence null, and then not written, below feature level 6
  * @param open orders that are not finished yet
@@ -138,7 +138,7 @@ public record Takings(
     private int lost;
 
     public Sum add(Order order, OrderStatus status) {
-      money.add(order, status);
+      money.add(order);
       if (status != OrderStatus.COMPLETED) {
         lost += status.isFinal() ? 1 : 0;
         open += status.isFinal() ? 0 : 1;

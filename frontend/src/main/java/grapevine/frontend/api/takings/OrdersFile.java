@@ -16,7 +16,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -49,9 +48,13 @@ final class OrdersFile {
           "Card at the door (\u00a3)",
           "Way not stated (\u00a3)",
           "Online (\u00a3)",
+          "Refunded to the card (\u00a3)",
+          "Given back by hand (\u00a3)",
+          "Left (\u00a3)",
+          "Refunds under way (\u00a3)",
+          "Refunds failed (\u00a3)",
+          "Overpaid at the door (\u00a3)",
           "Not paid (\u00a3)",
-          "Refunded (\u00a3)",
-          "Owed (\u00a3)",
           "Driver");
 
   private static final DateTimeFormatter TIME =
@@ -93,16 +96,24 @@ final class OrdersFile {
     file.add(cells);
   }
 
-  /**
-   * As in the takings, only completed orders are paid or refunded. So the columns give their sums.
-   */
+  /** The order's line in the cash book, so that the columns add up to that of the takings. */
   private static void addMoney(Order order, List<String> cells) {
-    Map<Way, Long> parts = order.isCompleted() ? Way.partsOf(order) : Map.of();
-    for (Way way : List.of(Way.CASH, Way.CARD_AT_DOOR, Way.AT_DOOR, Way.ONLINE, Way.UNPAID)) {
-      cells.add(pounds(parts.getOrDefault(way, 0L)));
+    MoneyTaken money = MoneyTaken.of(order);
+    for (Way way : List.of(Way.CASH, Way.CARD_AT_DOOR, Way.AT_DOOR, Way.ONLINE)) {
+      cells.add(pounds(money.pence(way)));
     }
-    cells.add(pounds(order.isCompleted() ? MoneyTaken.refundedPence(order) : 0));
-    cells.add(pounds(order.owedPence()));
+    for (long pence :
+        new long[] {
+          money.toCardsPence(),
+          money.byHandPence(),
+          money.leftPence(),
+          money.underWayPence(),
+          money.owedPence(),
+          money.overpaidPence(),
+          money.unpaidPence()
+        }) {
+      cells.add(pounds(pence));
+    }
   }
 
   private static String pounds(long pence) {

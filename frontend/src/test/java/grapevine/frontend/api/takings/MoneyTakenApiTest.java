@@ -64,7 +64,8 @@ class MoneyTakenApiTest {
     assertThat(export())
         .contains("By telephone,Cash (\u00a3),")
         .contains(
-            ",20.35,0.00,0.00,0.00,0.00,0.00,0.00,cat", ",0.00,0.00,0.00,20.35,0.00,0.00,0.00,eve");
+            ",20.35,0.00,0.00,0.00,0.00,0.00,20.35,0.00,0.00,0.00,0.00,cat",
+            ",0.00,0.00,0.00,20.35,0.00,0.00,20.35,0.00,0.00,0.00,0.00,eve");
   }
 
   @Test
@@ -91,7 +92,8 @@ class MoneyTakenApiTest {
     payments.provider().lapse(payments.statement(id).checkoutId());
     payments.ask(id);
 
-    assertThat(ways(takings())).containsExactly("UNPAID 1 2035");
+    assertThat(ways(takings())).isEmpty();
+    assertThat(money("unpaidPence")).isEqualTo(2035);
     assertThat(drivers(takings())).isEmpty();
     assertThat(receipt(id).path("kind").asText()).isEqualTo("ORDER_SUMMARY");
   }
@@ -100,14 +102,18 @@ class MoneyTakenApiTest {
   void a_refund_and_its_failure_change_a_day_that_is_remembered() {
     String id = delivered(payments.held(ann), "cat");
     daysLater();
-    assertThat(money("refundedPence")).isZero();
+    assertThat(money("toCardsPence")).isZero();
 
     String refund =
         done(owner().post("/v1/orders/" + id + "/refunds", "{'pence':500,'reason':'Cold'}"))
             .at("/payment/refunds/0/id")
             .asText();
+    assertThat(money("underWayPence")).isEqualTo(500);
+    assertThat(money("leftPence")).isEqualTo(2035);
     payments.run();
-    assertThat(money("refundedPence")).isEqualTo(500);
+    assertThat(money("underWayPence")).isZero();
+    assertThat(money("toCardsPence")).isEqualTo(500);
+    assertThat(money("leftPence")).isEqualTo(1535);
     assertThat(receipt(id).at("/refunds/0/pence").asLong()).isEqualTo(500);
     assertThat(receipt(id).path("paid").toString())
         .isEqualTo("[{\"way\":\"ONLINE\",\"pence\":2035}]");
@@ -115,7 +121,7 @@ class MoneyTakenApiTest {
     // This changes only the book: the order gets no event.
     payments.provider().endRefund(payments.statement(id).checkoutId(), refund, Refund.State.FAILED);
     payments.ask(id);
-    assertThat(money("refundedPence")).isZero();
+    assertThat(money("toCardsPence")).isZero();
     assertThat(money("owedPence")).isEqualTo(500);
   }
 
@@ -128,13 +134,56 @@ class MoneyTakenApiTest {
     done(
         Person.account(frontEnd, "boss", Role.OPERATOR)
             .post("/v1/orders/" + id + "/shorten", ONE_LESS));
-    assertThat(ways(takings())).containsExactly("CASH 1 1185");
+    assertThat(takings().path("totalPence").asLong()).isEqualTo(1185);
+    assertThat(ways(takings())).containsExactly("CASH 1 2035");
     assertThat(drivers(takings())).containsExactly("cat 2035 0 0");
     assertThat(money("overpaidPence")).isEqualTo(850);
 
     done(owner().post("/v1/orders/" + id + "/refunds", "{'pence':850,'reason':'Missing'}"));
     assertThat(money("overpaidPence")).isZero();
-    assertThat(money("refundedPence")).as("the total is lower by it already").isZero();
+    assertThat(money("byHandPence")).isEqualTo(850);
+    assertThat(money("leftPence")).isEqualTo(1185);
+  }
+
+  @Test
+  void an_earlier_refund_counts_towards_a_correction_online_and_at_the_door() throws IOException {
+    String online = delivered(payments.held(ann), "cat");
+    for (String id : List.of(online, delivered(place(PaymentMethod.CASH), "cat"))) {
+      done(owner().post("/v1/orders/" + id + "/refunds", "{'pence':600,'reason':'Missing'}"));
+      payments.run();
+      done(
+          Person.account(frontEnd, "boss", Role.OPERATOR)
+              .post("/v1/orders/" + id + "/shorten", ONE_LESS));
+      payments.run();
+    }
+
+    assertThat(ways(takings())).containsExactly("CASH 1 2035", "ONLINE 1 2035");
+    assertThat(money("toCardsPence")).isEqualTo(850);
+    assertThat(money("byHandPence")).isEqualTo(600);
+    assertThat(money("overpaidPence")).isEqualTo(250);
+    assertThat(money("leftPence")).isEqualTo(2 * 1185 + 250);
+    assertThat(export())
+        .contains(
+            ",0.00,0.00,0.00,20.35,8.50,0.00,11.85,0.00,0.00,0.00,0.00,cat",
+            ",20.35,0.00,0.00,0.00,0.00,6.00,14.35,0.00,0.00,2.50,0.00,cat");
+    assertThat(done(ann.get("/v1/orders/" + online)).at("/payment/takenPence").asLong())
+        .isEqualTo(2035);
+    assertThat(rows(receipt(online).path("paid"), "way", "pence")).containsExactly("ONLINE 2035");
+    assertThat(rows(receipt(online).path("refunds"), "pence")).containsExactly("600", "250");
+    assertThat(done(owner().get(RESTAURANT + "/money-cases")).path("items")).isEmpty();
+  }
+
+  @Test
+  void the_money_of_a_cancelled_order_has_come_in_and_gone_back() {
+    String id = delivered(payments.held(ann), "cat");
+    done(
+        Person.account(frontEnd, "boss", Role.OPERATOR)
+            .post("/v1/orders/" + id + "/cancel", "{'reason':'Wrong'}"));
+    payments.run();
+
+    assertThat(ways(takings())).containsExactly("ONLINE 1 2035");
+    assertThat(money("toCardsPence")).isEqualTo(2035);
+    assertThat(money("leftPence")).isZero();
   }
 
   @Test

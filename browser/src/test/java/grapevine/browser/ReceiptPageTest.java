@@ -87,7 +87,7 @@ class ReceiptPageTest {
         "#found",
         PayOnlineTest.pounds(collectedPence) + " paid \u00b7 " + difference + " refunded");
     browser.awaitText("#ways", "Given back by hand");
-    assertThat(browser.text("#refunds")).isEmpty();
+    assertThat(browser.count("#refunds p")).isZero();
     browser.picture("cash-book");
 
     try (Browser driver = Browser.open(Browser.PHONE)) {

@@ -36,9 +36,9 @@
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration><archive><manifest><mainClass>grapevine.frontend.FrontEndMain</mainClass><addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix></manifest></archive></configuration>
         <executions>
-          <!-- The end-to-end tests hold their exchanges against the contract too. -->
+          <!-- The end-to-end tests hold their exchanges against the contract too. Those of payments need the cluster in memory. -->
           <execution><id>contract-check</id><goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>grapevine/frontend/contract/*</include></includes><excludes><exclude>**/*Test.class</exclude></excludes></configuration></execution>
+            <configuration><includes><include>grapevine/frontend/contract/*</include><include>grapevine/frontend/fake/*</include></includes><excludes><exclude>**/*Test.class</exclude></excludes></configuration></execution>
         </executions></plugin>
     </plugins>
   </build>

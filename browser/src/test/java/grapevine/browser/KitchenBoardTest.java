@@ -210,8 +210,9 @@ class KitchenBoardTest {
     browser.click(Workers.press(order, "open"));
     browser.click(Workers.pressOpened(order, "print"));
     assertThat(browser.run("return window.printed").toString())
-        .contains("No onions <b>", "Ada King")
-        .doesNotContain("\u00a3", "1 North Road");
+        .contains("No onions <b>", "Ada King", "Collect \u00a3")
+        .containsOnlyOnce("\u00a3")
+        .doesNotContain("1 North Road");
     browser.click(Workers.pressOpened(order, "print-bag"));
     assertThat(browser.run("return window.printed").toString())
         .contains("1 North Road", "0191 496 0000", "\u00a3");

@@ -181,7 +181,7 @@ class ManyTabsTest {
     browser.find(Workers.card(others));
     Workers.owner(home, "Nina");
     try {
-      browser.awaitText(".notice.bad", "", SEEN_MAX);
+      browser.awaitText(".notice.bad:not([hidden])", "", SEEN_MAX);
       assertThat(browser.count("[data-order]")).isZero();
       assertThat(browser.text("main")).doesNotContain("Live");
       Workers.move(home, herOwn, "accept", Workers.session(home, "Nina"));

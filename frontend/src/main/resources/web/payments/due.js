@@ -27,9 +27,9 @@ export function overpaid(order) {
   return Math.max(0, collected(order) - duePence - givenBack(order));
 }
 
-/** PAID, or the sum with its way. Empty if nothing will be handed over. */
+/** PAID, or the sum with its way if one is stated. Empty if nothing will be handed over. */
 export function dueText(order) {
-  const how = HOW[order.payment?.method] ?? 'way not stated';
+  const how = HOW[order.payment?.method];
   if (order.status === 'AWAITING_PAYMENT' || (isOver(order.status) && order.status !== 'COMPLETED')) {
     return '';
   }
@@ -45,7 +45,7 @@ export function dueText(order) {
   if (isNoLongerPaid(order)) {
     return `NO LONGER PAID: collect ${money(toCollect(order))}`;
   }
-  return `${order.status === 'COMPLETED' ? 'Collected' : 'Collect'} ${money(toCollect(order))}, ${how}`;
+  return `${order.status === 'COMPLETED' ? 'Collected' : 'Collect'} ${money(toCollect(order))}${how ? `, ${how}` : ''}`;
 }
 
 export function dueMark(order) {

@@ -179,6 +179,16 @@ public final class ClusterKey {
     return this;
   }
 
+  /**
+   * Every process has this key, also one that an earlier release has invited. It is no {@link
+   * KeyPurpose}, because released programs refuse a process key with a purpose that they do not
+   * know.
+   */
+  public MacKey webhookKey() {
+    return new MacKey(
+        new MacKey(linkDigest.getBytes(StandardCharsets.UTF_8)).mac("grapevine/webhook/1"));
+  }
+
   /** The credential that a process sends to open a link. */
   public String linkCredential() {
     return requireWhole().linkCredential;

@@ -13,8 +13,7 @@ public enum KeyPurpose {
   SESSION("grapevine/session/1"),
   GUEST_SIGNATURE("grapevine/guest-signature/1"),
   GUEST_OF_KEY("grapevine/guest-of-key/1"),
-  TOKEN("grapevine/token/1"),
-  WEBHOOK("grapevine/webhook/1");
+  TOKEN("grapevine/token/1");
 
   private final String text;
 
@@ -26,13 +25,8 @@ public enum KeyPurpose {
     return text;
   }
 
-  /** What a front end needs to know its customers again, and to tell a new webhook's secret. */
+  /** What a front end needs to know its customers again. */
   public static Set<KeyPurpose> ofFrontEnds() {
-    return EnumSet.of(SESSION, GUEST_SIGNATURE, GUEST_OF_KEY, TOKEN, WEBHOOK);
-  }
-
-  /** A replica manager signs webhooks. */
-  public static Set<KeyPurpose> ofReplicaManagers() {
-    return EnumSet.of(WEBHOOK);
+    return EnumSet.of(SESSION, GUEST_SIGNATURE, GUEST_OF_KEY, TOKEN);
   }
 }

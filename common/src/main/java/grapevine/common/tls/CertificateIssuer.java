@@ -11,6 +11,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import okhttp3.tls.Certificates;
@@ -89,7 +90,7 @@ public final class CertificateIssuer {
     Set<KeyPurpose> purposes =
         identity.role() == Role.FRONT_END
             ? KeyPurpose.ofFrontEnds()
-            : KeyPurpose.ofReplicaManagers();
+            : EnumSet.noneOf(KeyPurpose.class);
     X509Certificate certificate =
         authority.certify(publicKey(publicKey), identity, invitedAtMillis, nowMillis.getAsLong());
     return key.shareFor(

@@ -1,7 +1,6 @@
 package grapevine.ordering.webhooks;
 
 import grapevine.common.security.ClusterKey;
-import grapevine.common.security.KeyPurpose;
 import grapevine.common.security.MacKey;
 import java.util.Base64;
 
@@ -14,7 +13,7 @@ public final class WebhookSecrets {
   private final String clusterId;
 
   public WebhookSecrets(ClusterKey clusterKey) {
-    key = clusterKey.keyFor(KeyPurpose.WEBHOOK);
+    key = clusterKey.webhookKey();
     clusterId = clusterKey.clusterId();
   }
 

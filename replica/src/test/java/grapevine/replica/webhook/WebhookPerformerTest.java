@@ -180,8 +180,7 @@ class WebhookPerformerTest implements CommittedStates {
 
   @Test
   void an_invited_process_derives_the_same_secret() {
-    for (Set<KeyPurpose> purposes :
-        List.of(KeyPurpose.ofFrontEnds(), KeyPurpose.ofReplicaManagers())) {
+    for (Set<KeyPurpose> purposes : List.of(KeyPurpose.ofFrontEnds(), Set.<KeyPurpose>of())) {
       WebhookSecrets invited =
           new WebhookSecrets(ClusterKey.of(KEY.shareFor("p", purposes, "", "")));
       assertThat(invited.of(ID)).isEqualTo(new WebhookSecrets(KEY).of(ID));

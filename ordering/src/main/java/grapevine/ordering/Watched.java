@@ -1,14 +1,12 @@
 package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.accounts.Rights;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderView;
-import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.OfferCell;
 import java.util.List;
 
@@ -37,11 +35,7 @@ public sealed interface Watched {
 
     @Override
     public List<Long> keys() {
-      Hash128 id = CanonicalHash.parseOrderId(orderId).orElseThrow();
-      return List.of(
-          Subjects.ofOrder(id.toCallId()),
-          Subjects.ofFact(OrderFacts.claimKey(orderId)).high(),
-          Subjects.ofFact(Payment.key(orderId)).high());
+      return OrderFacts.keysOf(orderId);
     }
   }
 

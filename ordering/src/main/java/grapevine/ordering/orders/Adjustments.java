@@ -1,7 +1,6 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.orders.OrderReader.Found;
@@ -68,7 +67,7 @@ public final class Adjustments implements AutoCloseable {
     Order order = found.get().order();
     OrderStatus status = found.get().exactStatus();
     boolean isInKitchen = !status.isFinal() && status != OrderStatus.OUT_FOR_DELIVERY;
-    long lastMillis = Rfc3339.toMillis(order.events().get(order.events().size() - 1).at());
+    long lastMillis = order.lastEventMillis();
     AdjustReservation adjustment =
         new AdjustReservation(
             orderId, reservation.get().turn(), right, left(order), isInKitchen, lastMillis + 1);

@@ -1,6 +1,5 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.orders.OrderReader.Safety;
@@ -9,7 +8,6 @@ import grapevine.ordering.payments.FollowOrder;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -40,30 +38,23 @@ public final class BooksBehind implements Cause {
     PlaceOrder placed =
         state.operation(entry.order()).orElseThrow().as(PlaceOrder.class).orElseThrow();
     Payment book = found.paying().book();
-    long orderState = found.paying().orderState(found.exactStatus());
-    boolean isNothingDue = orderState == Paying.NOTHING_DUE || orderState == Payment.AT_DOOR;
-    Long duePence =
-        orderState == Paying.UNDECIDED
-            ? null
-            : Long.valueOf(isNothingDue ? 0 : found.order().totalPence());
     FollowOrder follow =
         new FollowOrder(
             placed.restaurantId(),
             placed.checkout(),
             book == null ? null : book.decidedFor(),
-            orderState,
-            duePence,
+            found.paying().orderState(found.exactStatus()),
+            found.paying().duePence(found.exactStatus(), found.order().totalPence()),
             nowMillis);
     return Optional.of(new Step(follow, found.records()));
   }
 
   /** Until a lost order has settled, a kitchen beyond a split network may take it for open. */
   private static boolean mayStillBeCooked(Found found, long nowMillis) {
-    List<Order.Event> events = found.order().events();
-    long lastMillis = Rfc3339.toMillis(events.get(events.size() - 1).at());
+
     return found.exactStatus().isLost()
         && !found.paying().isHidden()
         && !found.order().settled()
-        && nowMillis < lastMillis + SETTLE_MILLIS_MAX;
+        && nowMillis < found.order().lastEventMillis() + SETTLE_MILLIS_MAX;
   }
 }

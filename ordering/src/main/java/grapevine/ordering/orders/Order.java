@@ -276,6 +276,10 @@ public record Order(
     return status.equals(OrderStatus.COMPLETED.publicName());
   }
 
+  long lastEventMillis() {
+    return Rfc3339.toMillis(events.get(events.size() - 1).at());
+  }
+
   /** Whether only its customer sees it: it was to be paid online, and never was. */
   @JsonIgnore
   public boolean isHidden() {

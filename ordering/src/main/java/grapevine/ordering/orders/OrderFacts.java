@@ -1,6 +1,10 @@
 package grapevine.ordering.orders;
 
+import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.payments.Payment;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -77,5 +81,16 @@ public final class OrderFacts {
   /** The order id in the key of a claim. Empty for any other key. */
   public static Optional<String> orderOfClaim(String key) {
     return ForcedFacts.orderOf("claim", key);
+  }
+
+  /**
+   * The keys of the rows that people see of an order. The order and its events have one key. Its
+   * courier and its book are facts.
+   */
+  public static List<Long> keysOf(String orderId) {
+    return List.of(
+        Subjects.ofOrder(CanonicalHash.callIdOf(orderId).orElseThrow()),
+        Subjects.ofFact(claimKey(orderId)).high(),
+        Subjects.ofFact(Payment.key(orderId)).high());
   }
 }

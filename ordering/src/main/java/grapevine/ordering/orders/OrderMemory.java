@@ -2,16 +2,14 @@ package grapevine.ordering.orders;
 
 import grapevine.common.LastUsed;
 import grapevine.ordering.Answer;
-import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Watched;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.answer.LastRows;
 import grapevine.ordering.orders.OrderReader.Safety;
-import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
-import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,16 +92,9 @@ public final class OrderMemory {
     watched.put(id, new Assembled(found, new Watched.OneOrder(id).keys(), state.sequence()));
   }
 
-  /**
-   * The order and its events have one key. Its courier, its book and its restaurant's owner are
-   * facts.
-   */
   private static List<Long> rowsOf(OrderQuery.FoundOrder found) {
-    CallId order = CanonicalHash.callIdOf(found.order().id()).orElseThrow();
-    return List.of(
-        order.high(),
-        Fact.callId(OrderFacts.claimKey(found.order().id())).high(),
-        Fact.callId(Payment.key(found.order().id())).high(),
-        Fact.callId(AccountFacts.ownerKey(found.order().restaurantId())).high());
+    List<Long> keys = new ArrayList<>(OrderFacts.keysOf(found.order().id()));
+    keys.add(Fact.callId(AccountFacts.ownerKey(found.order().restaurantId())).high());
+    return keys;
   }
 }

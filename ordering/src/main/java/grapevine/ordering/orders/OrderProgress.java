@@ -111,7 +111,7 @@ public record OrderProgress(
         mayBeForLater
             || body.contains("announced")
             || body.contains("byTelephone")
-            || body.contains("\"ONLINE\"");
+            || PlaceOrder.mayPayOnline(body);
     return placed(row, isParsed ? row.as(PlaceOrder.class) : Optional.empty());
   }
 

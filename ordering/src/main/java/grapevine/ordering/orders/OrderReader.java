@@ -232,7 +232,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
    */
   public static boolean isHidden(OperationRow row, CommittedState committed)
       throws CommittedState.Outdated {
-    return new String(row.body().bytes(), StandardCharsets.ISO_8859_1).contains("\"ONLINE\"")
+    return PlaceOrder.mayPayOnline(new String(row.body().bytes(), StandardCharsets.ISO_8859_1))
         && new OrderReader(committed, new Safety(VectorTimestamp.ZERO, 1))
             .of(row, Optional.empty())
             .filter(found -> found.paying().isHidden())

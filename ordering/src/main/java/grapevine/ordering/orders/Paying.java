@@ -23,8 +23,8 @@ public record Paying(boolean isOnline, Payment book, long bookHash, PayAtDoor at
           .thenComparing(choice -> String.valueOf(choice.method()));
 
   // The states of an order that its book has to follow. A ready order has one for each price.
-  static final long UNDECIDED = 0;
-  static final long NOTHING_DUE = 1;
+  private static final long UNDECIDED = 0;
+  private static final long NOTHING_DUE = 1;
   private static final long READY = 2;
 
   public static final Paying NOT_ONLINE = new Paying(false, null, 0, null, 0);
@@ -96,6 +96,14 @@ public record Paying(boolean isOnline, Payment book, long bookHash, PayAtDoor at
       return Payment.AT_DOOR;
     }
     return status.compareTo(OrderStatus.READY) < 0 ? UNDECIDED : READY + price;
+  }
+
+  /** What is to be taken online. Null while that is not decided. */
+  Long duePence(OrderStatus status, long totalPence) {
+    if (status.isLost() || atDoor != null) {
+      return 0L;
+    }
+    return orderState(status) == UNDECIDED ? null : totalPence;
   }
 
   /** Whether the book has to be opened, or to follow the order. */

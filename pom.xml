@@ -56,6 +56,14 @@
     <stripe.version>31.1.0</stripe.version>
     <gson.version>2.11.0</gson.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
+    <jmustache.version>1.16</jmustache.version>
+    <thumbnailator.version>0.4.21</thumbnailator.version>
+    <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
+    <zxing.version>3.5.4</zxing.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
+    <greenmail.version>2.1.13</greenmail.version>
+    <webpush.version>1.3.0</webpush.version>
+    <kotlin.version>2.3.0</kotlin.version>
     <jsoup.version>1.24.1</jsoup.version>
     <jedis.version>5.2.0</jedis.version>
     <postgresql.version>42.7.14</postgresql.version>
@@ -124,6 +132,18 @@
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version>
         <exclusions><exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version></dependency>
+      <dependency><groupId>com.samskivert</groupId><artifactId>jmustache</artifactId><version>${jmustache.version}</version></dependency>
+      <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId><version>${thumbnailator.version}</version></dependency>
+      <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-jpeg</artifactId><version>${twelvemonkeys.version}</version></dependency>
+      <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-webp</artifactId><version>${twelvemonkeys.version}</version></dependency>
+      <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><version>${zxing.version}</version></dependency>
+      <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
+      <dependency><groupId>com.interaso</groupId><artifactId>webpush</artifactId><version>${webpush.version}</version></dependency>
+      <!-- OkHttp and webpush ask for different ones. -->
+      <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>${kotlin.version}</version></dependency>
+      <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>${greenmail.version}</version>
+        <!-- It brings Angus Mail in another jar, and a rule for JUnit 4. -->
+        <exclusions><exclusion><groupId>org.eclipse.angus</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>jakarta.mail</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>jakarta.activation</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>junit</groupId><artifactId>junit</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>

@@ -20,6 +20,11 @@
     <dependency><groupId>com.password4j</groupId><artifactId>password4j</artifactId></dependency>
     <dependency><groupId>de.mkammerer</groupId><artifactId>argon2-jvm</artifactId></dependency>
     <dependency><groupId>com.nulab-inc</groupId><artifactId>zxcvbn</artifactId></dependency>
+    <dependency><groupId>com.samskivert</groupId><artifactId>jmustache</artifactId></dependency>
+    <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId></dependency>
+    <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-jpeg</artifactId></dependency>
+    <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-webp</artifactId></dependency>
+    <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

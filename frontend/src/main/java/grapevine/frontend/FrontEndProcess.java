@@ -6,6 +6,7 @@ import grapevine.common.security.ClusterKey;
 import grapevine.common.time.Scheduler;
 import grapevine.frontend.api.cluster.ClusterFeed;
 import grapevine.frontend.cluster.FrontEndLoop;
+import grapevine.frontend.cluster.PhotoStore;
 import grapevine.frontend.cluster.ReplicaCluster;
 import grapevine.frontend.http.Access;
 import grapevine.frontend.http.Admission;
@@ -29,6 +30,7 @@ public final class FrontEndProcess {
   private final FrontEndLoop loop;
   private final LiveStreams streams;
   private final ClusterFeed feed;
+  private final PhotoStore photos;
   private final ClusterKey key;
   private final Access access;
   private final Scheduler scheduler;
@@ -57,6 +59,7 @@ public final class FrontEndProcess {
         new FrontEndLoop(
             identity.name, url, settings, cluster, replies.apply(server), metrics, scheduler);
     streams = PublicApi.streams(loop, key, scheduler);
+    photos = cluster.newPhotoStore(loop::view);
     feed =
         new ClusterFeed(
             loop, identity.name, cluster::url, cluster.newPort(), access.isPlayground(), scheduler);
@@ -111,7 +114,7 @@ public final class FrontEndProcess {
     metrics.admission(admission::limit, admission::underWay);
     metrics.streams(streams::count);
     server.start(
-        PublicApi.router(loop, metrics, requests, admission, streams, feed, key, access),
+        PublicApi.router(loop, metrics, requests, admission, streams, feed, photos, key, access),
         admission,
         loop::isFrontEnd,
         scheduler.clock());

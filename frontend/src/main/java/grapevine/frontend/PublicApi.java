@@ -30,6 +30,7 @@ import grapevine.frontend.api.takings.TakingsApi;
 import grapevine.frontend.api.vouchers.VoucherApi;
 import grapevine.frontend.api.webhooks.WebhookApi;
 import grapevine.frontend.cluster.FrontEndLoop;
+import grapevine.frontend.cluster.PhotoStore;
 import grapevine.frontend.http.Access;
 import grapevine.frontend.http.Admission;
 import grapevine.frontend.http.RequestMetrics;
@@ -61,6 +62,7 @@ final class PublicApi {
       Admission admission,
       LiveStreams streams,
       ClusterFeed feed,
+      PhotoStore photos,
       ClusterKey key,
       Access access) {
     LongSupplier nowMillis = loop.clock()::millis;

@@ -16,6 +16,8 @@ import grapevine.common.tls.ProcessIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -143,6 +145,11 @@ public final class LinkedReplicas implements ReplicaCluster {
   @Override
   public ReplicaPort newPort() {
     return new ReplicaPort(tls);
+  }
+
+  @Override
+  public PhotoStore newPhotoStore(Supplier<CompletableFuture<ClusterView>> view) {
+    return new ReplicaPhotos(this, view);
   }
 
   @Override

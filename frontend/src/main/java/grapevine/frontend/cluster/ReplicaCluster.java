@@ -6,6 +6,8 @@ import grapevine.common.link.LinkMessage;
 import grapevine.common.release.ClusterLevel;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The links to all replica managers: network links, or a test's links in memory. Every message may
@@ -49,6 +51,9 @@ public interface ReplicaCluster extends AutoCloseable {
 
   /** Makes the client with which this front end calls replica managers over HTTP. */
   ReplicaPort newPort();
+
+  /** Makes the store of photos. The view tells it which members there are, and which are heard. */
+  PhotoStore newPhotoStore(Supplier<CompletableFuture<ClusterView>> view);
 
   /** The counters of all links together. */
   LinkCounters counters();

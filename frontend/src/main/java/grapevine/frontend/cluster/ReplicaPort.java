@@ -2,6 +2,7 @@ package grapevine.frontend.cluster;
 
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ReplicaConnections;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * Calls replica managers over HTTP, for data and instructions that the links do not carry. Only
- * operators' requests and the live view use it, never customers' requests. Thread-safe.
+ * Calls replica managers over HTTP, for data and instructions that the links do not carry. No order
+ * waits for it: it serves photos, operators' requests and the live view. Thread-safe.
  */
 public final class ReplicaPort {
   private static final int BODY_BYTES_MAX = 256 << 10;
@@ -64,6 +66,24 @@ public final class ReplicaPort {
         max);
   }
 
+  /** The body is empty if it was longer than allowed. */
+  CompletableFuture<HttpResponse<byte[]>> getBytes(
+      String url, String path, int bytesMax, Duration max) {
+    return send(request(url, path, max).GET(), bytesMax, max);
+  }
+
+  CompletableFuture<Answer> putBytes(String url, String path, byte[] bytes, Duration max) {
+    return send(request(url, path, max).PUT(HttpRequest.BodyPublishers.ofByteArray(bytes)), max);
+  }
+
+  /** Whether the failure means that a connection broke, and not that the time was up. */
+  static boolean isBroken(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof IOException
+        && !(cause instanceof HttpTimeoutException)
+        && !isUnreached(cause);
+  }
+
   /** Whether the failure means that the request was never sent. */
   public static boolean isUnreached(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
@@ -74,19 +94,27 @@ public final class ReplicaPort {
     return connections.requestAtOnce(URI.create(url + path)).timeout(limits.apply(max));
   }
 
-  // The request's own timeout covers only the headers.
   private CompletableFuture<Answer> send(HttpRequest.Builder request, Duration max) {
-    return http.sendAsync(request.build(), bounded())
-        .orTimeout(limits.apply(max.plus(BODY_MAX)).toMillis(), TimeUnit.MILLISECONDS)
-        .thenApply(response -> new Answer(response.statusCode(), response.body()));
+    return send(request, BODY_BYTES_MAX, max)
+        .thenApply(
+            response ->
+                new Answer(
+                    response.statusCode(), new String(response.body(), StandardCharsets.UTF_8)));
   }
 
-  private static BodyHandler<String> bounded() {
+  // The request's own timeout covers only the headers.
+  private CompletableFuture<HttpResponse<byte[]>> send(
+      HttpRequest.Builder request, int bytesMax, Duration max) {
+    return http.sendAsync(request.build(), bounded(bytesMax))
+        .orTimeout(limits.apply(max.plus(BODY_MAX)).toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private static BodyHandler<byte[]> bounded(int bytesMax) {
     return (HttpResponse.ResponseInfo info) -> {
       long length = info.headers().firstValueAsLong("Content-Length").orElse(Long.MAX_VALUE);
-      return length <= BODY_BYTES_MAX
-          ? BodySubscribers.ofString(StandardCharsets.UTF_8)
-          : BodySubscribers.replacing("");
+      return length <= bytesMax
+          ? BodySubscribers.ofByteArray()
+          : BodySubscribers.replacing(new byte[0]);
     };
   }
 }

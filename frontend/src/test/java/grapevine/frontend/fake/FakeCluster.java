@@ -10,6 +10,8 @@ import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.release.ProcessRelease;
 import grapevine.common.tls.ClusterTls;
+import grapevine.frontend.cluster.ClusterView;
+import grapevine.frontend.cluster.PhotoStore;
 import grapevine.frontend.cluster.ReplicaCluster;
 import grapevine.frontend.cluster.ReplicaPort;
 import grapevine.frontend.password.Argon2id;
@@ -54,10 +56,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Links in memory to fake replica managers. Every message arrives at once. */
 public final class FakeCluster implements ReplicaCluster {
@@ -88,6 +92,7 @@ public final class FakeCluster implements ReplicaCluster {
   private final Map<String, FakeReplica> replicas = new TreeMap<>();
   private final Map<String, String> urls = new ConcurrentHashMap<>();
   private volatile List<LinkMessage.FrontEndReport> otherFrontEnds = List.of();
+  private final FakePhotos photos = new FakePhotos();
   private volatile ClusterLevel level = new ClusterLevel(FeatureLevel.KNOWN);
   private volatile Listener listener;
   private volatile boolean isWatched;
@@ -112,6 +117,15 @@ public final class FakeCluster implements ReplicaCluster {
   }
 
   /** Tests that need the HTTP port of a replica manager have a plain server in its place. */
+  @Override
+  public PhotoStore newPhotoStore(Supplier<CompletableFuture<ClusterView>> view) {
+    return photos;
+  }
+
+  public FakePhotos photos() {
+    return photos;
+  }
+
   @Override
   public ReplicaPort newPort() {
     return new ReplicaPort(ClusterTls.plain(RunningFrontEnd.KEY), limit -> Duration.ofMinutes(1));

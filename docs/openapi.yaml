@@ -3419,6 +3419,22 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/Unknown'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/push-key:
+    get:
+      tags: [operation]
+      summary: The public key for subscriptions to push messages
+      x-roles: [anybody]
+      description: >-
+        It comes from the cluster key, and changes only with that. A subscription that was made for another key gets no messages.
+      security: [{}]
+      responses:
+        '200':
+          description: The VAPID key (RFC 8292) in base64url, as `PushManager.subscribe` takes it.
+          content:
+            application/json:
+              schema: {type: object, required: [applicationServerKey], additionalProperties: false,
+                properties: {applicationServerKey: {type: string, pattern: '^[A-Za-z0-9_-]{87}$'}}}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /healthz:
     get:
       tags: [operation]
@@ -3505,6 +3521,22 @@ paths:
           description: Your cached copy is still valid.
           headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'}}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /service-worker.js:
+    get:
+      tags: [operation]
+      summary: The script that shows push messages
+      x-roles: [anybody]
+      security: [{}]
+      parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200':
+          description: The script.
+          headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'}}
+          content: {text/javascript: {schema: {type: string}}}
+        '304':
+          description: Your cached copy is still valid.
+          headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'}}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/assets/{file}':
     parameters: [{name: file, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]+\.[a-z]+$'}, example: grapevine.css}]
     get:
@@ -3544,6 +3576,9 @@ paths:
           content:
             text/javascript: {schema: {type: string}}
             text/css: {schema: {type: string}}
+            image/svg+xml: {schema: {type: string}}
+            image/png: {schema: {type: string}}
+            application/manifest+json: {schema: {type: object, required: [name, start_url, icons]}}
         '304':
           description: Your cached copy is still valid.
           headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'}}

@@ -133,6 +133,8 @@ class EveryOperationTest {
           "/office",
           "/cluster",
           "/favicon.ico",
+          "/service-worker.js",
+          "/v1/push-key",
           "/assets/grapevine.css",
           "/assets/shared/api.js",
           "/gallery/index.html"

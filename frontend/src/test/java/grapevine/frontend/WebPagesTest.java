@@ -2,6 +2,8 @@ package grapevine.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
 import grapevine.frontend.fake.RunningFrontEnd;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -120,6 +122,24 @@ class WebPagesTest {
     }
     assertThat(missing).isEmpty();
     assertThat(get("/assets/shared/dom.js").type()).isEqualTo("text/javascript; charset=utf-8");
+  }
+
+  @Test
+  void the_pages_for_customers_kitchens_and_couriers_can_be_put_on_the_home_screen()
+      throws IOException {
+    for (String path : List.of("/", "/kitchen", "/courier")) {
+      Got page = get(path, BROWSER);
+      Matcher link = Pattern.compile("rel=\"manifest\" href=\"([^\"]+)").matcher(page.text());
+      assertThat(link.find()).as(path).isTrue();
+      assertThat(page.text()).contains("rel=\"apple-touch-icon\"");
+      assertThat(page.policy()).contains("manifest-src 'self'");
+      JsonNode manifest = Json.read(get(link.group(1)).text(), JsonNode.class);
+      assertThat(manifest.path("start_url").asText()).isEqualTo(path);
+      assertThat(manifest.path("icons").findValuesAsText("sizes")).contains("192x192", "512x512");
+      for (JsonNode icon : manifest.path("icons")) {
+        assertThat(get(icon.path("src").asText()).type()).isEqualTo(icon.path("type").asText());
+      }
+    }
   }
 
   @Test

@@ -185,8 +185,16 @@ public final class ClusterKey {
    * know.
    */
   public MacKey webhookKey() {
-    return new MacKey(
-        new MacKey(linkDigest.getBytes(StandardCharsets.UTF_8)).mac("grapevine/webhook/1"));
+    return new MacKey(ofEveryProcess("grapevine/webhook/1"));
+  }
+
+  /** What the key for push messages is made from. Every process has it, as it has the webhooks'. */
+  public byte[] pushSecret() {
+    return ofEveryProcess("grapevine/push/1");
+  }
+
+  private byte[] ofEveryProcess(String purpose) {
+    return new MacKey(linkDigest.getBytes(StandardCharsets.UTF_8)).mac(purpose);
   }
 
   /** The credential that a process sends to open a link. */

@@ -25,8 +25,9 @@ import java.util.zip.GZIPOutputStream;
 public final class WebPages {
   private static final String CONTENT_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
-          + " connect-src 'self' http: https:; base-uri 'none'; form-action 'self';"
-          + " frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'";
+          + " connect-src 'self' http: https:; manifest-src 'self'; base-uri 'none'; form-action 'self';"
+          + " frame-ancestors 'none'; require-trusted-types-for 'script';"
+          + " trusted-types service-worker";
 
   /** The page files by path. */
   private static final Map<String, String> PAGES =
@@ -46,10 +47,18 @@ public final class WebPages {
 
   private static final Map<String, String> TYPES =
       Map.of(
-          "html", "text/html; charset=utf-8",
-          "css", "text/css; charset=utf-8",
-          "js", "text/javascript; charset=utf-8",
-          "svg", "image/svg+xml");
+          "html",
+          "text/html; charset=utf-8",
+          "css",
+          "text/css; charset=utf-8",
+          "js",
+          "text/javascript; charset=utf-8",
+          "svg",
+          "image/svg+xml",
+          "png",
+          "image/png",
+          "webmanifest",
+          "application/manifest+json");
 
   /** Cached files by name. */
   private final Map<String, Asset> files = new TreeMap<>();
@@ -77,6 +86,8 @@ public final class WebPages {
     PAGES.forEach((path, file) -> router.getOpen(path, request -> done(page(file, request))));
     // Browsers request it without being told to.
     router.getOpen("/favicon.ico", request -> done(fresh(asset("icon.svg"), request)));
+    // A worker serves only the pages at and below its own folder.
+    router.getOpen("/service-worker.js", request -> done(part("service-worker.js", request)));
     router.getOpen("/assets/{file}", request -> done(part(request.capture(0), request)));
     router.getOpen(
         "/assets/{folder}/{file}",

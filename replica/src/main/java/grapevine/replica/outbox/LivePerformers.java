@@ -8,7 +8,7 @@ import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Reconciler;
 import grapevine.ordering.webhooks.WebhookSecrets;
-import grapevine.replica.webhook.GuardedClient;
+import grapevine.replica.outside.GuardedClient;
 import grapevine.replica.webhook.WebhookPerformer;
 import java.util.EnumMap;
 import java.util.Map;

@@ -16,6 +16,7 @@ import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.ordering.webhooks.WebhookSecrets;
+import grapevine.replica.outside.GuardedClient;
 import grapevine.replica.provider.RetryAfter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,2 +1,2 @@
-/** Sends webhooks, and keeps calls to addresses that users give out of private networks. */
+/** Sends webhooks. */
 package grapevine.replica.webhook;

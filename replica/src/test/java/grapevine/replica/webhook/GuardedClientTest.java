@@ -2,6 +2,7 @@ package grapevine.replica.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.replica.outside.GuardedClient;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;

@@ -12,6 +12,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.protocol.CallId;
+import grapevine.replica.outside.GuardedClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

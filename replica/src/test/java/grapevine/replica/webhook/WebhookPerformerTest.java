@@ -34,6 +34,7 @@ import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.TestCluster;
+import grapevine.replica.outside.GuardedClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -19,6 +19,7 @@ import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.replica.TestCluster;
 import grapevine.replica.TestFrontEnd;
+import grapevine.replica.outside.GuardedClient;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -1,4 +1,4 @@
-package grapevine.replica.webhook;
+package grapevine.replica.outside;
 
 import grapevine.common.net.Destination;
 import java.io.IOException;

@@ -1,0 +1,46 @@
+package grapevine.common.tls;
+
+import grapevine.common.security.ClusterKey;
+import java.security.KeyPair;
+import java.security.interfaces.ECPrivateKey;
+import java.security.interfaces.ECPublicKey;
+import java.security.spec.ECPoint;
+import java.util.Base64;
+import java.util.HexFormat;
+
+/**
+ * The key by which push services know the cluster (RFC 8292). A subscription is tied to it. It is
+ * derived from the cluster key, so every process has the same one, also after a restore.
+ * Thread-safe.
+ */
+public final class VapidKey {
+  private final ClusterKey clusterKey;
+  private KeyPair pair;
+
+  public VapidKey(ClusterKey clusterKey) {
+    this.clusterKey = clusterKey;
+  }
+
+  public ECPrivateKey privateKey() {
+    return (ECPrivateKey) pair().getPrivate();
+  }
+
+  public ECPublicKey publicKey() {
+    return (ECPublicKey) pair().getPublic();
+  }
+
+  /** The public key as a browser takes it: the uncompressed point in base64url. */
+  public String applicationServerKey() {
+    ECPoint point = publicKey().getW();
+    String hex = "04%064x%064x".formatted(point.getAffineX(), point.getAffineY());
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(HexFormat.of().parseHex(hex));
+  }
+
+  /** Deriving it would slow down every start, and many clusters never need it. */
+  private synchronized KeyPair pair() {
+    if (pair == null) {
+      pair = DerivedKeys.of(clusterKey.pushSecret());
+    }
+    return pair;
+  }
+}

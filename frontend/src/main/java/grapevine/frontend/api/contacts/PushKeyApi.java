@@ -1,0 +1,19 @@
+package grapevine.frontend.api.contacts;
+
+import grapevine.common.tls.VapidKey;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code GET /v1/push-key}: what a browser needs to subscribe to this cluster's push messages. */
+public record PushKeyApi(VapidKey key) {
+  record ShownKey(String applicationServerKey) {}
+
+  public void addTo(Router router) {
+    router.getOpen(
+        "/v1/push-key",
+        request ->
+            CompletableFuture.completedFuture(
+                Reply.json(200, new ShownKey(key.applicationServerKey()))));
+  }
+}

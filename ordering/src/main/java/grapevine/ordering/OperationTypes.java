@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.jsontype.impl.TypeIdResolverBase;
 import grapevine.ordering.accounts.AccountOperations;
 import grapevine.ordering.cluster.ClusterOperations;
+import grapevine.ordering.contacts.ContactOperations;
 import grapevine.ordering.deliveries.DeliveryOperations;
 import grapevine.ordering.messages.MessageOperations;
 import grapevine.ordering.orders.OrderOperations;
@@ -39,6 +40,7 @@ public final class OperationTypes extends TypeIdResolverBase {
               OutboxOperations.TYPES,
               PaymentOperations.TYPES,
               WebhookOperations.TYPES,
+              ContactOperations.TYPES,
               OrderOperations.TYPES,
               DeliveryOperations.TYPES,
               MessageOperations.TYPES,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.common.DeclaredIn;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.office.OfficeQuery;
@@ -42,6 +43,7 @@ import grapevine.ordering.webhooks.WebhookQuery;
   GetReceipt.class,
   Settings.class,
   WebhookQuery.class,
+  GetContacts.class,
   OfficeQuery.class,
   ReadWatched.class
 })

@@ -28,10 +28,10 @@ class ArchitectureTest {
       List.of(
           List.of("cluster", "outbox"),
           List.of("accounts", "places"),
-          List.of("payments", "reviews", "vouchers", "webhooks"),
+          List.of("contacts", "payments", "reviews", "vouchers", "webhooks"),
           List.of("restaurants"),
           List.of("orders"),
-          List.of("deliveries", "messages", "office", "takings"));
+          List.of("deliveries", "messages", "office", "takings", "telling"));
 
   @Test
   void a_feature_uses_only_the_features_that_it_is_built_on() {

@@ -73,7 +73,22 @@ public record AccountReader(CommittedState committed, FactReader facts) {
         .filter(account -> account.name().equals(named.get().name()));
   }
 
-  private Answer session(AccountQuery.GetSession get) throws CommittedState.Outdated {
+  /**
+   * The person of a session, with today's rights. Empty if the session or its account has ended.
+   */
+  public Optional<Viewer> viewer(String accountId, String sessionId, Integer passwordTurn)
+      throws CommittedState.Outdated {
+    AccountQuery.FoundSession found =
+        session(new AccountQuery.GetSession(sessionId, accountId, passwordTurn));
+    return facts
+        .account(accountId)
+        .filter(account -> !account.deleted() && !found.ended())
+        .map(
+            account -> new Viewer(account.customerId(), accountId, account.role(), found.rights()));
+  }
+
+  private AccountQuery.FoundSession session(AccountQuery.GetSession get)
+      throws CommittedState.Outdated {
     Optional<Account> account = facts.account(get.accountId()).filter(found -> !found.deleted());
     Standing standing = account.map(Account::standingOrFirst).orElse(Standing.FIRST);
     return new AccountQuery.FoundSession(

@@ -10,6 +10,8 @@ import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.deliveries.AreaAnswers;
 import grapevine.ordering.deliveries.DeliveryAnswers;
 import grapevine.ordering.deliveries.DeliveryQuery;
@@ -134,6 +136,9 @@ record QueryAnswers(
     }
     if (query instanceof WebhookQuery<?> asked) {
       return new WebhookReader(committed).answer(asked);
+    }
+    if (query instanceof GetContacts asked) {
+      return new ContactReader(facts).answer(asked);
     }
     if (query instanceof Settings.GetSettings) {
       return new Settings.FoundSettings(facts.settings());

@@ -16,7 +16,6 @@ import grapevine.protocol.CallId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,8 +48,10 @@ public record OrderProgress(
   private static final long BOOKS_BEHIND = Subjects.ofBooksBehind();
   private static final long UNANNOUNCED = Subjects.ofUnannounced();
   private static final long TO_ADJUST = Subjects.ofAdjustments();
-  private static final Set<OrderStatus> OFFERED =
-      EnumSet.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
+
+  /** While a delivery can be claimed. */
+  public static final Set<OrderStatus> OFFERED =
+      Set.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
 
   /**
    * What the row of the order itself says.

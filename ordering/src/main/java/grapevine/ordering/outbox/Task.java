@@ -13,6 +13,8 @@ public record Task(String id, Kind kind, String receiver, String subject, String
   public enum Kind {
     PAYMENT,
     RECONCILIATION,
-    WEBHOOK
+    WEBHOOK,
+    MAIL,
+    PUSH
   }
 }

@@ -29,6 +29,7 @@ public final class IndexedFields {
   private String tile;
   private String postcode;
   private String provider;
+  private String person;
   private Long placedAtMillis;
   private Long atMillis;
   private Long dueAtMillis;
@@ -63,6 +64,7 @@ public final class IndexedFields {
       case "inbox" -> inbox = parser.getValueAsString();
       case "tile" -> tile = text(parser);
       case "postcode" -> postcode = text(parser);
+      case "person" -> person = text(parser);
       case "provider" -> provider = text(parser);
       case "placedAtMillis" -> placedAtMillis = parser.getLongValue();
       case "atMillis" -> atMillis = parser.getLongValue();
@@ -177,6 +179,10 @@ public final class IndexedFields {
 
   public String provider() {
     return provider;
+  }
+
+  public String person() {
+    return person;
   }
 
   public Long placedAtMillis() {

@@ -1,0 +1,123 @@
+package grapevine.ordering.contacts;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.accounts.AccountReader;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.answer.FactMemory;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.answer.LastRows;
+import grapevine.ordering.answer.Registers;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads contacts from one committed state. Its lists begin with the newest. */
+public record ContactReader(FactReader facts) {
+  /** The most changes of one person or kitchen that are looked at. Older ones are forgotten. */
+  private static final int CHANGES_MAX = 500;
+
+  /** The same for all couriers together. */
+  private static final int COURIERS_CHANGES_MAX = 5_000;
+
+  /** For a reader that keeps nothing from one state to the next, such as a performer. */
+  public static ContactReader of(CommittedState state) {
+    return new ContactReader(new FactReader(state, new FactMemory(new LastRows()), false));
+  }
+
+  public Answer answer(GetContacts get) throws CommittedState.Outdated {
+    String person = get.person();
+    return new GetContacts.FoundContacts(
+        email(person).orElse(null), subscriptions(person), addresses(person));
+  }
+
+  /** Empty if the person has given none, or has removed it. */
+  public Optional<SetEmail> email(String person) throws CommittedState.Outdated {
+    return new Registers(facts.committed())
+        .newest(
+            SetEmail.class,
+            ContactKeys.ofPerson(person),
+            SetEmail.KIND,
+            set -> set.person().equals(person))
+        .filter(set -> set.email() != null);
+  }
+
+  /** Those that are not removed or dropped, and whose sessions have not ended. */
+  public List<SetSubscription> subscriptions(String person) throws CommittedState.Outdated {
+    List<SetSubscription> live = new ArrayList<>();
+    for (SetSubscription each :
+        listed(RowIndex.SUBJECT, ContactKeys.ofPerson(person), CHANGES_MAX)) {
+      if (live.size() < SetSubscription.OF_PERSON_MAX
+          && each.person().equals(person)
+          && isLive(each)) {
+        live.add(each);
+      }
+    }
+    return live;
+  }
+
+  /** Those that were made for a kitchen. Their people may have lost the right since. */
+  public List<SetSubscription> ofKitchen(String restaurantId) throws CommittedState.Outdated {
+    return listed(RowIndex.AUDIENCE, ContactKeys.ofKitchen(restaurantId), CHANGES_MAX).stream()
+        .filter(each -> restaurantId.equals(each.restaurantId()))
+        .toList();
+  }
+
+  /** Those that were made by couriers. Their people may have lost the right since. */
+  public List<SetSubscription> ofCouriers() throws CommittedState.Outdated {
+    return listed(RowIndex.AUDIENCE, ContactKeys.COURIERS, COURIERS_CHANGES_MAX);
+  }
+
+  /** The subscriber with today's rights. Empty if the subscription has ended in any way. */
+  public Optional<Viewer> subscriber(SetSubscription subscription) throws CommittedState.Outdated {
+    String person = subscription.person();
+    Optional<DropSubscription.Dropped> dropped =
+        facts.find(DropSubscription.key(person, subscription.id()), DropSubscription.Dropped.class);
+    if (dropped.filter(it -> it.subscribedAtMillis() == subscription.atMillis()).isPresent()) {
+      return Optional.empty();
+    }
+    PushSubscription.Login login = subscription.push().login();
+    return login == null
+        ? Optional.of(Viewer.guest(person))
+        : new AccountReader(facts.committed(), facts)
+            .viewer(person, login.sessionId(), login.passwordTurn());
+  }
+
+  private boolean isLive(SetSubscription subscription) throws CommittedState.Outdated {
+    return subscriber(subscription).isPresent();
+  }
+
+  private List<SetSubscription> listed(RowIndex index, long key, int rowsMax)
+      throws CommittedState.Outdated {
+    Set<List<String>> seen = new HashSet<>();
+    List<SetSubscription> newest = new ArrayList<>();
+    for (OperationRow row :
+        facts.committed().newest(index, key, SetSubscription.KIND, ListCursor.START, rowsMax)) {
+      row.as(SetSubscription.class)
+          .filter(set -> seen.add(List.of(set.person(), set.id())) && set.push() != null)
+          .ifPresent(newest::add);
+    }
+    return newest;
+  }
+
+  private List<SavedAddress> addresses(String person) throws CommittedState.Outdated {
+    Set<String> seen = new HashSet<>();
+    List<SavedAddress> saved = new ArrayList<>();
+    long key = ContactKeys.ofPerson(person);
+    for (OperationRow row :
+        facts
+            .committed()
+            .newest(RowIndex.SUBJECT, key, SetAddress.KIND, ListCursor.START, CHANGES_MAX)) {
+      row.as(SetAddress.class)
+          .filter(set -> set.person().equals(person) && seen.add(set.id()))
+          .map(SetAddress::address)
+          .ifPresent(saved::add);
+    }
+    return saved;
+  }
+}

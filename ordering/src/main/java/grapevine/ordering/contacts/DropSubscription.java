@@ -1,0 +1,46 @@
+package grapevine.ordering.contacts;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+
+/**
+ * Forced: a push service has said that a subscription is gone. If its browser subscribes again
+ * later, the new subscription counts.
+ *
+ * @param subscribedAtMillis the time of the {@link SetSubscription} that was tried
+ */
+public record DropSubscription(String person, String id, long subscribedAtMillis)
+    implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("drop-subscription", DropSubscription.class);
+
+  public DropSubscription {
+    Bounds.required("person", person, Bounds.ID_CHARS);
+    Bounds.required("id", id, Bounds.ID_CHARS);
+  }
+
+  record Dropped(long subscribedAtMillis) {}
+
+  public static DropSubscription of(SetSubscription gone) {
+    return new DropSubscription(gone.person(), gone.id(), gone.atMillis());
+  }
+
+  static String key(String person, String id) {
+    return ForcedFacts.key("subscription-dropped", person, id);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    state.keep(key(person, id), new Dropped(subscribedAtMillis));
+    return ForcedResult.DONE;
+  }
+}

@@ -1,0 +1,62 @@
+package grapevine.ordering.contacts;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.places.Position;
+import java.util.List;
+
+/**
+ * Where a browser takes push messages, and the keys to encrypt them (RFC 8291).
+ *
+ * @param p256dh the browser's public key, in base64url
+ * @param auth its secret, in base64url
+ * @param area null unless it is a courier's who works in one area only
+ * @param login null for a guest's
+ */
+public record PushSubscription(
+    String endpoint, String p256dh, String auth, Area area, Login login) {
+  public static final int ENDPOINT_CHARS_MAX = 2_000;
+
+  public PushSubscription {
+    Bounds.required("endpoint", endpoint, ENDPOINT_CHARS_MAX);
+    Bounds.required("p256dh", p256dh, Bounds.ID_CHARS);
+    Bounds.required("auth", auth, Bounds.ID_CHARS);
+  }
+
+  /** What the browser is told. One browser has one subscription for each purpose. */
+  public enum Purpose {
+    /** The steps of the person's own orders. */
+    CUSTOMER,
+    /** The new orders of one restaurant. */
+    KITCHEN,
+    /** The deliveries that the person may take. */
+    COURIER
+  }
+
+  /**
+   * The restaurants within some metres of a place, or in some postcode districts.
+   *
+   * @param centre null if only the districts count
+   * @param districts with a centre, they count only for restaurants without a position
+   */
+  public record Area(Position centre, int metres, List<String> districts) {
+    public Area {
+      districts = List.copyOf(districts);
+    }
+
+    /** Both may be null if they are not known. */
+    boolean has(Position pickUp, String district) {
+      return centre != null && pickUp != null
+          ? centre.metresTo(pickUp) <= metres
+          : district != null && districts.contains(district);
+    }
+  }
+
+  /** The session that made the subscription, which ends with it. */
+  public record Login(String sessionId, Integer passwordTurn) {}
+
+  /** The endpoint and the keys must not reach a log. */
+  @Override
+  public String toString() {
+    return "a push subscription";
+  }
+}

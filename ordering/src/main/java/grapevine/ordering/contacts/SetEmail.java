@@ -1,0 +1,43 @@
+package grapevine.ordering.contacts;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.IndexedFields;
+import grapevine.ordering.state.OperationKind;
+import java.util.Optional;
+
+/**
+ * Sets or removes a person's e-mail address. The newest by (lamport, call id) counts.
+ *
+ * @param email null removes it
+ * @param sender stands for the network that the request came from, for limits; null if not known
+ */
+public record SetEmail(String person, String email, String sender, long atMillis)
+    implements Operation {
+  /** RFC 5321 allows no longer address. */
+  public static final int CHARS_MAX = 254;
+
+  public static final OperationKind KIND = new OperationKind(70, "email");
+  static final OperationType TYPE =
+      new OperationType("set-email", SetEmail.class, KIND, SetEmail::index);
+
+  public SetEmail {
+    Bounds.required("person", person, Bounds.ID_CHARS);
+    Bounds.optional("email", email, CHARS_MAX);
+    Bounds.optional("sender", sender, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  private static Optional<IndexEntry> index(IndexedFields fields) {
+    return Optional.ofNullable(fields.person())
+        .map(ContactKeys::ofPerson)
+        .map(person -> new IndexEntry(KIND, person, ContactKeys.CUSTOMERS, fields.lamport()));
+  }
+}

@@ -1,0 +1,49 @@
+package grapevine.ordering.telling;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.outbox.Task;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * One message to one person, as a task holds it. It has ids only.
+ *
+ * @param subscriptionId null for an e-mail
+ * @param atMillis when it happened, or for an order for later when it is due
+ */
+public record Telling(
+    String person, String subscriptionId, String orderId, Occasion occasion, long atMillis) {
+  /** All mail goes to one server. */
+  private static final String MAIL_SERVER = "mail";
+
+  public Telling {
+    Bounds.required("person", person, Bounds.ID_CHARS);
+    Bounds.optional("subscriptionId", subscriptionId, Bounds.ID_CHARS);
+    CanonicalHash.requireOrderId(orderId);
+    Bounds.present("occasion", occasion);
+  }
+
+  public static Telling in(Task task) {
+    String[] parts = task.detail().split(" ", 3);
+    return new Telling(
+        parts[2],
+        task.kind() == Task.Kind.PUSH ? task.receiver() : null,
+        task.subject(),
+        Occasion.valueOf(parts[0]),
+        Long.parseLong(parts[1]));
+  }
+
+  /** The same message always has the same id, which can serve as that of an e-mail. */
+  public Task task() {
+    String detail = occasion + " " + atMillis + " " + person;
+    String receiver = subscriptionId == null ? MAIL_SERVER : subscriptionId;
+    byte[] parts = (receiver + "/" + orderId + "/" + detail).getBytes(StandardCharsets.UTF_8);
+    return new Task(
+        "tell_" + Hash128.of("grapevine/telling/1", parts).base32(),
+        subscriptionId == null ? Task.Kind.MAIL : Task.Kind.PUSH,
+        receiver,
+        orderId,
+        detail);
+  }
+}

@@ -1,0 +1,115 @@
+package grapevine.ordering.telling;
+
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.answer.LastRows;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.contacts.SetSubscription;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderMemory;
+import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.OrderRights;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.OrderView;
+import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.state.CommittedState;
+import java.util.Optional;
+
+/**
+ * Reads what a performer needs to send a message, from one committed state. Rights count as they
+ * are now, and so does the order: what is no longer true is not told.
+ */
+public record TellingReader(ContactReader contacts) {
+  public static TellingReader of(CommittedState state) {
+    return new TellingReader(ContactReader.of(state));
+  }
+
+  public record Mail(SetEmail to, Order order) {}
+
+  /**
+   * @param order as the subscriber may see it
+   */
+  public record Push(SetSubscription to, Order order) {}
+
+  /** Empty if nothing is to be sent any more. */
+  public Optional<Mail> mail(Telling telling) throws CommittedState.Outdated {
+    Optional<SetEmail> email = contacts.email(telling.person());
+    if (email.isEmpty()
+        || contacts.facts().account(telling.person()).filter(Account::deleted).isPresent()) {
+      return Optional.empty();
+    }
+    return order(telling)
+        .filter(found -> isStillTrue(telling, found))
+        .map(found -> new Mail(email.get(), found.order()));
+  }
+
+  /** Empty if nothing is to be sent any more. */
+  public Optional<Push> push(Telling telling) throws CommittedState.Outdated {
+    Optional<SetSubscription> to =
+        contacts.subscriptions(telling.person()).stream()
+            .filter(each -> each.id().equals(telling.subscriptionId()))
+            .findFirst();
+    Optional<OrderReader.Found> found = order(telling).filter(it -> isStillTrue(telling, it));
+    if (to.isEmpty() || found.isEmpty()) {
+      return Optional.empty();
+    }
+    Viewer viewer = contacts.subscriber(to.get()).orElseThrow();
+    Order order = found.get().order();
+    OrderRights rights =
+        found.get().rights(contacts.facts().ownerOf(order.restaurantId()).orElse(null));
+    Optional<OrderView> view =
+        switch (to.get().kind()) {
+          case CUSTOMER ->
+              Optional.of(OrderView.ALL)
+                  .filter(all -> rights.actors(viewer).contains(Actor.CUSTOMER));
+          case KITCHEN ->
+              Optional.of(OrderView.KITCHEN)
+                  .filter(kitchen -> rights.actors(viewer).contains(Actor.RESTAURANT));
+          case COURIER -> Optional.of(OrderView.OFFER).filter(offer -> mayTake(viewer, order));
+        };
+    return view.map(it -> new Push(to.get(), it.show(order)));
+  }
+
+  /** The task of a courier who has to wait for the restaurant's own drivers is due only then. */
+  private static boolean mayTake(Viewer viewer, Order order) {
+    return viewer.drivesFor(order.restaurantId())
+        || (viewer.deliversForAll() && order.drivers() != Drivers.OWN);
+  }
+
+  private Optional<OrderReader.Found> order(Telling telling) throws CommittedState.Outdated {
+    CommittedState state = contacts.facts().committed();
+    OrderReader reader =
+        new OrderReader(state, new OrderReader.Safety(state.timestamps().settled(), 1));
+    return new OrderAnswers(state, reader, contacts.facts(), new OrderMemory(new LastRows()))
+        .find(telling.orderId());
+  }
+
+  private static boolean isStillTrue(Telling telling, OrderReader.Found found) {
+    OrderStatus status = found.exactStatus();
+    return switch (telling.occasion()) {
+      // The e-mail is also the receipt, so later steps do not outdate it.
+      case PLACED ->
+          telling.subscriptionId() == null ? !status.isLost() : status == OrderStatus.PLACED;
+      case ACCEPTED,
+          PREPARING,
+          READY,
+          OUT_FOR_DELIVERY,
+          COMPLETED,
+          REJECTED,
+          EXPIRED,
+          CANCELLED,
+          DELIVERY_FAILED ->
+          status.publicName().equals(telling.occasion().name());
+      case RESUMED, SHORTENED -> !status.isLost();
+      case DELAYED -> !status.isFinal();
+      case NEW_ORDER ->
+          status == OrderStatus.PLACED
+              || (status == OrderStatus.ACCEPTED && found.order().wantedAt() != null);
+      case OFFER -> OrderProgress.OFFERED.contains(status) && found.order().courier() == null;
+    };
+  }
+}

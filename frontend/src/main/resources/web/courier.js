@@ -9,7 +9,7 @@ import {account, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {h, notice} from './shared/dom.js';
 import {deliversForAll, drivesFor, knowRights, onRights} from './shared/rights.js';
-import {go, place, start} from './shared/router.js';
+import {address, go, place, start} from './shared/router.js';
 import {follow} from './shared/stream-lists.js';
 
 const main = document.getElementById('main');
@@ -51,6 +51,15 @@ function deliveryTalk(context) {
   return talkView(context);
 }
 
+function markTab() {
+  const here = address(place().name === 'finished' ? 'finished' : '');
+  for (const tab of document.getElementById('views').children) {
+    tab.getAttribute('href') === here ? tab.setAttribute('aria-current', 'page') : tab.removeAttribute('aria-current');
+  }
+}
+
+window.addEventListener('hashchange', markTab);
+markTab();
 document.querySelector('.skip').addEventListener('click', event => {
   event.preventDefault();
   main.focus();

@@ -10,6 +10,7 @@ import {button, confirmed, fill, h, notice, parts} from '../shared/dom.js';
 import {addressLines, clock, dishName, endedUnpaid, isOver, money, statusOf, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {address, failure} from '../shared/router.js';
+import {icon} from '../shared/states.js';
 import {follow} from '../shared/stream-lists.js';
 import {profileOf} from './basket-lines.js';
 import {sums} from './checkout.js';
@@ -18,7 +19,11 @@ import {justPlaced} from './placing.js';
 import {followUnpaid} from './unpaid-basket.js';
 
 const STEPS = ['PLACED', 'ACCEPTED', 'PREPARING', 'READY', 'OUT_FOR_DELIVERY', 'COMPLETED'];
-const SHORT = {PLACED: 'Placed', ACCEPTED: 'Accepted', PREPARING: 'Preparing', READY: 'Ready', OUT_FOR_DELIVERY: 'On its way', COMPLETED: 'Completed'};
+/** The word and the icon of each step. */
+const SIGNS = {
+  PLACED: ['Placed', 'receipt'], ACCEPTED: ['Accepted', 'check'], PREPARING: ['Preparing', 'pot'], READY: ['Ready', 'bag'],
+  OUT_FOR_DELIVERY: ['On its way', 'bike'], COMPLETED: ['Completed', 'home'],
+};
 /** These say who delivers, and their words name who has done it. */
 const OF_DRIVERS = ['HANDED_OVER', 'TAKEN_BACK'];
 // Also after a refusal, when the connection is fine.
@@ -54,6 +59,7 @@ export async function orderView({argument: id, query, leaving, again}) {
       status.textContent = text;
     }
     fill(state, now.status !== 'AWAITING_PAYMENT' && [!endedUnpaid(now) && progressOf(now), trouble(now), standing(now)]);
+    status.dataset.mood = isOver(now.status) && now.status !== 'COMPLETED' ? 'bad' : '';
     awaiting.show(now);
     if (followUnpaid(now)) {
       fill(basket, notice('info', h('p', {}, 'The dishes are back in your basket. ', h('a', {href: address('checkout'), id: 'to-basket'}, 'Go to the checkout'))));
@@ -97,10 +103,10 @@ export async function orderView({argument: id, query, leaving, again}) {
     leaving.addEventListener('abort', close, {once: true});
   }
   return [
-    h('h1', {}, `Order ${first.number} at ${first.restaurantName}`),
+    h('h1', {class: 'of-order'}, `Order ${first.number} at ${first.restaurantName}`),
     h('div', {class: 'order'},
       h('div', {},
-        h('section', {class: 'panel', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, awaiting, state, basket,
+        h('section', {class: 'panel tracker', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, awaiting, state, basket,
           phone && h('p', {class: 'small', id: 'contact'}, 'Call the restaurant: ', call(phone)), history, live, actions),
         review, talk),
       what),
@@ -121,11 +127,11 @@ function progressOf(order) {
   const at = steps.indexOf(order.status);
   const reached = new Set(order.events.map(event => event.status));
   return [
+    !isOver(order.status) && expected(order),
     h('ol', {class: 'steps', 'aria-label': 'Steps'}, steps.map((step, index) => h('li', {
       class: index < at || (index === at && step === 'COMPLETED') || (at < 0 && reached.has(step)) ? 'done' : null,
       'aria-current': index === at && step !== 'COMPLETED' ? 'step' : null,
-    }, SHORT[step]))),
-    !isOver(order.status) && expected(order),
+    }, icon(SIGNS[step][1]), h('span', {class: 'word'}, SIGNS[step][0])))),
     !isOver(order.status) && order.handedOver && h('p', {id: 'own-driver'}, 'The restaurant brings it to you itself.'),
   ];
 }
@@ -133,17 +139,18 @@ function progressOf(order) {
 function expected({status, arrival, readyAt, service}) {
   const isCooked = status === 'READY' || status === 'OUT_FOR_DELIVERY';
   if (isCooked && service === 'COLLECTION') {
-    return h('p', {}, 'You can collect it now.');
+    return h('p', {class: 'expected'}, 'You can collect it now.');
   }
   if (arrival?.travelUnknown && status === 'OUT_FOR_DELIVERY') {
-    return h('p', {id: 'arrival'}, 'It has left the restaurant.');
+    return h('p', {id: 'arrival', class: 'expected'}, 'It has left the restaurant.');
   }
   if (arrival) {
     const what = arrival.travelUnknown ? 'Leaves the restaurant '
       : status === 'PLACED' ? 'Expected ' : service === 'DELIVERY' ? 'Arrives ' : 'Ready ';
-    return h('p', {id: 'arrival'}, what, h('time', {datetime: arrival.from}, when(arrival.from)), `–${clock(arrival.to)}.`);
+    return h('p', {id: 'arrival', class: 'expected'}, what,
+      h('strong', {}, h('time', {datetime: arrival.from}, when(arrival.from)), `–${clock(arrival.to)}`));
   }
-  return readyAt && !isCooked && h('p', {}, 'Ready at about ', h('time', {datetime: readyAt}, when(readyAt)), '.');
+  return readyAt && !isCooked && h('p', {class: 'expected'}, 'Ready at about ', h('strong', {}, h('time', {datetime: readyAt}, when(readyAt))));
 }
 
 function trouble(order) {
@@ -180,11 +187,11 @@ function commands(path, order, actions, leaving) {
       said.replaceChildren(notice('bad', h('p', {}, problem.message)));
       actions.append(said);
     }
-  }, {id: 'cancel'});
+  }, {id: 'cancel', class: 'quiet'});
   return [
     h('p', {class: 'actions'},
       mayCancel(order) && cancel,
-      order.status !== 'AWAITING_PAYMENT' && button('Order the same again', () => reorder(order.id, said, leaving), {class: 'quiet', id: 'reorder'})),
+      order.status !== 'AWAITING_PAYMENT' && button('Order the same again', () => reorder(order.id, said, leaving), {class: isOver(order.status) ? 'main' : 'quiet', id: 'reorder'})),
     said,
   ];
 }

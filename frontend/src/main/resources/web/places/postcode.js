@@ -2,26 +2,40 @@
 
 import {get, withQuery} from '../shared/api.js';
 import {button, field, h} from '../shared/dom.js';
+import {picture} from '../shared/picture.js';
 import {address, go} from '../shared/router.js';
+import {icon} from '../shared/states.js';
 import {read, write} from '../shared/store.js';
 
 const TYPING_MILLIS = 200;
 const SUGGESTED_MAX = 8;
+const DRAWINGS = ['pizza', 'ramen', 'burger', 'tacos', 'curry', 'sushi'];
+const STEPS = [
+  ['search', 'Find a kitchen', 'See who cooks near you, and what delivery costs.'],
+  ['basket', 'Choose your dishes', 'You can order without an account.'],
+  ['bike', 'Follow your order', 'See each step, from the kitchen to you.'],
+];
 
 export async function startView() {
   const postcode = read('postcode', '');
-  return h('section', {class: 'start'},
-    h('h1', {}, 'Where should it go?'),
-    h('p', {class: 'soft'}, 'Enter a postcode to see restaurants nearby.'),
-    postcodeForm(postcode),
-    postcode && h('p', {class: 'actions'},
-      h('a', {href: address('restaurants', '', {postcode})}, `Continue with ${postcode}`)));
+  return [
+    h('section', {class: 'welcome'},
+      h('div', {class: 'start'},
+        h('h1', {}, 'Good food from kitchens near you'),
+        h('p', {class: 'lead'}, 'Enter your postcode to see what is cooking.'),
+        postcodeForm(postcode),
+        postcode && h('p', {}, h('a', {href: address('restaurants', '', {postcode})}, `Continue with ${postcode}`))),
+      h('div', {class: 'spread'}, DRAWINGS.map(name => picture(`/assets/drawings/${name}.svg`, 'small')))),
+    h('ol', {class: 'plain how-to'}, STEPS.map(([sign, title, text]) => h('li', {}, icon(sign), h('h2', {}, title), h('p', {class: 'soft'}, text)))),
+    h('p', {class: 'for-workers soft small'}, h('a', {href: '/kitchen'}, 'For restaurants'), h('a', {href: '/courier'}, 'For couriers')),
+  ];
 }
 
 /** The form for the postcode, for this view and the list of restaurants. */
 export function postcodeForm(postcode) {
   const input = postcodeField(postcode);
-  return h('form', {onsubmit: event => {
+  input.dataset.icon = 'pin';
+  return h('form', {class: 'where', onsubmit: event => {
     event.preventDefault();
     const typed = input.input.value.trim().toUpperCase();
     if (typed) {

@@ -2,16 +2,20 @@
 
 import {postcodeForm, rememberPostcode, suggested} from '../places/postcode.js';
 import {caller, get, put, remove, withQuery} from '../shared/api.js';
-import {h, notice, select} from '../shared/dom.js';
+import {field, h, notice, select} from '../shared/dom.js';
 import {distance, money, plural, rating, tidyPostcode, when, word} from '../shared/format.js';
 import {openingOf} from '../shared/opening.js';
-import {address, failure, go} from '../shared/router.js';
+import {picture} from '../shared/picture.js';
+import {address, go} from '../shared/router.js';
+import {empty, failed} from '../shared/states.js';
 import {read} from '../shared/store.js';
 
 const SORTS = [['', 'Nearest first'], ['rating', 'Best rated first'], ['fee', 'Cheapest delivery first']];
 const PAGE = 24;
+/** For the tiles of restaurants that have chosen no colour. */
+const TILES = ['#c8553d', '#d98e32', '#5b8c5a', '#3d7f8c', '#8f4d7e', '#a8683c'];
 
-/** All cuisines by postcode. They stay in the filter even if the filtered list lacks them. */
+/** All cuisines by postcode, each with the cover of a restaurant that cooks it. They stay in the filter even if the filtered list lacks them. */
 const cuisines = new Map();
 
 export async function restaurantsView({query, again, leaving}) {
@@ -25,17 +29,18 @@ export async function restaurantsView({query, again, leaving}) {
     [page, favourites] = await Promise.all([get(withQuery('/v1/restaurants', {...asked, limit: PAGE})), favouriteIds()]);
     await knowCuisines(asked.postcode, isFiltered(asked) || page.nextCursor ? null : page);
   } catch (problem) {
-    return [h('h1', {}, 'Restaurants'), h('div', {class: 'start'}, postcodeForm(asked.postcode)), failure(problem, again).slice(1),
-      suggested(problem, postcode => go(address('restaurants', '', {...asked, postcode})))];
+    return [h('h1', {}, 'Restaurants'), postcodeForm(asked.postcode),
+      failed(problem, again, '', suggested(problem, postcode => go(address('restaurants', '', {...asked, postcode})))?.firstChild)];
   }
   // If the user has left this view, a newer postcode may be stored.
   if (!leaving.aborted) {
     rememberPostcode(asked.postcode);
   }
   return [
-    h('h1', {}, `Restaurants around ${tidyPostcode(asked.postcode)}`),
+    h('div', {class: 'around'}, h('h1', {}, `Restaurants around ${tidyPostcode(asked.postcode)}`),
+      h('a', {href: '#/', class: 'chip', 'data-icon': 'pin', 'aria-label': 'Change the postcode'}, 'Change')),
     filters(asked),
-    h('p', {role: 'status', id: 'found'}, summary(page, asked)),
+    h('p', {role: 'status', id: 'found', class: page.items.length > 0 ? 'soft small' : 'nothing'}, summary(page, asked)),
     origin(page),
     page.items.length === 0 && nothing(asked, page.elsewhere),
     h('ul', {class: 'plain cards'}, page.items.map(restaurant => card(restaurant, asked.postcode, favourites))),
@@ -48,7 +53,9 @@ export async function restaurantsView({query, again, leaving}) {
 async function knowCuisines(postcode, whole) {
   if (!cuisines.has(postcode)) {
     const all = whole ?? await get(withQuery('/v1/restaurants', {postcode, limit: 100}));
-    cuisines.set(postcode, [...new Set(all.items.flatMap(restaurant => restaurant.cuisines))].sort());
+    const kinds = [...new Set(all.items.flatMap(restaurant => restaurant.cuisines))].sort();
+    const coverOf = kind => all.items.find(restaurant => restaurant.cuisines[0] === kind && restaurant.shop?.cover)?.shop.cover;
+    cuisines.set(postcode, kinds.map(kind => ({kind, cover: coverOf(kind)})));
   }
 }
 
@@ -69,9 +76,9 @@ const isFiltered = asked => Boolean(asked.cuisine || asked.q || asked.openNow ||
  */
 function nothing(asked, elsewhere) {
   if (isFiltered(asked) && !elsewhere) {
-    return h('p', {class: 'actions'}, h('a', {class: 'button', id: 'all', href: address('restaurants', '', {postcode: asked.postcode})}, 'Show all restaurants'));
+    return h('p', {class: 'more'}, h('a', {class: 'button', id: 'all', href: address('restaurants', '', {postcode: asked.postcode})}, 'Show all restaurants'));
   }
-  return h('section', {class: 'panel start', 'aria-label': 'What to do next'},
+  return h('section', {class: 'panel next', 'aria-label': 'What to do next'},
     elsewhere && h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'elsewhere', href: address('restaurants', '', {postcode: elsewhere.postcode})},
       `See the demo's restaurants in ${elsewhere.name}`)),
     h('p', {}, 'Try another postcode, such as that of your work or the next town.'), postcodeForm(''),
@@ -88,31 +95,52 @@ function origin(page) {
 
 function filters(asked) {
   const to = change => go(address('restaurants', '', {...asked, cursor: '', ...change}));
-  const known = cuisines.get(asked.postcode) ?? [];
-  const kinds = [['', 'Everything'], ...known.map(kind => [kind, word(kind)])];
-  const search = h('input', {id: 'search', type: 'search', value: asked.q, enterkeyhint: 'search'});
-  return h('form', {class: 'filters', role: 'search', 'aria-label': 'Filter restaurants', onsubmit: event => {
+  const search = field('Name or dish', {id: 'search', type: 'search', value: asked.q, enterkeyhint: 'search', placeholder: 'Restaurant or dish'});
+  search.dataset.icon = 'search';
+  const sort = select('Sort by', SORTS, asked.sort, chosen => to({sort: chosen}), {id: 'sort'});
+  sort.dataset.icon = 'filter';
+  return h('form', {class: 'finder', role: 'search', 'aria-label': 'Filter restaurants', onsubmit: event => {
     event.preventDefault();
-    to({q: search.value.trim()});
+    to({q: search.input.value.trim()});
   }},
-  select('Cuisine', kinds, asked.cuisine, cuisine => to({cuisine}), {id: 'cuisine'}),
-  h('div', {class: 'field'}, h('label', {for: 'search'}, 'Name or dish'), search),
-  select('Sort by', SORTS, asked.sort, sort => to({sort}), {id: 'sort'}),
-  h('label', {class: 'choice', for: 'open-now'},
+  search, sort,
+  h('label', {class: 'chip', for: 'open-now'},
     h('input', {id: 'open-now', type: 'checkbox', checked: asked.openNow === 'true',
       onchange: event => to({openNow: event.target.checked ? 'true' : ''})}), 'Open now'),
-  h('button', {type: 'submit', class: 'unseen'}, 'Search'));
+  cuisineChips(asked, cuisine => to({cuisine})),
+  h('button', {type: 'submit', class: 'unseen', tabindex: -1}, 'Search'));
+}
+
+function cuisineChips(asked, choose) {
+  const chip = ({kind, cover}) => h('button', {type: 'button', class: 'chip', id: `cuisine-${kind}`, 'aria-pressed': String(kind === asked.cuisine),
+    onclick: () => choose(kind === asked.cuisine ? '' : kind)}, picture(cover, 'small'), kind ? word(kind) : 'Everything');
+  const row = h('div', {class: 'chips cuisines', role: 'group', 'aria-label': 'Cuisine'}, [{kind: ''}, ...cuisines.get(asked.postcode) ?? []].map(chip));
+  // Each choice makes a new row, which would otherwise hide the chosen chip.
+  requestAnimationFrame(() => row.querySelector('[aria-pressed=true]')?.scrollIntoView({block: 'nearest', inline: 'center'}));
+  return row;
 }
 
 /** A restaurant in this list or in the favourites. */
 function card(restaurant, postcode, favourites) {
-  return h('li', {class: 'panel card'},
-    h('h2', {}, h('a', {href: address('menu', restaurant.id, {postcode})}, restaurant.name)),
+  const {id, name, shop} = restaurant;
+  const href = shop?.address ? `/r/${encodeURIComponent(shop.address)}` : address('menu', id, {postcode});
+  return h('li', {class: 'panel card', 'data-restaurant': id},
+    front(restaurant),
+    h('h2', {}, h('a', {href}, name)),
     heart(restaurant, favourites),
-    h('p', {class: 'soft'}, [restaurant.cuisines.map(word).join(', '), distance(restaurant.distanceMetres)].filter(Boolean).join(' · ')),
-    h('p', {}, rating(restaurant.rating, restaurant.reviewCount), ` · ${minutes(restaurant)}`),
-    h('p', {class: 'soft small'}, deliveryTerms(restaurant)),
+    h('p', {class: 'soft'}, restaurant.rating !== null && [h('strong', {}, rating(restaurant.rating, restaurant.reviewCount)), ' · '],
+      [restaurant.cuisines.map(word).join(', '), distance(restaurant.distanceMetres)].filter(Boolean).join(' · ')),
+    h('p', {class: 'soft', 'data-icon': delivers(restaurant) ? 'bike' : 'bag'}, deliveryTerms(restaurant)),
+    h('p', {class: 'minutes'}, minutes(restaurant)),
     tags(restaurant));
+}
+
+/** The top of a card: the cover, or else a tile in the restaurant's colour with its logo or its first letter. */
+function front({id, name, shop}) {
+  const element = h('div', {class: shop?.cover ? 'front' : 'front tile', 'aria-hidden': 'true'}, picture(shop?.cover, 'medium'),
+    (shop?.logo || !shop?.cover) && h('span', {class: 'badge', 'data-letter': shop?.logo ? null : [...name][0]}, picture(shop?.logo, 'medium')));
+  element.style.setProperty('--tile', shop?.colour ?? TILES[[...id].reduce((sum, letter) => sum + letter.codePointAt(0), 0) % TILES.length]);
+  return element;
 }
 
 export const deliveryTerms = restaurant => delivers(restaurant)
@@ -169,9 +197,9 @@ export function heart(restaurant, favourites) {
     const isKept = favourites.has(restaurant.id);
     element.setAttribute('aria-pressed', String(isKept));
     element.setAttribute('aria-label', `Favourite: ${restaurant.name}`);
-    element.textContent = isKept ? '♥' : '♡';
+    element.dataset.icon = isKept ? 'heart-full' : 'heart';
   };
-  const element = h('button', {type: 'button', class: 'heart', onclick: async () => {
+  const element = h('button', {type: 'button', class: 'heart round', onclick: async () => {
     // Not disabled, because a disabled button loses the focus.
     if (element.getAttribute('aria-busy') === 'true') {
       return;
@@ -203,7 +231,7 @@ export async function favouritesView() {
   return [
     h('h1', {}, 'Favourites'),
     favourites.items.length === 0
-      ? notice('info', h('p', {}, 'None yet. Press the heart next to a restaurant to add it.'), h('p', {}, h('a', {href: '#/'}, 'Find a restaurant')))
+      ? empty('heart', 'None yet', 'Press the heart next to a restaurant to add it.', h('a', {href: '#/', class: 'button main'}, 'Find a restaurant'))
       : h('ul', {class: 'plain cards'}, favourites.items.map(restaurant => card(restaurant, read('postcode', ''), ids))),
   ];
 }

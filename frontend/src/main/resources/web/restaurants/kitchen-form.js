@@ -31,8 +31,8 @@ export function saving({id, label, read, save, fields = () => ({})}, ...content)
       fill(said, done && notice('good', h('p', {}, done)), below);
     } catch (problem) {
       open = problem.isOpen || problem.retryable ? open : null;
-      fill(said, notice('bad', h('p', {}, problem.message)));
       const wrong = fields()[problem.document?.pointer];
+      fill(said, !wrong && notice('bad', h('p', {}, problem.message)));
       wrong?.say(problem.message);
       wrong?.input.focus();
     } finally {

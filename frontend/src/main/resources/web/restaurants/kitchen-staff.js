@@ -30,7 +30,7 @@ function peopleList(first, pathOf, ask) {
   let now = first;
   const show = people => {
     now = people;
-    fill(list, people.length === 0 ? h('li', {class: 'soft'}, 'Nobody yet. Everybody you invite gets a name and a password of their own.') : people.map(row));
+    fill(list, people.length === 0 ? h('li', {class: 'none'}, 'Nobody yet. Everybody you invite gets a name and a password of their own.') : people.map(row));
   };
   const change = async (work, done) => {
     try {

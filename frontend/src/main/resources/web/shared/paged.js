@@ -16,7 +16,7 @@ export function paged(first, next, row, none) {
     const rows = items.map(item => row(item));
     list.append(...rows);
     fill(foot, nextCursor ? [fill(said), button('Show more', () => more(nextCursor), {class: 'quiet', 'data-do': 'more'})]
-      : list.childElementCount === 0 && h('p', {class: 'soft'}, none));
+      : list.childElementCount === 0 && h('p', {class: 'none'}, none));
     return rows;
   };
   const more = async cursor => {

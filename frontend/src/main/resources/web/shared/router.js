@@ -1,7 +1,8 @@
 // Chooses the view by the address's fragment: #/name/argument?query. The server never sees it, the back button
 // works, and a reload shows the same view.
 
-import {fill, h, notice} from './dom.js';
+import {fill, h} from './dom.js';
+import {failed, loading} from './states.js';
 
 const LOADING_MILLIS = 1_000;
 
@@ -55,9 +56,9 @@ export function start(main, views, title) {
     const isFirst = before === null;
     before = here;
     const view = views[here.name] ?? views[''];
-    const loading = setTimeout(() => fill(main, progress()), isSame ? 3 * LOADING_MILLIS : LOADING_MILLIS);
+    const late = setTimeout(() => fill(main, loading()), isSame ? 3 * LOADING_MILLIS : LOADING_MILLIS);
     // A view that the user has left must not show anything any more.
-    mine.signal.addEventListener('abort', () => clearTimeout(loading), {once: true});
+    mine.signal.addEventListener('abort', () => clearTimeout(late), {once: true});
     main.setAttribute('aria-busy', 'true');
     let content;
     try {
@@ -65,7 +66,7 @@ export function start(main, views, title) {
     } catch (problem) {
       content = failure(problem, show);
     }
-    clearTimeout(loading);
+    clearTimeout(late);
     if (mine.signal.aborted) {
       return;
     }
@@ -95,10 +96,6 @@ export function failure(problem, again) {
   if (!(problem.code || problem.name === 'AbortError')) {
     console.error(problem);
   }
-  return [
-    h('h1', {}, problem.status === 404 ? 'Not found' : 'Something went wrong'),
-    notice('bad', h('p', {}, problem.message)),
-    h('p', {class: 'actions'}, again && h('button', {type: 'button', onclick: again}, 'Try again'),
-      h('a', {href: '#/', class: 'button quiet'}, 'Back to the start')),
-  ];
+  return failed(problem, again, problem.status === 404 ? 'Not found' : 'Something went wrong',
+    h('a', {href: '#/', class: 'button quiet'}, 'Back to the start'));
 }

@@ -7,7 +7,7 @@ export const icon = name => h('span', {'data-icon': name, 'aria-hidden': 'true'}
 
 /** Says that there is nothing yet, what would be here, and what the reader can do. */
 export const empty = (iconName, lead, hint = '', ...actions) =>
-  h('div', {class: 'state'}, icon(iconName), h('p', {class: 'lead'}, lead), hint && h('p', {class: 'soft'}, hint),
+  h('div', {class: 'blank'}, icon(iconName), h('p', {class: 'lead'}, lead), hint && h('p', {class: 'soft'}, hint),
     actions.some(Boolean) && h('p', {class: 'actions'}, actions));
 
 /** Grey shapes in the place of what is loading. */
@@ -16,6 +16,6 @@ export const loading = (text = 'Loading …') =>
 
 /** Says what went wrong, and offers to try again. `title` makes it a whole view; `other` is another way on. */
 export const failed = (problem, again, title = '', other = null) =>
-  h('div', {class: 'state failed'}, icon(problem.status === 404 ? 'search' : 'alert'), title && h('h1', {}, title),
+  h('div', {class: 'blank failed'}, icon(problem.status === 404 ? 'search' : 'alert'), title && h('h1', {}, title),
     notice('bad', h('p', {}, problem.message)),
     h('p', {class: 'actions'}, again && h('button', {type: 'button', class: 'main', onclick: () => again()}, 'Try again'), other));

@@ -24,7 +24,7 @@ export const webhooksView = async ({argument: id, leaving}) => [
 export async function webhooksPanel(restaurantId, leaving) {
   const list = h('ul', {class: 'plain', id: 'webhooks', tabindex: -1});
   const ask = () => get(withQuery(ALL, {restaurantId}), {signal: leaving});
-  const show = ({items}) => fill(list, items.length === 0 ? h('li', {class: 'soft'}, 'None yet.') : items.map(webhook => card(webhook, ask, removed, leaving)));
+  const show = ({items}) => fill(list, items.length === 0 ? h('li', {class: 'none'}, 'None yet.') : items.map(webhook => card(webhook, ask, removed, leaving)));
   // The card that had the focus is replaced.
   const removed = answer => show(answer).focus();
   const load = async () => show(await ask());

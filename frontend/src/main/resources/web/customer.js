@@ -17,9 +17,15 @@ const main = document.getElementById('main');
 
 function label() {
   const count = basketCount();
-  document.getElementById('basket-link').textContent =
-    isOpenOrder() ? 'Order pending' : count ? `Basket (${count})` : 'Basket';
-  document.getElementById('account-link').textContent = account()?.name ?? 'Log in';
+  const basket = document.getElementById('basket-link');
+  basket.textContent = isOpenOrder() ? 'Order pending' : count ? `Basket (${count})` : 'Basket';
+  // A phone shows only the icon, with this on it.
+  if (isOpenOrder() || count) {
+    basket.dataset.count = isOpenOrder() ? '!' : count;
+  } else {
+    delete basket.dataset.count;
+  }
+  document.querySelector('#account-link span').textContent = account()?.name ?? 'Log in';
 }
 
 function mark() {

@@ -22,6 +22,8 @@ final class Customer {
   /** A restaurant that never closes, so that the tests also work at night. */
   static final String RESTAURANT = "dh1-3le-burger";
 
+  static final String CARD_LINK = "[data-restaurant='" + RESTAURANT + "'] h2 a";
+
   static final String KNOWS_TWO_FRONT_ENDS =
       "JSON.parse(localStorage.getItem('grapevine.frontEnds'))?.length === 2";
 

@@ -59,7 +59,7 @@ class CustomerOrderTest {
     browser.type("#postcode", "dh1 3le", Keys.ENTER);
     browser.awaitText("h1", "Restaurants around DH1 3LE");
     chooseBurgers();
-    browser.click("a[href*='" + Customer.RESTAURANT + "']");
+    browser.click(Customer.CARD_LINK);
     browser.awaitShown("Demo menu");
     chooseADish();
     Customer.addDishes(browser);
@@ -79,11 +79,10 @@ class CustomerOrderTest {
   /** The filter is part of the address, so the back button undoes it. */
   private void chooseBurgers() {
     int all = browser.count(".card");
-    browser.find("#cuisine").click();
-    browser.click("#cuisine option[value=burger]");
+    browser.click("#cuisine-burger");
     await("only burgers").until(() -> browser.count(".card") > 0 && browser.count(".card") < all);
     assertThat(browser.url()).contains("cuisine=burger");
-    assertThat(browser.focused().getAttribute("id")).isEqualTo("cuisine");
+    assertThat(browser.focused().getAttribute("id")).isEqualTo("cuisine-burger");
     browser.driver().navigate().back();
     await("all again").until(() -> browser.count(".card") == all);
     browser.driver().navigate().forward();
@@ -191,7 +190,7 @@ class CustomerOrderTest {
     browser.press(Customer.POSTCODE, Keys.ENTER);
     browser.find(".card");
     assertThat(browser.focused().getTagName()).isEqualTo("h1");
-    tabTo("a[href*='" + Customer.RESTAURANT + "']");
+    tabTo(Customer.CARD_LINK);
     browser.press(Keys.ENTER);
     browser.awaitShown("Demo menu");
     tabTo("button[aria-label^='Add:']");
@@ -242,7 +241,7 @@ class CustomerOrderTest {
                     .replace("EVIL", EVIL)));
     browser.visit(home + "/#/restaurants?postcode=DH1+3LE");
     browser.awaitText(".card h2", EVIL);
-    browser.click("a[href*='" + Customer.RESTAURANT + "']");
+    browser.click(Customer.CARD_LINK);
     browser.awaitText("h1", EVIL);
     browser.awaitText(".dish h3", EVIL);
     Customer.addDishes(browser);

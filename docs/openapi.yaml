@@ -959,6 +959,63 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/photos':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
+      {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [kitchen]
+      summary: Upload a photo (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      description: |
+        Turns the picture upright, makes its sizes without any metadata, and puts them on two disks. The original is not kept.
+        Give the answer's picture to a dish or to the shop; an unused photo is deleted after some days. Repeating an upload is harmless.
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        description: A JPEG, PNG or WebP file of at most 25 MiB and 65 megapixels. Its content decides, and not its declared type.
+        content:
+          image/png:
+            schema: {type: string, format: binary, description: The example is written in base64.}
+            example: iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAIAAACQd1PeAAAADElEQVR4nGM4YKAAAALEARHMijteAAAAAElFTkSuQmCC
+          image/jpeg: {schema: {type: string, format: binary}}
+          image/webp: {schema: {type: string, format: binary}}
+          application/octet-stream: {schema: {type: string, format: binary}}
+      responses:
+        '200':
+          description: The photo is stored.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {type: object, additionalProperties: false, required: [picture],
+            properties: {picture: {type: string, pattern: '^/photos/[0-9a-f]{64}$'}}}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PhotoRefused'}
+        '429': {$ref: '#/components/responses/TooManyPhotos'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/photos/{hash}/{size}':
+    get:
+      tags: [restaurants]
+      summary: A photo in one size
+      x-roles: [anybody]
+      security: [{}]
+      parameters:
+        - {name: hash, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$'}}
+        - {name: size, in: path, required: true, schema: {enum: [small, medium, large]}, example: small,
+          description: 'small is a square of 240 pixels from the middle. medium fits into 720 pixels, and large into 1,440'}
+      responses:
+        '200':
+          description: The photo. It never changes.
+          headers: {Cache-Control: {required: true, schema: {const: 'public, max-age=31536000, immutable'}}}
+          content: {image/jpeg: {schema: {type: string, format: binary}}}
+        '404': {$ref: '#/components/responses/NoSuchFile'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/menu/export':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -4027,7 +4084,7 @@ components:
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [FAVOURITES_FULL]}}}]}}}
     TooLarge:
-      description: The body has more than 64 KiB, or a menu file more than 2 MiB.
+      description: The body has more than 64 KiB, a menu file more than 2 MiB, or a photo more than 25 MiB.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
@@ -4044,6 +4101,19 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [IDEMPOTENCY_KEY_REUSED]}}}]}}}
+    PhotoRefused:
+      description: No photo can be made from this file.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [PHOTO_REFUSED]}}}]}}}
+    TooManyPhotos:
+      description: You sent too many requests at once, or the restaurant has sent too many photos.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+        Retry-After: {$ref: '#/components/headers/RetryAfter'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [TOO_MANY_REQUESTS, TOO_MANY_PHOTOS]}}}]}}}
     FileRefused:
       description: No menu can be read from this file, or the key was used for another request.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -6356,7 +6426,8 @@ components:
         leftPence: {$ref: '#/components/schemas/Pence', description: 'What can still be refunded'}
         portionsLeft: {type: integer, minimum: 0}
         slots: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/Slot'}, description: 'The next times for which orders are taken'}
-        reason: {$ref: '#/components/schemas/FileRefusal', description: 'Why a file was refused'}
+        reason: {description: 'Why a menu file or a photo was refused',
+          anyOf: [{$ref: '#/components/schemas/FileRefusal'}, {enum: [EMPTY, OTHER_FORMAT, CUT_OFF, DAMAGED, TOO_MANY_PIXELS, NO_DECODER]}]}
       allOf:
         - if: {properties: {code: {enum: [ILLEGAL_MOVE, TOO_LATE_TO_CANCEL, NOT_COMPLETED]}}}
           then: {required: [orderStatus]}
@@ -6373,7 +6444,7 @@ components:
         IDEMPOTENCY_KEY_INVALID, GUEST_INVALID, TOKEN_INVALID, TOKEN_EXPIRED, TOKEN_DATA_LOST, CREDENTIAL_REQUIRED, SESSION_INVALID, SESSION_EXPIRED,
         LOGIN_REQUIRED, NOT_ALLOWED, NOT_FOUND, RESTAURANT_UNKNOWN, POSTCODE_UNKNOWN, ORDER_UNKNOWN, ITEM_UNKNOWN,
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
-        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_UNKNOWN, SIGNATURE_INVALID,
+        PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, REVIEW_UNKNOWN,
         MENU_FULL, MENU_FILE_REFUSED, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,

@@ -24,6 +24,7 @@ import grapevine.frontend.api.messages.MessageRoutes;
 import grapevine.frontend.api.office.OfficeApi;
 import grapevine.frontend.api.orders.OrderRoutes;
 import grapevine.frontend.api.payments.PaymentRoutes;
+import grapevine.frontend.api.photos.PhotoApi;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PlaceApi;
 import grapevine.frontend.api.restaurants.RestaurantRoutes;
@@ -93,6 +94,7 @@ final class PublicApi {
     AccountRoutes.addTo(router, calls, operators, signer);
     ClusterRoutes.addTo(router, calls, operators, loop, feed, tokens);
     new PlaceApi(calls, openData).addTo(router);
+    new PhotoApi(calls, photos).addTo(router);
     new ReviewApi(calls).addTo(router);
     new VoucherApi(calls, operators).addTo(router);
     new TakingsApi(calls).addTo(router);

@@ -270,7 +270,8 @@ function renewCookie() {
 /**
  * @param body sent as JSON, or as it is if it is a file
  * @param options key (for a write), signal, patience (milliseconds), waiting(problem, tries): called before each retry,
- *   check(): throws a Problem if the call must not be sent again; wantsFile: whether the answer is a file
+ *   check(): throws a Problem if the call must not be sent again; wantsFile: whether the answer is a file;
+ *   millis: how long one try may take
  */
 export async function call(method, path, body, options = {}) {
   const isRead = SAFE.has(method);
@@ -278,7 +279,7 @@ export async function call(method, path, body, options = {}) {
   const full = {...options, patience};
   await ensureGuest();
   renewCookie();
-  return persist({method, path, body, key: options.key, check: options.check, wantsFile: options.wantsFile, millis: isRead ? READ_MILLIS : WRITE_MILLIS}, full);
+  return persist({method, path, body, key: options.key, check: options.check, wantsFile: options.wantsFile, millis: options.millis ?? (isRead ? READ_MILLIS : WRITE_MILLIS)}, full);
 }
 
 export const get = async (path, options) => (await call('GET', path, undefined, options)).json;

@@ -31,6 +31,7 @@ class ArchitectureTest {
           Map.entry("office", List.of("accounts", "orders")),
           Map.entry("orders", List.of("places")),
           Map.entry("payments", List.of("orders")),
+          Map.entry("photos", List.of()),
           Map.entry("places", List.of()),
           Map.entry("restaurants", List.of("orders", "places")),
           Map.entry("reviews", List.of()),

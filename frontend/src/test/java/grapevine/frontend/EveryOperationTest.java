@@ -9,6 +9,7 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
+import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
@@ -46,6 +47,7 @@ class EveryOperationTest {
   void every_operation_succeeds() throws IOException {
     look();
     openPages();
+    showPhoto();
     eat();
     comeBack();
     cookAndCarry();
@@ -197,6 +199,14 @@ class EveryOperationTest {
     done(frontEnd.file(opened + "/menu/import", "Dish,Price\nPie,6.50\n", with(owner, "file")));
     done(frontEnd.get(opened + "/menu/export?format=json", owner));
     put(opened + "/listed", "{\"listed\":false}", OPERATOR);
+  }
+
+  private void showPhoto() throws IOException {
+    frontEnd.cluster().raiseLevel();
+    String[] operator = {"Authorization", frontEnd.bearer("photographer", Role.OPERATOR)};
+    HttpAnswer uploaded = frontEnd.file(RESTAURANT + "/photos", Pictures.jpeg(40, 30), operator);
+    done(uploaded);
+    frontEnd.stream(uploaded.text("picture") + "/small").close();
   }
 
   private static String[] with(String[] headers, String key) {

@@ -10,6 +10,7 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.HttpAnswer;
 import grapevine.frontend.fake.OnlinePayments;
 import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.ordering.Operation;
@@ -147,6 +148,9 @@ final class Scene {
     }
     if (path.contains("{webhookId}")) {
       registerWebhook(sample.operation().method().equals("DELETE") ? "own" + number : "shared");
+    }
+    if (path.contains("{hash}")) {
+      names.put("hash", frontEnd.cluster().photos().put(Pictures.blob()).join());
     }
     if (path.contains("{code}")) {
       names.put("code", "ENDING" + number);

@@ -23,8 +23,13 @@ final class AddressLimits {
    */
   private final Map<String, Map<Kind, Long>> doneNanos = LastUsed.map(ADDRESSES_MAX);
 
-  /** What a request costs. Each kind also counts as one of the kinds before it. */
+  /** What a request costs. Each kind from READ on also counts as those between READ and it. */
   enum Kind {
+    /**
+     * A menu asks for dozens. They are counted apart, so that they cannot keep anybody from
+     * ordering.
+     */
+    PHOTO(20_000, TimeUnit.SECONDS.toNanos(1) / 400),
     READ(5_000, TimeUnit.SECONDS.toNanos(1) / 100),
     WRITE(300, TimeUnit.SECONDS.toNanos(1) / 10),
 
@@ -49,7 +54,7 @@ final class AddressLimits {
     long now = nanos.getAsLong();
     Map<Kind, Long> done = doneNanos.computeIfAbsent(network, first -> new EnumMap<>(Kind.class));
     synchronized (done) {
-      Set<Kind> counted = EnumSet.range(Kind.READ, kind);
+      Set<Kind> counted = kind == Kind.PHOTO ? EnumSet.of(kind) : EnumSet.range(Kind.READ, kind);
       long early = 0;
       for (Kind each : counted) {
         long ahead = done.getOrDefault(each, now) - now;

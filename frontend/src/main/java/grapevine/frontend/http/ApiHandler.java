@@ -2,6 +2,7 @@ package grapevine.frontend.http;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -30,18 +31,23 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
     RequestMetrics.Route meters = router.unmatched();
     CrossOrigin.Asker asker = crossOrigin.asker(request);
     CompletableFuture<Reply> answered;
+    Optional<Upload> upload = Optional.empty();
     try {
       if (asker.isPreflight()) {
         answered = CompletableFuture.completedFuture(CrossOrigin.allowed());
       } else {
         Router.Match match = router.match(request.getMethod(), segments(request));
         meters = match.meters();
-        answered = answer(request, match);
+        if (match.bodyBytesMax() == Router.UPLOAD) {
+          upload = Optional.of(new Upload(request));
+        }
+        answered = answer(request, match, upload);
       }
     } catch (RuntimeException e) {
       answered = CompletableFuture.failedFuture(e);
     }
     RequestMetrics.Route matched = meters;
+    Optional<Upload> unread = upload;
     String path = request.getHttpURI().getPath();
     var unused =
         answered
@@ -49,7 +55,11 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
             .thenAccept(
                 reply -> {
                   matched.answered(reply, admission.nanos() - arrivedNanos);
-                  asker.readable(reply).send(response, callback);
+                  asker
+                      .readable(reply)
+                      .send(
+                          response,
+                          unread.map(body -> body.afterAnswer(callback)).orElse(callback));
                 })
             .exceptionally(
                 failure -> {
@@ -59,10 +69,12 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
     return true;
   }
 
-  private CompletableFuture<Reply> answer(Request request, Router.Match match) {
-    if (match.bodyBytesMax() == 0) {
+  private CompletableFuture<Reply> answer(
+      Request request, Router.Match match, Optional<Upload> upload) {
+    if (match.bodyBytesMax() == 0 || upload.isPresent()) {
       return admit(
-          match, new ApiRequest(request, match.captures(), new byte[0], new Permit(admission)));
+          match,
+          new ApiRequest(request, match.captures(), new byte[0], upload, new Permit(admission)));
     }
     // The body is read first: a client that sends slowly must not use up the limit, and a refusal
     // before the body has arrived would cost the client its connection.
@@ -70,7 +82,9 @@ final class ApiHandler extends Handler.Abstract.NonBlocking {
         .thenCompose(
             body ->
                 admit(
-                    match, new ApiRequest(request, match.captures(), body, new Permit(admission))));
+                    match,
+                    new ApiRequest(
+                        request, match.captures(), body, upload, new Permit(admission))));
   }
 
   private CompletableFuture<Reply> admit(Router.Match match, ApiRequest request) {

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
@@ -28,9 +30,11 @@ public final class ApiRequest {
   private final boolean isProxied;
   private final HttpURI uri;
   private final byte[] body;
+  private final Optional<Upload> upload;
   private final Permit place;
 
-  ApiRequest(Request request, List<String> captures, byte[] body, Permit place) {
+  ApiRequest(
+      Request request, List<String> captures, byte[] body, Optional<Upload> upload, Permit place) {
     this.path = request.getHttpURI().getPath();
     this.captures = List.copyOf(captures);
     this.headers = request.getHeaders().asImmutable();
@@ -42,6 +46,7 @@ public final class ApiRequest {
     this.isProxied = Caller.of(request).isProxied();
     this.uri = request.getHttpURI();
     this.body = body;
+    this.upload = upload;
     this.place = place;
   }
 
@@ -104,6 +109,17 @@ public final class ApiRequest {
   /** Not a copy: callers must not change it. */
   public byte[] body() {
     return body;
+  }
+
+  /** The length of the body; empty if it comes in chunks. */
+  public OptionalLong declaredBodyBytes() {
+    long bytes = headers.getLongField(HttpHeader.CONTENT_LENGTH);
+    return bytes < 0 ? OptionalLong.empty() : OptionalLong.of(bytes);
+  }
+
+  /** Reads the body of a {@link Router#postUpload}, which {@link #body} does not have. */
+  public CompletableFuture<byte[]> readBody(int bytesMax) {
+    return upload.orElseThrow().read(bytesMax);
   }
 
   /** One entry for each line of this header, in order. */

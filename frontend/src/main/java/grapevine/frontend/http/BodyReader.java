@@ -1,7 +1,8 @@
 package grapevine.frontend.http;
 
-import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -21,48 +22,73 @@ final class BodyReader implements Runnable {
   static final int BYTES_MAX = 64 * 1024;
 
   private static final long DISCARD_BYTES_MAX = 1 << 20;
-  private static final long BODY_SECONDS_MAX = 30;
+  private static final long CHECK_SECONDS = 30;
 
   private final Request request;
   private final int bytesMax;
-  private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+  private final long readBytesMax;
   private final CompletableFuture<byte[]> body = new CompletableFuture<>();
-  private long bytesRead;
+  private byte[] kept;
+  private volatile long bytesRead;
 
-  private BodyReader(Request request, int bytesMax) {
+  private BodyReader(Request request, int bytesMax, long readBytesMax, int expectedBytes) {
     this.request = request;
     this.bytesMax = bytesMax;
+    this.readBytesMax = readBytesMax;
+    this.kept = new byte[expectedBytes];
   }
 
+  /** Takes memory only for the bytes that have arrived. */
   static CompletableFuture<byte[]> read(Request request, int bytesMax) {
-    BodyReader reader = new BodyReader(request, bytesMax);
-    if (request.getHeaders().getLongField(HttpHeader.CONTENT_LENGTH)
-        > bytesMax + DISCARD_BYTES_MAX) {
-      reader.body.completeExceptionally(ProblemCode.BODY_TOO_LARGE.refused());
+    return new BodyReader(request, bytesMax, bytesMax + DISCARD_BYTES_MAX, 0).start();
+  }
+
+  /** Takes the memory for the declared length at once, so that a large body is never copied. */
+  static CompletableFuture<byte[]> readExpected(Request request, int bytesMax) {
+    int expectedBytes = (int) Math.max(0, Math.min(bytesMax, declaredBytes(request)));
+    return new BodyReader(request, bytesMax, bytesMax + DISCARD_BYTES_MAX, expectedBytes).start();
+  }
+
+  /** Keeps nothing. Completes, perhaps with a failure, when the body has ended or is too long. */
+  static CompletableFuture<?> discard(Request request, int bytesMax) {
+    return new BodyReader(request, 0, bytesMax, 0).start();
+  }
+
+  private static long declaredBytes(Request request) {
+    return request.getHeaders().getLongField(HttpHeader.CONTENT_LENGTH);
+  }
+
+  private CompletableFuture<byte[]> start() {
+    if (declaredBytes(request) > readBytesMax) {
+      body.completeExceptionally(ProblemCode.BODY_TOO_LARGE.refused());
     } else {
-      reader.run();
-      reader.limitTime();
+      run();
+      if (!body.isDone()
+          && request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
+        limitTime(request.getComponents().getScheduler());
+      }
     }
-    return reader.body;
+    return body;
   }
 
   /**
    * Over HTTP/1.1, {@link SlowClients} disconnects who sends a few bytes at a time. It cannot judge
    * one of many requests on a connection of HTTP/2.
    */
-  private void limitTime() {
-    if (body.isDone() || request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2) {
-      return;
-    }
-    Scheduler.Task end =
-        request
-            .getComponents()
-            .getScheduler()
-            .schedule(
-                () -> body.completeExceptionally(new TimeoutException()),
-                BODY_SECONDS_MAX,
-                TimeUnit.SECONDS);
-    var unused = body.whenComplete((bytes, failure) -> end.cancel());
+  private void limitTime(Scheduler scheduler) {
+    long dueBytes = bytesRead + CHECK_SECONDS * SlowClients.STEADY_BYTES_PER_SECOND;
+    Scheduler.Task check =
+        scheduler.schedule(
+            () -> {
+              if (bytesRead < dueBytes) {
+                body.completeExceptionally(new TimeoutException());
+              } else {
+                limitTime(scheduler);
+              }
+            },
+            CHECK_SECONDS,
+            TimeUnit.SECONDS);
+    var unused = body.whenComplete((bytes, failure) -> check.cancel());
   }
 
   @Override
@@ -74,13 +100,16 @@ final class BodyReader implements Runnable {
         return;
       }
       if (Content.Chunk.isFailure(chunk)) {
-        body.completeExceptionally(chunk.getFailure());
+        // A client that goes away in the middle of a photo is no fault of ours.
+        Throwable failure = chunk.getFailure();
+        body.completeExceptionally(
+            failure instanceof IOException ? ProblemCode.BAD_REQUEST.refused() : failure);
         return;
       }
       boolean isLast = chunk.isLast();
       keep(chunk.getByteBuffer());
       chunk.release();
-      if (isLast || bytesRead > bytesMax + DISCARD_BYTES_MAX) {
+      if (isLast || bytesRead > readBytesMax) {
         end();
         return;
       }
@@ -88,19 +117,23 @@ final class BodyReader implements Runnable {
   }
 
   private void keep(ByteBuffer bytes) {
-    bytesRead += bytes.remaining();
-    if (bytesRead <= bytesMax) {
-      byte[] copy = new byte[bytes.remaining()];
-      bytes.get(copy);
-      kept.write(copy, 0, copy.length);
+    long before = bytesRead;
+    long after = before + bytes.remaining();
+    bytesRead = after;
+    if (after <= bytesMax) {
+      if (after > kept.length) {
+        kept = Arrays.copyOf(kept, (int) Math.min(bytesMax, Math.max(after, 2L * kept.length)));
+      }
+      bytes.get(kept, (int) before, bytes.remaining());
     }
   }
 
   private void end() {
+
     if (bytesRead > bytesMax) {
       body.completeExceptionally(ProblemCode.BODY_TOO_LARGE.refused());
     } else {
-      body.complete(kept.toByteArray());
+      body.complete(bytesRead == kept.length ? kept : Arrays.copyOf(kept, (int) bytesRead));
     }
   }
 }

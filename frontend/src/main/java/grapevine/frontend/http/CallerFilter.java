@@ -118,7 +118,8 @@ final class CallerFilter extends Handler.Wrapper {
 
   private static AddressLimits.Kind kind(Request request) {
     if (READS.contains(request.getMethod())) {
-      return AddressLimits.Kind.READ;
+      boolean isPhoto = Request.getPathInContext(request).startsWith("/photos/");
+      return isPhoto ? AddressLimits.Kind.PHOTO : AddressLimits.Kind.READ;
     }
     List<String> path = ApiHandler.segments(request);
     if (LIKE_READS.contains(path)) {

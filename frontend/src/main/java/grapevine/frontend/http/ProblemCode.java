@@ -140,7 +140,10 @@ public enum ProblemCode {
       "It was used, has expired, or was not copied whole. Ask for a new one."),
   CURSOR_EXPIRED(
       410, "The list has changed", "Read the list from the start again, without 'cursor'."),
-  BODY_TOO_LARGE(413, "The body is too large", "Send at most 64 KiB, or 2 MiB for a menu file."),
+  BODY_TOO_LARGE(
+      413,
+      "The body is too large",
+      "Send at most 64 KiB, 2 MiB for a menu file, or 25 MiB for a photo."),
   URI_TOO_LONG(414, "The URI is too long", "Shorten the query."),
   UNSUPPORTED_MEDIA_TYPE(
       415, "The body is not declared as JSON", "Send Content-Type: application/json, in UTF-8."),
@@ -153,6 +156,12 @@ public enum ProblemCode {
       422, "Not a valid setting for a restaurant", "Correct the field that 'pointer' names."),
   MENU_FILE_REFUSED(
       422, "No menu can be read from this file", "'reason' says why. Nothing was changed."),
+  PHOTO_REFUSED(
+      422, "No photo can be made from this file", "'reason' says why. Nothing was changed."),
+  TOO_MANY_PHOTOS(
+      429,
+      "The restaurant has sent too many photos",
+      "This restaurant has sent 500 photos in a short time. It can send one more every three minutes, and about 500 tomorrow."),
   NOT_ORDERABLE(
       422,
       "The basket cannot be ordered",

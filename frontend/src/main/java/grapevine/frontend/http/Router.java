@@ -19,6 +19,9 @@ public final class Router {
   private static final String PUT = "PUT";
   private static final String DELETE = "DELETE";
 
+  /** In place of a body's limit: the endpoint reads the body itself. */
+  static final int UPLOAD = -1;
+
   private final RequestMetrics requests;
   private final List<Route> routes = new ArrayList<>();
 
@@ -79,6 +82,11 @@ public final class Router {
   /** A POST whose body is a file of up to so many bytes. It may have query parameters. */
   public Router postFile(String pattern, int bytesMax, Endpoint endpoint, String... parameters) {
     return add(POST, pattern, knowing(endpoint, parameters), false, false, bytesMax);
+  }
+
+  /** A POST with a large body, which the endpoint reads when it has checked the sender's rights. */
+  public Router postUpload(String pattern, Endpoint endpoint) {
+    return add(POST, pattern, knowing(endpoint), false, false, UPLOAD);
   }
 
   /**

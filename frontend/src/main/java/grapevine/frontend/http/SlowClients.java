@@ -9,12 +9,14 @@ import org.eclipse.jetty.server.ServerConnector;
 
 /**
  * Disconnects clients that send a request, or read an answer, a few bytes at a time. The idle
- * timeout never catches them, because each byte restarts it. Requests and answers are small, so a
- * connection is closed if bytes move but no request or answer is completed between two checks,
- * twice in a row.
+ * timeout never catches them, because each byte restarts it. A connection is closed if only a few
+ * bytes move and no request or answer is completed between two checks, twice in a row.
  */
 final class SlowClients {
   static final long CHECK_SECONDS = 10;
+
+  /** A phone with a poor signal sends a photo faster than this, but may need minutes. */
+  static final long STEADY_BYTES_PER_SECOND = 10_000;
 
   private final ServerConnector connector;
   private final OpenStreams streams;
@@ -29,7 +31,8 @@ final class SlowClients {
           before != null
               && requests == before.requests
               && answers == before.answers
-              && bytes > before.bytes;
+              && bytes > before.bytes
+              && bytes - before.bytes < CHECK_SECONDS * STEADY_BYTES_PER_SECOND;
       return new Progress(requests, answers, bytes, isSlow ? before.slowChecks + 1 : 0);
     }
   }

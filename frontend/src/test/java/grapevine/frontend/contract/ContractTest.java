@@ -114,7 +114,7 @@ class ContractTest {
             .map(Operation::path)
             .toList();
     // An import needs its key unless it is a dry run: see MenuFileApi. Asking Stripe twice is
-    // harmless.
+    // harmless, and so is storing a photo twice.
     assertThat(without)
         .containsExactlyInAnyOrder(
             "/v1/quotes",
@@ -124,6 +124,7 @@ class ContractTest {
             "/v1/stripe/events",
             "/v1/sessions",
             "/v1/links/look",
+            "/v1/restaurants/{restaurantId}/photos",
             "/v1/restaurants/{restaurantId}/menu/import");
   }
 

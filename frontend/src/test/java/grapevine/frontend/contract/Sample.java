@@ -6,6 +6,7 @@ import grapevine.common.Json;
 import grapevine.frontend.http.ProblemCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import okhttp3.HttpUrl;
@@ -88,6 +89,10 @@ public record Sample(
   private RequestBody body(Map<String, String> names, int number) {
     if (mediaType.isEmpty()) {
       return RequestBody.create(new byte[0], null);
+    }
+    if (mediaType.startsWith("image/")) {
+      return RequestBody.create(
+          Base64.getDecoder().decode(body.asText()), MediaType.get(mediaType));
     }
     String text = mediaType.endsWith("json") ? Json.text(unique(names, number)) : body.asText();
     return RequestBody.create(text.getBytes(StandardCharsets.UTF_8), MediaType.get(mediaType));

@@ -239,9 +239,11 @@ public final class RunningFrontEnd implements BeforeEachCallback, AfterEachCallb
 
   /** Sends a file as {@code curl --data-binary} does. */
   public HttpAnswer file(String path, String text, String... headers) {
-    RequestBody body =
-        RequestBody.create(
-            text.getBytes(StandardCharsets.UTF_8), MediaType.get("application/octet-stream"));
+    return file(path, text.getBytes(StandardCharsets.UTF_8), headers);
+  }
+
+  public HttpAnswer file(String path, byte[] bytes, String... headers) {
+    RequestBody body = RequestBody.create(bytes, MediaType.get("application/octet-stream"));
     return send(request(path, headers).post(body).build());
   }
 

@@ -1,0 +1,102 @@
+package grapevine.frontend.api.photos;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.WorkerPool;
+import grapevine.frontend.cluster.PhotoStore;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.frontend.photo.PhotoMaker;
+import grapevine.frontend.photo.PhotoRefused;
+import grapevine.frontend.photo.PhotoSize;
+import grapevine.ordering.accounts.AccountQuery;
+import grapevine.ordering.accounts.Permission;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Takes photos from restaurants, and serves their sizes to everybody. A photo's address is its
+ * hash, so a repeated upload is harmless, and a browser may keep what it has fetched for ever.
+ */
+public final class PhotoApi {
+  private static final int BYTES_MAX = 25 << 20;
+  private static final int WAITING_MAX = 16;
+  private static final String FOR_EVER = "public, max-age=31536000, immutable";
+
+  private final CallHandler calls;
+  private final PhotoStore store;
+  private final PhotoCache cache;
+  private final UploadLimits limits;
+  private final WorkerPool maker;
+
+  public PhotoApi(CallHandler calls, PhotoStore store) {
+    this.calls = calls;
+    this.store = store;
+    this.cache = new PhotoCache(store);
+    this.limits = new UploadLimits(calls.clock()::nanos);
+    this.maker = new WorkerPool("photos", 1, WAITING_MAX, calls.clock()::nanos);
+  }
+
+  public void addTo(Router router) {
+    router
+        .postUpload("/v1/restaurants/{id}/photos", calls.repeatableWrite(this::upload))
+        // Photos wait in a queue of their own, and so take no room from orders.
+        .getOpen("/photos/{hash}/{size}", this::show);
+  }
+
+  record Uploaded(String picture) {}
+
+  private CompletableFuture<Reply> upload(ClusterCall call) {
+    String restaurantId = PathIds.restaurant(call.request());
+    CallerRights.requireAccount(call);
+    // Operators may manage every id, so somebody has to ask whether the restaurant exists.
+    return call.ask(new AccountQuery.GetOwner(restaurantId))
+        .thenCompose(known -> CallerRights.require(call, Permission.MANAGE, restaurantId))
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
+        .thenCompose(ready -> blobOf(call.request(), restaurantId))
+        .thenCompose(store::put)
+        .thenApply(hash -> Reply.json(200, new Uploaded("/photos/" + hash)));
+  }
+
+  private CompletableFuture<byte[]> blobOf(ApiRequest request, String restaurantId) {
+    request.giveUpPlace();
+    long bytes = request.declaredBodyBytes().orElse(BYTES_MAX);
+    if (bytes > BYTES_MAX) {
+      throw ProblemCode.BODY_TOO_LARGE.refused(
+          "The file has more than 25 MB. Choose a smaller size, and send that.");
+    }
+    limits.enter(restaurantId, bytes);
+    return request
+        .readBody(BYTES_MAX)
+        .thenCompose(file -> maker.run(() -> made(file)))
+        .whenComplete((blob, failure) -> limits.leave(restaurantId, bytes));
+  }
+
+  private static byte[] made(byte[] file) {
+    try {
+      return PhotoMaker.blobOf(file);
+    } catch (PhotoRefused refused) {
+      throw Problem.of(ProblemCode.PHOTO_REFUSED, refused.getMessage())
+          .with("reason", refused.reason().name())
+          .refused();
+    }
+  }
+
+  private CompletableFuture<Reply> show(ApiRequest request) {
+    PhotoSize size =
+        PhotoSize.named(request.capture(1))
+            .orElseThrow(
+                () -> ProblemCode.NOT_FOUND.refused("The sizes are small, medium and large."));
+    return cache
+        .get(request.capture(0), size)
+        .thenApply(
+            file ->
+                file.orElseThrow(() -> ProblemCode.NOT_FOUND.refused("There is no such photo.")))
+        .thenApply(file -> Reply.of(200, "image/jpeg", file).with("Cache-Control", FOR_EVER));
+  }
+}

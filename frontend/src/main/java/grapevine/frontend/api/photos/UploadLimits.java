@@ -1,0 +1,73 @@
+package grapevine.frontend.api.photos;
+
+import grapevine.common.LastUsed;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpHeader;
+
+/**
+ * Bounds the files that a front end holds in memory, and how fast one restaurant can fill the
+ * disks. Each front end counts its own uploads. Thread-safe.
+ */
+final class UploadLimits {
+  static final long HELD_BYTES_MAX = 40 << 20;
+
+  /** With more than one file, a restaurant gets only this much, so that others find room. */
+  private static final long SHARE_BYTES_MAX = HELD_BYTES_MAX / 2;
+
+  /** So many photos at once, and then one in each interval. */
+  static final int AT_ONCE_MAX = 500;
+
+  static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(3);
+
+  private static final int RESTAURANTS_MAX = 20_000;
+
+  private final LongSupplier nanos;
+
+  /** When a restaurant's uploads so far would be done, had they come one in each interval. */
+  private final Map<String, Long> doneNanos = LastUsed.map(RESTAURANTS_MAX);
+
+  private final Map<String, Long> heldBytes = new HashMap<>();
+  private long allHeldBytes;
+
+  UploadLimits(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
+  /**
+   * Makes room for a file, or refuses it. Unless it throws, the caller must call {@link #leave}.
+   */
+  synchronized void enter(String restaurantId, long bytes) {
+    long now = nanos.getAsLong();
+    long aheadNanos = Math.max(0, doneNanos.getOrDefault(restaurantId, now) - now);
+    long earlyNanos = aheadNanos - (AT_ONCE_MAX - 1) * INTERVAL_NANOS;
+    if (earlyNanos > 0) {
+      long seconds = TimeUnit.NANOSECONDS.toSeconds(earlyNanos - 1) + 1;
+      throw Problem.of(ProblemCode.TOO_MANY_PHOTOS)
+          .withHeader(new HttpField(HttpHeader.RETRY_AFTER, Long.toString(seconds)))
+          .refused();
+    }
+    long held = heldBytes.getOrDefault(restaurantId, 0L);
+    if (allHeldBytes + bytes > HELD_BYTES_MAX || (held > 0 && held + bytes > SHARE_BYTES_MAX)) {
+      throw ProblemCode.OVERLOADED.refused(
+          "Other photos are being made. Nothing was changed. Try again soon.");
+    }
+    doneNanos.put(restaurantId, now + aheadNanos + INTERVAL_NANOS);
+    hold(restaurantId, bytes);
+  }
+
+  synchronized void leave(String restaurantId, long bytes) {
+    hold(restaurantId, -bytes);
+  }
+
+  private void hold(String restaurantId, long bytes) {
+    allHeldBytes += bytes;
+    heldBytes.merge(restaurantId, bytes, Long::sum);
+    heldBytes.remove(restaurantId, 0L);
+  }
+}

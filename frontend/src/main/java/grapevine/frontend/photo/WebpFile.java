@@ -1,0 +1,59 @@
+package grapevine.frontend.photo;
+
+import grapevine.frontend.photo.PhotoRefused.Reason;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/** Walks through the chunks of a WebP file (RFC 9649). Each has a name, a length and data. */
+final class WebpFile {
+  /** The decoder holds the whole picture in the heap, whatever size is wanted. */
+  static final long PIXELS_MAX = 1_000_000;
+
+  private static final int FIRST_CHUNK = 12;
+  private static final int SIDE_BITS = 0x3fff;
+
+  private WebpFile() {}
+
+  static PictureFile check(byte[] file) {
+    ByteBuffer bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
+    long end = 8 + Integer.toUnsignedLong(bytes.getInt(4));
+    if (end > file.length) {
+      throw PhotoRefused.cutOff();
+    }
+    ByteBuffer exif = PictureFile.NO_EXIF;
+    int width = 0;
+    int height = 0;
+    int frames = 0;
+    for (int at = FIRST_CHUNK; at + 8 <= end; ) {
+      int length = bytes.getInt(at + 4);
+      int data = at + 8;
+      if (length < 0 || length > end - data) {
+        throw PhotoRefused.damaged();
+      }
+      if (PictureFile.has(file, at, "VP8 ")) {
+        frames++;
+        width = bytes.getShort(data + 6) & SIDE_BITS;
+        height = bytes.getShort(data + 8) & SIDE_BITS;
+      } else if (PictureFile.has(file, at, "VP8L")) {
+        frames++;
+        width = (bytes.getInt(data + 1) & SIDE_BITS) + 1;
+        height = (bytes.getInt(data + 1) >> 14 & SIDE_BITS) + 1;
+      } else if (PictureFile.has(file, at, "EXIF")) {
+        exif = PictureFile.exif(file, data, length);
+      } else if (PictureFile.has(file, at, "ANMF")) {
+        throw new PhotoRefused(
+            Reason.OTHER_FORMAT,
+            "This is a moving WebP picture. Save one frame as a JPEG or PNG, and send that.");
+      }
+      at = data + length + length % 2;
+    }
+    if (frames != 1) {
+      throw PhotoRefused.damaged();
+    }
+    if ((long) width * height > PIXELS_MAX) {
+      throw PhotoRefused.tooManyPixels(
+          (long) width * height, "a WebP picture", PIXELS_MAX, "Save it as a JPEG, and send that.");
+    }
+    return new PictureFile("webp", ByteBuffer.wrap(file, 0, (int) end), width, height, exif);
+  }
+}

@@ -1,0 +1,72 @@
+// Sends a photo to the front end, and the field in which somebody chooses one.
+
+import {ask, Problem} from '../shared/api.js';
+import {button, field, fill, h} from '../shared/dom.js';
+import {pictureUrl} from '../shared/picture.js';
+
+/** With these types, an iPhone turns its HEIC photos into JPEG when they are chosen. */
+export const PICTURE_TYPES = 'image/jpeg,image/png,image/webp';
+
+const MEGABYTES_MAX = 25;
+/** The largest photo takes this long at 350 kbit/s. */
+const SEND_MILLIS = 600_000;
+
+/** Sends one file, and returns its picture, such as /photos/HASH. Throws a Problem that says what to do. */
+export async function uploadPhoto(restaurantId, file, options = {}) {
+  if (file.size > MEGABYTES_MAX * 2 ** 20) {
+    // The front end would say the same, but only after the phone has sent it all.
+    throw new Problem('BODY_TOO_LARGE', `The file has more than ${MEGABYTES_MAX} MB. Choose a smaller size, and send that.`, {retryable: false});
+  }
+  const path = `/v1/restaurants/${encodeURIComponent(restaurantId)}/photos`;
+  return (await ask(path, file, {millis: SEND_MILLIS, ...options})).picture;
+}
+
+/**
+ * Shows a picture, and lets somebody add, replace or remove it. `element.picture` is the present one, or null, and
+ * `element.settled` resolves when no file is on its way.
+ *
+ * @param onChange called with the new picture, or with null. If it throws, the field shows why and keeps the old one
+ */
+export function photoField({restaurantId, label, picture = null, onChange, hint = 'A JPEG, PNG or WebP picture.'}) {
+  const chooser = field(label, {type: 'file', accept: PICTURE_TYPES}, hint);
+  const preview = h('div', {class: 'photo-preview'});
+  const status = h('p', {class: 'soft small', role: 'status'});
+  const remove = button('Remove', () => change(() => null, 'Removing…', 'Removed.').then(() => chooser.input.focus()),
+    {class: 'quiet', 'aria-label': `Remove: ${label}`});
+  const element = h('div', {class: 'photo-field'}, chooser, preview, remove, status);
+  element.input = chooser.input;
+  element.say = chooser.say;
+  element.settled = Promise.resolve();
+
+  function show(shown) {
+    element.picture = shown;
+    remove.hidden = !shown;
+    fill(preview, shown && h('img', {src: pictureUrl(shown, 'medium'), alt: `${label}, as it is now`, height: 120}));
+  }
+
+  // One after the other, so that the last choice wins.
+  const change = (find, doing, done) => (element.settled = element.settled.then(async () => {
+    chooser.say('');
+    status.textContent = doing;
+    try {
+      const next = await find();
+      await onChange?.(next);
+      show(next);
+      status.textContent = done;
+    } catch (problem) {
+      status.textContent = '';
+      chooser.say(problem.message);
+    }
+  }));
+
+  chooser.input.addEventListener('change', () => {
+    const [file] = chooser.input.files;
+    // Emptied, so that the same file can be chosen again after a failure.
+    chooser.input.value = '';
+    if (file) {
+      change(() => uploadPhoto(restaurantId, file), `Sending ${file.name}…`, `${file.name} has arrived.`);
+    }
+  });
+  show(picture);
+  return element;
+}

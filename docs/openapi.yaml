@@ -417,6 +417,112 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/shop':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [kitchen]
+      summary: The link, colour and pictures of a restaurant's shop
+      x-roles: [anybody]
+      responses:
+        '200':
+          description: The shop.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Shop'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      tags: [kitchen]
+      summary: Change a shop's address, colour, logo or cover (owner, managers, operators)
+      description: Only a new address needs a majority. Former addresses redirect, and no other shop gets them.
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ShopEdit'}
+            example: {colour: '#1f7a4d'}
+      responses:
+        '200':
+          description: The shop.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Shop'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '409': {$ref: '#/components/responses/NameTaken'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/EditRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/restaurants/{restaurantId}/menu/items/{itemId}/photo':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/ItemId'},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    put:
+      tags: [kitchen]
+      summary: Give a dish a photo that was uploaded (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DishPhotoEdit'}
+            example: {picture: /photos/0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f0f}
+      responses:
+        '200':
+          description: The dish and its photo.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DishPhoto'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchDish'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/EditRefused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    delete:
+      tags: [kitchen]
+      summary: Take the photo off a dish (owner, managers, operators)
+      x-roles: [its-owner, its-manager, OPERATOR]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The dish.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DishPhoto'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchDish'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/takings':
     parameters: [{$ref: '#/components/parameters/RestaurantId'}, {$ref: '#/components/parameters/CausalToken'},
       {$ref: '#/components/parameters/Trace'}]
@@ -4519,6 +4625,16 @@ components:
         fetchedAt: {type: string, format: date-time, description: 'When a real restaurant was last found in the open data'}
         opensAt: {type: string, format: date-time, description: 'When a closed restaurant takes orders again; absent if that is not known'}
         services: {type: array, items: {enum: [DELIVERY, COLLECTION]}}
+        shop:
+          description: Only in lists, and from feature level 6 on.
+          type: object
+          additionalProperties: false
+          required: [address]
+          properties:
+            address: {type: string, description: 'The shop is at /r/ADDRESS'}
+            colour: {$ref: '#/components/schemas/Colour'}
+            logo: {$ref: '#/components/schemas/Picture'}
+            cover: {$ref: '#/components/schemas/Picture'}
         paymentMethods: {$ref: '#/components/schemas/PaymentMethods', description: 'Absent in lists, and if the restaurant has stated none'}
         opening:
           description: 'The opening hours, in London time. Absent in lists, and below feature level 6.'
@@ -4535,6 +4651,39 @@ components:
           additionalProperties: false
           required: [value, ratedOn]
           properties: {value: {type: string, description: 'In the words of the agency: "0" to "5", Pass ...'}, ratedOn: {type: [string, 'null']}}
+    Colour: {type: string, pattern: '^#[0-9a-f]{6}$'}
+    Picture: {type: string, pattern: '^/(photos/[0-9a-f]{64}|assets/drawings/[a-z0-9-]+\.svg)$', description: 'A path. Fetch a photo with /small, /medium or /large behind it. Only the demo has drawings'}
+    Shop:
+      type: object
+      additionalProperties: false
+      required: [restaurantId, address, url, pictures]
+      properties:
+        restaurantId: {$ref: '#/components/schemas/Id'}
+        address: {type: string, description: 'The shop is at /r/ADDRESS'}
+        url: {type: string, description: 'The whole link. It begins with the setting publicUrl, or else with the origin of this request'}
+        colour: {$ref: '#/components/schemas/Colour'}
+        logo: {$ref: '#/components/schemas/Picture'}
+        cover: {$ref: '#/components/schemas/Picture'}
+        pictures: {type: object, description: 'By the id of the dish', additionalProperties: {$ref: '#/components/schemas/Picture'}}
+    ShopEdit:
+      description: What is left out or null stays as it is. An empty text removes colour, logo or cover.
+      type: object
+      additionalProperties: false
+      properties:
+        address: {type: [string, 'null'], description: 'As people type it: "Nonna''s Pizza" gives nonnas-pizza'}
+        colour: {type: [string, 'null'], description: 'Three or six hex digits, with or without #'}
+        logo: {type: [string, 'null'], description: 'The path of an uploaded photo'}
+        cover: {type: [string, 'null'], description: 'The path of an uploaded photo'}
+    DishPhotoEdit:
+      type: object
+      additionalProperties: false
+      required: [picture]
+      properties: {picture: {type: string, description: 'The path of an uploaded photo'}}
+    DishPhoto:
+      type: object
+      additionalProperties: false
+      required: [itemId]
+      properties: {itemId: {$ref: '#/components/schemas/Id'}, picture: {$ref: '#/components/schemas/Picture'}}
     PostcodeList:
       type: object
       additionalProperties: false
@@ -6160,6 +6309,7 @@ components:
         openToCouriers: {type: boolean, description: 'Whether couriers who have signed up work without an approval'}
         postcodeLookups: {type: boolean, description: 'Whether postcodes are sent to an outside provider'}
         onlinePayments: {type: boolean, description: 'Whether customers can pay online. Off until an operator chooses, except on a playground'}
+        publicUrl: {type: string, description: 'Where customers reach the cluster. Links in mails, previews and QR codes begin with it. Absent until an operator sets it'}
         playground: {const: true, description: 'Present if this front end was started with --playground'}
         demo: {type: boolean, description: 'Whether the cluster has the invented restaurants'}
         needsSetUp: {type: boolean, description: 'Whether the cluster is new and has no operator yet'}
@@ -6171,6 +6321,7 @@ components:
         serviceFee: {anyOf: [{$ref: '#/components/schemas/ServiceFee'}, {type: 'null'}]}
         openToCouriers: {type: [boolean, 'null']}
         onlinePayments: {type: [boolean, 'null']}
+        publicUrl: {type: [string, 'null'], description: 'Such as https://order.example.org, or only the host. An empty text removes it'}
         postcodeLookups: {type: [boolean, 'null']}
     Cluster:
       type: object

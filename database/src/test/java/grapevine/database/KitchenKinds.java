@@ -12,6 +12,8 @@ import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.SetFavourite;
 import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.Vat;
+import grapevine.ordering.shops.SetDishPhoto;
+import grapevine.ordering.shops.SetLook;
 import java.util.List;
 import java.util.Map;
 
@@ -81,6 +83,7 @@ final class KitchenKinds {
                 some.chance(0.2) ? null : "acct_" + some.below(3),
                 some.millis()));
     addProfiles(all);
+    addShops(all);
     all.put(
         SetVat.class,
         (some, call) ->
@@ -148,5 +151,30 @@ final class KitchenKinds {
   private static DishDetails dish(Universe some) {
     return new DishDetails(
         "Sides", some.text(), 300L + some.below(2), List.of(), List.of("milk"), some.chance(0.7));
+  }
+
+  private static void addShops(Map<Class<? extends Operation>, Generator> all) {
+    all.put(
+        SetLook.class,
+        (some, call) ->
+            new SetLook(
+                restaurant(some),
+                "#00000" + some.below(3),
+                photo(some),
+                photo(some),
+                some.millis()));
+    all.put(
+        SetDishPhoto.class,
+        (some, call) ->
+            new SetDishPhoto(
+                restaurant(some), some.pick(Universe.DISHES), photo(some), some.millis()));
+    all.put(
+        SetShopAddress.class,
+        (some, call) ->
+            new SetShopAddress(restaurant(some), List.of("shop-" + some.below(2)), some.chance(0.3)));
+  }
+
+  private static String photo(Universe some) {
+    return some.chance(0.2) ? null : Integer.toString(some.below(3)).repeat(64);
   }
 }

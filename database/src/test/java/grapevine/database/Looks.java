@@ -24,6 +24,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
+import grapevine.ordering.shops.ShopQuery;
 import grapevine.ordering.takings.BusinessDay;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
@@ -132,6 +133,7 @@ final class Looks {
             restaurant, null, Universe.NOW, Universe.NOW + 7_200_000, LIMIT, Universe.NOW));
     String today = BusinessDay.at(Universe.NOW).date().toString();
     all.add(new RestaurantQuery.GetVat(restaurant));
+    all.add(new ShopQuery.GetShop(restaurant));
     Universe.CALLS.forEach(call -> all.add(new GetReceipt(Universe.orderId(call), OPERATOR)));
     all.add(new GetTakings(restaurant, OPERATOR, today, 1, Universe.NOW));
     all.add(new DeliveryQuery.ListOffers(restaurant, LIMIT, null, Universe.NOW));

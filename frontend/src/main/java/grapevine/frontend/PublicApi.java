@@ -29,6 +29,8 @@ import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.api.places.PlaceApi;
 import grapevine.frontend.api.restaurants.RestaurantRoutes;
 import grapevine.frontend.api.reviews.ReviewApi;
+import grapevine.frontend.api.shops.FirstAddress;
+import grapevine.frontend.api.shops.ShopApi;
 import grapevine.frontend.api.takings.TakingsApi;
 import grapevine.frontend.api.vouchers.VoucherApi;
 import grapevine.frontend.api.webhooks.WebhookApi;
@@ -86,7 +88,8 @@ final class PublicApi {
     OpenDataQueries openData = new OpenDataQueries(loop.clock());
     DeliveryApi deliveries = new DeliveryApi(calls, openData);
     new WatchApi(calls, streams, deliveries).addTo(router);
-    RestaurantRoutes.addTo(router, calls, operators, openData);
+    RestaurantRoutes.addTo(router, calls, operators, openData, FirstAddress::giveTo);
+    new ShopApi(calls).addTo(router);
     OrderRoutes.addTo(router, calls, operators, openData, guests);
     PaymentRoutes.addTo(router, calls, operators, access.stripeEvents(), key.clusterId());
     deliveries.addTo(router);

@@ -248,6 +248,11 @@ class EveryOperationTest {
     done(frontEnd.get(RESTAURANT + "/takings", owner));
     put(RESTAURANT + "/vat", "{\"rates\":[{\"of\":\"ALL_DISHES\",\"percent\":20}]}", owner);
     done(frontEnd.get(RESTAURANT + "/vat", owner));
+    put(RESTAURANT + "/shop", "{\"address\":\"The Vine\",\"colour\":\"#1f7a4d\"}", owner);
+    done(frontEnd.get(RESTAURANT + "/shop"));
+    String photo = RESTAURANT + "/menu/items/chana/photo";
+    put(photo, "{\"picture\":\"/photos/" + "0f".repeat(32) + "\"}", owner);
+    done(frontEnd.delete(photo, owner));
     done(frontEnd.get(order + "/receipt", owner));
     post(order + "/accept", "", owner);
     post(order + "/delay", "{\"readyAt\":\"" + soon + "\"}", owner);

@@ -16,6 +16,7 @@ import grapevine.ordering.places.ProviderOperations;
 import grapevine.ordering.restaurants.RestaurantOperations;
 import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
+import grapevine.ordering.shops.ShopOperations;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
@@ -36,6 +37,7 @@ public final class OperationTypes extends TypeIdResolverBase {
       Stream.of(
               AccountOperations.TYPES,
               RestaurantOperations.TYPES,
+              ShopOperations.TYPES,
               ProviderOperations.TYPES,
               OutboxOperations.TYPES,
               PaymentOperations.TYPES,

@@ -13,6 +13,7 @@ import grapevine.ordering.places.PlaceQuery;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
+import grapevine.ordering.shops.ShopQuery;
 import grapevine.ordering.takings.GetReceipt;
 import grapevine.ordering.takings.GetTakings;
 import grapevine.ordering.vouchers.GetVoucher;
@@ -32,6 +33,7 @@ import grapevine.ordering.webhooks.WebhookQuery;
   AccountQuery.class,
   PlaceQuery.class,
   RestaurantQuery.class,
+  ShopQuery.class,
   OrderQuery.class,
   DeliveryQuery.class,
   MessageQuery.class,

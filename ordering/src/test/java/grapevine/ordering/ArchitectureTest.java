@@ -30,7 +30,7 @@ class ArchitectureTest {
           List.of("accounts", "places"),
           List.of("contacts", "payments", "reviews", "vouchers", "webhooks"),
           List.of("restaurants"),
-          List.of("orders"),
+          List.of("orders", "shops"),
           List.of("deliveries", "messages", "office", "takings", "telling"));
 
   @Test

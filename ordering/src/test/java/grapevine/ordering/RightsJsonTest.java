@@ -28,6 +28,8 @@ import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.SetFavourite;
 import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.Vat;
+import grapevine.ordering.shops.SetDishPhoto;
+import grapevine.ordering.shops.SetLook;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -88,6 +90,24 @@ class RightsJsonTest {
             "o", "c", Actor.RESTAURANT, OrderCommandKind.COLLECT, null, 5, null, null, null, true),
         "{'op':'order-command','orderId':'o','customerId':'c','by':'RESTAURANT','kind':'COLLECT',"
             + "'reason':null,'atMillis':5,'paidOnline':true}");
+  }
+
+  @Test
+  void shops_are_written_in_a_fixed_form() {
+    String hash = "0f".repeat(32);
+    assertStoredAs(
+        new SetLook("r", "#1a2b3c", null, hash, 5),
+        "{'op':'set-look','restaurantId':'r','colour':'#1a2b3c','cover':'"
+            + hash
+            + "','atMillis':5}");
+    assertStoredAs(
+        new SetDishPhoto("r", "d", hash, 5),
+        "{'op':'set-dish-photo','restaurantId':'r','itemId':'d','photo':'"
+            + hash
+            + "','atMillis':5}");
+    assertStoredAs(
+        new SetShopAddress("r", List.of("a", "b"), true),
+        "{'op':'set-shop-address','restaurantId':'r','wishes':['a','b'],'onlyFirst':true}");
   }
 
   @Test

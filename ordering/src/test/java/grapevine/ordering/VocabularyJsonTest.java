@@ -600,6 +600,7 @@ class VocabularyJsonTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -3,6 +3,7 @@ package grapevine.ordering.answer;
 import grapevine.ordering.places.ProviderFact;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.SetVat;
+import grapevine.ordering.shops.ShopOperations;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -29,6 +30,10 @@ public final class LastRows {
       last = new AtomicLongArray(SLOTS);
     }
     OperationKind kind = row.indexEntry().kind();
+    if (kind == ShopOperations.KIND) {
+      last.set(slot(ShopOperations.changedBy(row)), row.sequence());
+      return;
+    }
     boolean isOfSubject =
         kind == OperationKind.ORDER_EVENT
             || kind == KitchenEdit.SetDrivers.KIND

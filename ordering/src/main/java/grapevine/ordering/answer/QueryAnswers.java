@@ -36,6 +36,8 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.reviews.GetReview;
 import grapevine.ordering.reviews.ListReviews;
 import grapevine.ordering.reviews.ReviewReader;
+import grapevine.ordering.shops.ShopQuery;
+import grapevine.ordering.shops.ShopReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.takings.GetReceipt;
@@ -87,6 +89,7 @@ record QueryAnswers(
     KitchenReader kitchens = new KitchenReader(committed, memory, catalogue.catalogue());
     AreaAnswers areas = new AreaAnswers(lists, orders, kitchens);
     PlaceReader places = new PlaceReader(facts, catalogue, providers);
+    ShopReader shops = new ShopReader(facts, kitchens, memory.profiled());
     ReviewReader reviews = new ReviewReader(committed, memory);
     VoucherReader vouchers = new VoucherReader(committed, facts, catalogue.catalogue());
     TakingsReader takings = new TakingsReader(committed, reader, facts, memory.takings());
@@ -105,8 +108,12 @@ record QueryAnswers(
     }
     if (query instanceof RestaurantQuery<?> asked) {
       FavouriteReader favourites = new FavouriteReader(committed);
-      return new RestaurantAnswers(kitchens, reviews, favourites, facts, catalogue, places)
-          .answer(asked);
+      return shops.addTo(
+          new RestaurantAnswers(kitchens, reviews, favourites, facts, catalogue, places)
+              .answer(asked));
+    }
+    if (query instanceof ShopQuery<?> asked) {
+      return shops.answer(asked);
     }
     if (query instanceof DeliveryQuery<?> asked) {
       return new DeliveryAnswers(lists, orders, areas, facts).answer(asked);

@@ -7,18 +7,33 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 
-/** Forced: changes some of the {@link Settings}. Those that are null stay as they are. */
+/**
+ * Forced: changes some of the {@link Settings}. Those that are null stay as they are.
+ *
+ * @param publicUrl empty to have none
+ */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ChangeSettings(
     Settings.Business business,
     ServiceFee serviceFee,
     Boolean openToCouriers,
     Boolean postcodeLookups,
-    Boolean onlinePayments)
+    Boolean onlinePayments,
+    String publicUrl)
     implements ForcedOperation {
   static final OperationType TYPE = new OperationType("change-settings", ChangeSettings.class);
 
-  /** Leaves online payments as they are. */
+  /** Leaves the public address as it is. */
+  public ChangeSettings(
+      Settings.Business business,
+      ServiceFee serviceFee,
+      Boolean openToCouriers,
+      Boolean postcodeLookups,
+      Boolean onlinePayments) {
+    this(business, serviceFee, openToCouriers, postcodeLookups, onlinePayments, null);
+  }
+
+  /** Leaves online payments as they are, too. */
   public ChangeSettings(
       Settings.Business business,
       ServiceFee serviceFee,
@@ -42,7 +57,8 @@ public record ChangeSettings(
             serviceFee == null ? old.serviceFee : serviceFee,
             openToCouriers == null ? old.openToCouriers : openToCouriers,
             postcodeLookups == null ? old.postcodeLookups : postcodeLookups,
-            onlinePayments == null ? old.onlinePayments : onlinePayments);
+            onlinePayments == null ? old.onlinePayments : onlinePayments,
+            publicUrl == null ? old.publicUrl : publicUrl);
     state.keep(SettingsFact.KEY, new SettingsFact(all, before.beganEmpty(), before.hasOperator()));
     return ForcedResult.DONE;
   }

@@ -13,6 +13,8 @@ import java.util.Objects;
  * @param needsSetUp whether the cluster is new and has no operator yet
  * @param onlinePayments whether customers can pay online; null, and then not written, while no
  *     operator has chosen
+ * @param publicUrl where customers reach the cluster, such as https://order.example.org, without a
+ *     slash at the end; null, and then not written, if no operator has said so
  */
 public record Settings(
     Business business,
@@ -21,7 +23,8 @@ public record Settings(
     boolean postcodeLookups,
     boolean demo,
     boolean needsSetUp,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String publicUrl) {
 
   public enum Business {
     ONE_RESTAURANT,
@@ -43,7 +46,8 @@ public record Settings(
         Objects.requireNonNullElse(chosen.postcodeLookups(), false),
         isDemo,
         fact.beganEmpty() && !fact.hasOperator(),
-        chosen.onlinePayments());
+        chosen.onlinePayments(),
+        "".equals(chosen.publicUrl()) ? null : chosen.publicUrl());
   }
 
   /** On a playground, online payments are on unless an operator has chosen. */
@@ -55,6 +59,7 @@ public record Settings(
         postcodeLookups,
         demo,
         needsSetUp,
-        Objects.requireNonNullElse(onlinePayments, isPlayground));
+        Objects.requireNonNullElse(onlinePayments, isPlayground),
+        publicUrl);
   }
 }

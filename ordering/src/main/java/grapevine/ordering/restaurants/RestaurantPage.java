@@ -44,4 +44,8 @@ public record RestaurantPage(
   RestaurantPage leadingTo(DemoTown town) {
     return new RestaurantPage(items, nextCursor, degraded, attributions, town);
   }
+
+  public RestaurantPage with(List<RestaurantSummary> others) {
+    return new RestaurantPage(others, nextCursor, degraded, attributions, elsewhere);
+  }
 }

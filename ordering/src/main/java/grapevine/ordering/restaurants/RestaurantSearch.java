@@ -108,7 +108,8 @@ public record RestaurantSearch(Catalogue catalogue) {
         real == null ? null : Rfc3339.ofMillis(real.fetchedAtMillis()),
         real == null ? null : real.hygiene(),
         restaurant.opensAfter(atMillis).map(Rfc3339::ofMillis).orElse(null),
-        restaurant.services());
+        restaurant.services(),
+        null);
   }
 
   private static String source(Restaurant restaurant) {

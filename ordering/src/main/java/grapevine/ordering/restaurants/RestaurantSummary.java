@@ -19,6 +19,7 @@ import java.util.List;
  * @param opensAt when a closed restaurant takes orders again; null, and not written, if it is open
  *     or that is not known
  * @param services how the food reaches the customer; null from a replica manager of feature level 1
+ * @param shop only in lists, and from feature level 6 on
  */
 public record RestaurantSummary(
     String id,
@@ -37,10 +38,36 @@ public record RestaurantSummary(
     @JsonInclude(JsonInclude.Include.NON_NULL) HygieneRating hygiene,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL) String opensAt,
     @JsonView(FeatureLevel.Fifth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        List<Service> services) {
+        List<Service> services,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Shopfront shop) {
   public RestaurantSummary {
     cuisines = List.copyOf(cuisines);
     etaMinutes = List.copyOf(etaMinutes);
     services = services == null ? null : List.copyOf(services);
+  }
+
+  /** What a list shows of a restaurant's shop. All but the address can be null. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Shopfront(String address, String colour, String logo, String cover) {}
+
+  public RestaurantSummary with(Shopfront front) {
+    return new RestaurantSummary(
+        id,
+        name,
+        cuisines,
+        distanceMetres,
+        openNow,
+        rating,
+        reviewCount,
+        deliveryFeePence,
+        minimumOrderPence,
+        etaMinutes,
+        source,
+        degraded,
+        fetchedAt,
+        hygiene,
+        opensAt,
+        services,
+        front);
   }
 }

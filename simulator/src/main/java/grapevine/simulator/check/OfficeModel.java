@@ -244,7 +244,7 @@ public final class OfficeModel implements Probe {
         });
     Settings settings =
         new Settings(
-            Settings.Business.MARKETPLACE, fee, isOpenToCouriers, false, true, false, null);
+            Settings.Business.MARKETPLACE, fee, isOpenToCouriers, false, true, false, null, null);
     now.put(new Settings.GetSettings(), new Settings.FoundSettings(settings));
     List<ListVouchers.Item> newestFirst = new ArrayList<>(vouchers.values());
     Collections.reverse(newestFirst);

@@ -7,11 +7,14 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.text.TypedOrigin;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -30,7 +33,8 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
       ServiceFee serviceFee,
       Boolean openToCouriers,
       Boolean postcodeLookups,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String publicUrl) {}
 
   /**
    * @param playground true if this front end is for teaching; else null, and not written
@@ -62,8 +66,23 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
                 body.serviceFee(),
                 body.openToCouriers(),
                 body.postcodeLookups(),
-                body.onlinePayments()))
+                body.onlinePayments(),
+                publicUrl(body.publicUrl())))
         .thenCompose(done -> call.readBack(new Settings.GetSettings()))
         .thenApply(seen -> Reply.json(200, Shown.of(seen.answer(), calls.isPlayground())));
+  }
+
+  private static String publicUrl(String typed) {
+    if (typed == null || typed.isBlank()) {
+      return typed == null ? null : "";
+    }
+    return TypedOrigin.parse(typed)
+        .orElseThrow(
+            () ->
+                Problem.of(
+                        ProblemCode.FIELD_INVALID,
+                        "Give the address of your site, such as https://order.example.org, with nothing behind the host's name.")
+                    .with("pointer", "/publicUrl")
+                    .refused());
   }
 }

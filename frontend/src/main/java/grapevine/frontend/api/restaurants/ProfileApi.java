@@ -25,12 +25,17 @@ import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 /**
  * Opens restaurants, and shows and changes what they say of themselves. An account of the role
  * RESTAURANT opens its own. Operators open them for others, and assign the owner later.
  */
-record ProfileApi(CallHandler calls, OperatorRights operators, OpenDataQueries openData) {
+record ProfileApi(
+    CallHandler calls,
+    OperatorRights operators,
+    OpenDataQueries openData,
+    BiFunction<ClusterCall, String, CompletableFuture<Void>> afterOpening) {
   private static final String PROFILE = "/v1/restaurants/{id}/profile";
 
   void addTo(Router router) {
@@ -71,7 +76,8 @@ record ProfileApi(CallHandler calls, OperatorRights operators, OpenDataQueries o
         .thenCompose(
             ready -> isOwner ? own(call, body, id) : CompletableFuture.completedFuture(null))
         .thenCompose(done -> call.update(body, opened))
-        .thenCompose(acknowledged -> call.readBack(new RestaurantQuery.GetRestaurant(id, 0)))
+        .thenCompose(acknowledged -> afterOpening.apply(call, id))
+        .thenCompose(done -> call.readBack(new RestaurantQuery.GetRestaurant(id, 0)))
         .thenApply(
             seen ->
                 Reply.json(201, new Shown(id, seen.answer().profile()))

@@ -1,18 +1,28 @@
 package grapevine.frontend.api.restaurants;
 
 import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.OperatorRights;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Router;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 /** Adds the routes of restaurants, their menus and their settings. */
 public final class RestaurantRoutes {
   private RestaurantRoutes() {}
 
+  /**
+   * @param opened what follows when the restaurant of this id has been opened; it must not fail
+   */
   public static void addTo(
-      Router router, CallHandler calls, OperatorRights operators, OpenDataQueries openData) {
+      Router router,
+      CallHandler calls,
+      OperatorRights operators,
+      OpenDataQueries openData,
+      BiFunction<ClusterCall, String, CompletableFuture<Void>> opened) {
     new RestaurantApi(calls, openData).addTo(router);
-    new ProfileApi(calls, operators, openData).addTo(router);
+    new ProfileApi(calls, operators, openData, opened).addTo(router);
     new FavouriteApi(calls).addTo(router);
     new StockApi(calls, operators).addTo(router);
     new KitchenApi(calls).addTo(router);

@@ -1,0 +1,49 @@
+package grapevine.frontend.api.shops;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.ordering.Operation;
+import grapevine.ordering.shops.ShopQuery;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Gives a shop its first address: when the restaurant is opened, or else when its shop is first
+ * asked for. Without a majority nothing happens, and the shop keeps its derived address.
+ */
+public final class FirstAddress {
+  private FirstAddress() {}
+
+  /** Never fails. */
+  public static CompletableFuture<Void> giveTo(ClusterCall call, String restaurantId) {
+    if (call.level() < FeatureLevel.SIXTH) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return call.ask(new ShopQuery.GetShop(restaurantId))
+        .thenCompose(seen -> given(call, seen.answer()))
+        .handle((found, failure) -> null);
+  }
+
+  /** The shop with its new address, or else as it was. */
+  static CompletableFuture<ShopQuery.FoundShop> given(ClusterCall call, ShopQuery.FoundShop found) {
+    if (found.wishes().isEmpty()) {
+      return CompletableFuture.completedFuture(found);
+    }
+    return call.isMajorityHeard()
+        .thenCompose(
+            isHeard -> isHeard ? ask(call, found) : CompletableFuture.completedFuture(found))
+        .exceptionally(failure -> found);
+  }
+
+  private static CompletableFuture<ShopQuery.FoundShop> ask(
+      ClusterCall call, ShopQuery.FoundShop found) {
+    String id = found.shop().restaurantId();
+    Operation first = new SetShopAddress(id, found.wishes(), true);
+    // All who ask at once make the same update, so it is decided once.
+    Hash128 callId = Hash128.of("grapevine/first-address/1", Json.bytes(first));
+    return call.force(callId, callId, first)
+        .thenCompose(ruled -> call.ask(new ShopQuery.GetShop(id)))
+        .thenApply(ClusterCall.Seen::answer);
+  }
+}

@@ -1,0 +1,145 @@
+package grapevine.frontend.api.shops;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallerRights;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.shops.Photo;
+import grapevine.ordering.shops.SetDishPhoto;
+import grapevine.ordering.shops.SetLook;
+import grapevine.ordering.shops.Shop;
+import grapevine.ordering.shops.ShopQuery;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A restaurant's shop, and the photos of its dishes. Only a new address needs a majority. */
+public record ShopApi(CallHandler calls) {
+  private static final String SHOP = "/v1/restaurants/{id}/shop";
+  private static final String PHOTO = "/v1/restaurants/{id}/menu/items/{itemId}/photo";
+
+  public void addTo(Router router) {
+    router
+        .get(SHOP, calls.endpoint(ShopApi::show))
+        .put(SHOP, calls.repeatableWrite(ShopApi::change))
+        .put(PHOTO, calls.repeatableWrite(ShopApi::setPhoto))
+        .delete(PHOTO, calls.repeatableWrite(call -> photo(call, "delete", null)));
+  }
+
+  private record Shown(@JsonUnwrapped Shop shop, String url) {}
+
+  record PhotoEdit(@JsonProperty(required = true) String picture) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record ShownPhoto(String itemId, String picture) {}
+
+  /** Where the links of shops begin. */
+  static String origin(ClusterCall call, String publicUrl) {
+    return publicUrl != null ? publicUrl : call.ownOrigin();
+  }
+
+  /** A shop below feature level 6. It is not indexed, because its address is going to change. */
+  static CompletableFuture<ShopQuery.FoundShop> plain(ClusterCall call, String id) {
+    return call.ask(new RestaurantQuery.GetRestaurant(id, 0))
+        .thenApply(seen -> Shop.plain(id, seen.answer().restaurant().name()))
+        .thenApply(shop -> new ShopQuery.FoundShop(shop, List.of(), false, null));
+  }
+
+  private static CompletableFuture<Reply> show(ClusterCall call) {
+    String id = PathIds.restaurant(call.request());
+    CompletableFuture<ShopQuery.FoundShop> shop =
+        call.level() < FeatureLevel.SIXTH
+            ? plain(call, id)
+            : call.ask(new ShopQuery.GetShop(id))
+                .thenCompose(seen -> FirstAddress.given(call, seen.answer()));
+    return shop.thenApply(found -> reply(call, found));
+  }
+
+  private static CompletableFuture<Reply> change(ClusterCall call) {
+    String id = PathIds.restaurant(call.request());
+    ShopEdit body = call.body(ShopEdit.class);
+    return managed(call, id)
+        .thenCompose(ready -> call.ask(new ShopQuery.GetShop(id)))
+        .thenCompose(seen -> change(call, body, seen.answer().shop()))
+        .thenCompose(done -> call.readBack(new ShopQuery.GetShop(id)))
+        .thenApply(seen -> reply(call, seen.answer()));
+  }
+
+  /** The address comes first, so that nothing has changed if it is refused. */
+  private static CompletableFuture<?> change(ClusterCall call, ShopEdit body, Shop now) {
+    Optional<SetLook> look = body.newLook(now, call.nowMillis());
+    CompletableFuture<Void> moved =
+        body.newAddress(now)
+            .map(wish -> move(call, body, now.restaurantId(), wish))
+            .orElse(CompletableFuture.completedFuture(null));
+    return look.isEmpty() ? moved : moved.thenCompose(done -> call.update(body, look.get()));
+  }
+
+  private static CompletableFuture<Void> move(
+      ClusterCall call, ShopEdit body, String id, String wish) {
+    Operation set = new SetShopAddress(id, List.of(wish), false);
+    return call.force(call.callIdOfStep("address"), call.requestHash(body), set)
+        .thenAccept(
+            ruled -> {
+              if (ruled.result() instanceof ForcedResult.NameTaken) {
+                throw Problem.of(
+                        ProblemCode.NAME_TAKEN,
+                        "Another shop has the address "
+                            + wish
+                            + ", or had it. Try adding your town.")
+                    .refused();
+              }
+              if (ruled.result() instanceof ForcedResult.NotUnderstood) {
+                throw ShopEdit.refusal(
+                    "/address",
+                    "This shop has had "
+                        + SetShopAddress.ADDRESSES_MAX
+                        + " addresses. Choose one of those.");
+              }
+              ForcedCall.requireDone(ruled.result());
+            });
+  }
+
+  private static CompletableFuture<Reply> setPhoto(ClusterCall call) {
+    PhotoEdit body = call.body(PhotoEdit.class);
+    return photo(call, body, ShopEdit.requireHash("/picture", body.picture()));
+  }
+
+  private static CompletableFuture<Reply> photo(ClusterCall call, Object body, String hash) {
+    String id = PathIds.restaurant(call.request());
+    String dish = call.request().capture(1);
+    return managed(call, id)
+        .thenCompose(ready -> call.ask(new RestaurantQuery.GetKitchen(id, call.viewer())))
+        .thenCompose(
+            seen -> {
+              if (seen.answer().kitchen().dishes().stream().noneMatch(it -> it.id().equals(dish))) {
+                throw ProblemCode.ITEM_UNKNOWN.refused();
+              }
+              return call.update(body, new SetDishPhoto(id, dish, hash, call.nowMillis()));
+            })
+        .thenApply(done -> Reply.json(200, new ShownPhoto(dish, Photo.path(hash))));
+  }
+
+  private static CompletableFuture<Void> managed(ClusterCall call, String id) {
+    return CallerRights.require(call, Permission.MANAGE, id)
+        .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH));
+  }
+
+  private static Reply reply(ClusterCall call, ShopQuery.FoundShop found) {
+    return Reply.json(
+        200, new Shown(found.shop(), origin(call, found.publicUrl()) + found.shop().path()));
+  }
+}

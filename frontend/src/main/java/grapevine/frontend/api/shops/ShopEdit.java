@@ -1,0 +1,103 @@
+package grapevine.frontend.api.shops;
+
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.RequestRefused;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.shops.Photo;
+import grapevine.ordering.shops.SetLook;
+import grapevine.ordering.shops.Shop;
+import grapevine.ordering.shops.ShopAddress;
+import grapevine.ordering.text.TypedText;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Changes of a shop as people type them. What is null stays; an empty text removes. */
+record ShopEdit(String address, String colour, String logo, String cover) {
+  private static final Pattern COLOUR = Pattern.compile("#? ?([0-9a-f]{3}|[0-9a-f]{6})");
+  private static final Pattern LINK = Pattern.compile("^.*/r/|[/#?]+$", Pattern.CASE_INSENSITIVE);
+
+  /** Empty if the address stays. A whole link counts as its end. */
+  Optional<String> newAddress(Shop now) {
+    if (address == null) {
+      return Optional.empty();
+    }
+    if (address.length() > Bounds.NOTE_CHARS) {
+      throw wrongLength();
+    }
+    String typed = LINK.matcher(TypedText.plain(address)).replaceAll("");
+    if (typed.equals(now.address())) {
+      return Optional.empty();
+    }
+    if (ShopAddress.hasOtherScript(typed)) {
+      throw refusal("/address", "Write the address with the letters a to z, digits and dashes.");
+    }
+    String wish = ShopAddress.of(typed);
+    if (wish.length() < ShopAddress.CHARS_MIN || wish.length() > ShopAddress.CHARS_MAX) {
+      throw wrongLength();
+    }
+    if (ShopAddress.isLikeId(wish)) {
+      throw refusal("/address", "This looks like the id of a restaurant. Begin with your name.");
+    }
+    return Optional.of(wish).filter(other -> !other.equals(now.address()));
+  }
+
+  /** Empty if the look is not named. */
+  Optional<SetLook> newLook(Shop now, long atMillis) {
+    if (colour == null && logo == null && cover == null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new SetLook(
+            now.restaurantId(),
+            colour == null ? now.colour() : cleanColour(),
+            hash("/logo", logo, now.logo()),
+            hash("/cover", cover, now.cover()),
+            atMillis));
+  }
+
+  static String requireHash(String pointer, String picture) {
+    return Photo.hashIn(picture == null ? null : picture.strip())
+        .orElseThrow(
+            () ->
+                refusal(
+                    pointer,
+                    "Upload a photo first, and give the path that you get: /photos/HASH."));
+  }
+
+  static RequestRefused refusal(String pointer, String detail) {
+    return Problem.of(ProblemCode.FIELD_INVALID, detail).with("pointer", pointer).refused();
+  }
+
+  private static RequestRefused wrongLength() {
+    return refusal(
+        "/address",
+        "An address has "
+            + ShopAddress.CHARS_MIN
+            + " to "
+            + ShopAddress.CHARS_MAX
+            + " letters, digits and dashes.");
+  }
+
+  /** A drawing that is sent back as it was shown stays the demo's, and is not stored. */
+  private static String hash(String pointer, String typed, String now) {
+    if (typed == null || typed.equals(now)) {
+      return Photo.hashIn(now).orElse(null);
+    }
+    return typed.isBlank() ? null : requireHash(pointer, typed);
+  }
+
+  private String cleanColour() {
+    if (colour.isBlank()) {
+      return null;
+    }
+    Matcher hex = COLOUR.matcher(TypedText.plain(colour).toLowerCase(Locale.ROOT));
+    if (!hex.matches()) {
+      throw refusal("/colour", "Give the colour as six hex digits, such as #1f7a4d.");
+    }
+    String digits = hex.group(1);
+    return "#" + (digits.length() == 3 ? digits.replaceAll(".", "$0$0") : digits);
+  }
+}

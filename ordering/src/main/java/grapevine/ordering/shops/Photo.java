@@ -1,0 +1,31 @@
+package grapevine.ordering.shops;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** How photos are named. The state holds only their hashes; pages and the API name their paths. */
+public final class Photo {
+  private static final String PATH = "/photos/";
+  private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+
+  private Photo() {}
+
+  /** Null for null. */
+  public static String path(String hash) {
+    return hash == null ? null : PATH + hash;
+  }
+
+  /** Empty unless this is the path of a photo. */
+  public static Optional<String> hashIn(String path) {
+    return Optional.ofNullable(path)
+        .filter(it -> it.startsWith(PATH))
+        .map(it -> it.substring(PATH.length()))
+        .filter(HASH.asMatchPredicate());
+  }
+
+  static void requireHashOrNull(String field, String hash) {
+    if (hash != null && !HASH.matcher(hash).matches()) {
+      throw new IllegalArgumentException(field + " must be a SHA-256 hash in hex");
+    }
+  }
+}

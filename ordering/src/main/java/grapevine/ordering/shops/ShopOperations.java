@@ -1,0 +1,56 @@
+package grapevine.ordering.shops;
+
+import grapevine.ordering.OperationType;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The operations of shops, and their keys. The subject is the register. All rows have one audience,
+ * by which {@link UsedPhotos} finds them. Disks depend on it: it must never change.
+ */
+public final class ShopOperations {
+  public static final OperationKind KIND = new OperationKind(81, "shop");
+
+  static final long ALL = Subjects.of("shops");
+
+  public static final List<OperationType> TYPES =
+      List.of(
+          new OperationType(
+              "set-look",
+              SetLook.class,
+              KIND,
+              fields ->
+                  Optional.ofNullable(fields.restaurantId())
+                      .map(id -> new IndexEntry(KIND, KIND.register(id), ALL, fields.lamport()))),
+          new OperationType(
+              "set-dish-photo",
+              SetDishPhoto.class,
+              KIND,
+              fields ->
+                  Optional.ofNullable(fields.restaurantId())
+                      .filter(id -> fields.itemId() != null)
+                      .map(id -> photoOf(id, fields.itemId()))
+                      .map(register -> new IndexEntry(KIND, register, ALL, fields.lamport()))),
+          new OperationType("set-shop-address", SetShopAddress.class));
+
+  private ShopOperations() {}
+
+  /** The key by which memories notice this row: one for a shop's look, one for all its dishes. */
+  public static long changedBy(OperationRow row) {
+    return row.as(SetDishPhoto.class)
+        .map(set -> photosOf(set.restaurantId()))
+        .orElse(row.indexEntry().subject());
+  }
+
+  static long photoOf(String restaurantId, String itemId) {
+    return Subjects.of("dish-photo/" + restaurantId + "/" + itemId);
+  }
+
+  static long photosOf(String restaurantId) {
+    return Subjects.of("dish-photos/" + restaurantId);
+  }
+}

@@ -1,0 +1,203 @@
+package grapevine.ordering.shops;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.answer.Registers;
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.catalogue.Drawings;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.restaurants.KitchenDish;
+import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.restaurants.ProfiledRestaurants;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.restaurants.RestaurantCard;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSummary;
+import grapevine.ordering.state.CommittedState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Answers queries about shops from one committed state. Only the demo's looks are invented. */
+public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledRestaurants profiled) {
+  private static final int PAGE_SHOPS = 500;
+
+  /** A cluster for one restaurant can have a few former ones, which are off the lists. */
+  private static final int FEW_RESTAURANTS = 20;
+
+  private static final List<String> DEMO_COLOURS =
+      List.of(
+          "#b3261e", "#c2570c", "#1f7a4d", "#0f6e84", "#2b50aa", "#7a3b9c", "#b0255f", "#7a4a21");
+
+  public Answer answer(ShopQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof ShopQuery.GetShop get) {
+      return found(kitchens.find(get.restaurantId()));
+    }
+    if (query instanceof ShopQuery.FindShop find) {
+      return found(at(find.address()));
+    }
+    if (query instanceof ShopQuery.ListShops list) {
+      return indexed(list.page());
+    }
+    if (query instanceof ShopQuery.ListPhotos list) {
+      return new UsedPhotos(facts.committed(), kitchens).page(list.cursor());
+    }
+    return found(only());
+  }
+
+  /** Adds their shops to the restaurants of a list. Any other answer stays as it is. */
+  public Answer addTo(Answer answer) throws CommittedState.Outdated {
+    if (answer instanceof Answer.Awaiting awaiting) {
+      return new Answer.Awaiting(addTo(awaiting.answer()), awaiting.wants());
+    }
+    if (!(answer instanceof RestaurantQuery.FoundRestaurants found)
+        || facts.committed().level() < FeatureLevel.SIXTH) {
+      return answer;
+    }
+    List<RestaurantSummary> items = new ArrayList<>();
+    for (RestaurantSummary item : found.page().items()) {
+      boolean isInvented = item.source().equals(Catalogue.SOURCE);
+      items.add(item.with(front(item.id(), item.name(), item.cuisines(), isInvented)));
+    }
+    return new RestaurantQuery.FoundRestaurants(found.page().with(items));
+  }
+
+  private Optional<KitchenReader.Run> at(String address) throws CommittedState.Outdated {
+    Optional<KitchenReader.Run> byId = kitchens.find(ShopAddress.idIn(address));
+    if (byId.isPresent()) {
+      return byId;
+    }
+    Optional<SetShopAddress.HolderFact> holder =
+        facts.find(SetShopAddress.HolderFact.key(address), SetShopAddress.HolderFact.class);
+    return holder.isEmpty() ? Optional.empty() : kitchens.find(holder.get().restaurantId());
+  }
+
+  private Optional<KitchenReader.Run> only() throws CommittedState.Outdated {
+    if (facts.settings().business() != Settings.Business.ONE_RESTAURANT) {
+      return Optional.empty();
+    }
+    List<Restaurant> all = new ArrayList<>();
+    for (String id : profiled.ids(facts.committed())) {
+      kitchens.card(id).ifPresent(card -> all.add(card.restaurant()));
+      if (all.size() > FEW_RESTAURANTS) {
+        return Optional.empty();
+      }
+    }
+    List<Restaurant> shown =
+        all.size() == 1 ? all : all.stream().filter(Restaurant::isListed).toList();
+    return shown.size() == 1 ? kitchens.find(shown.get(0).id()) : Optional.empty();
+  }
+
+  private Answer found(Optional<KitchenReader.Run> run) throws CommittedState.Outdated {
+    if (run.isEmpty()) {
+      return CatalogueQueries.restaurantUnknown();
+    }
+    Restaurant restaurant = run.get().restaurant();
+    String id = restaurant.id();
+    RestaurantProfile profile = restaurant.shownProfile();
+    boolean isInvented = restaurant.real() == null && !CanonicalHash.isOwnRestaurant(id);
+    RestaurantSummary.Shopfront front = front(id, profile.name(), profile.cuisines(), isInvented);
+    Map<String, String> pictures =
+        pictures(id, run.get().kitchen().dishes(), isInvented && restaurant.menu().demo());
+    // Places that nobody runs must not take the addresses that owners want.
+    boolean wantsAddress =
+        given(id).isEmpty() && (restaurant.profile() != null || facts.ownerOf(id).isPresent());
+    return new ShopQuery.FoundShop(
+        new Shop(id, front.address(), front.colour(), front.logo(), front.cover(), pictures),
+        wantsAddress ? ShopAddress.wishes(id, profile) : List.of(),
+        isIndexed(restaurant),
+        facts.settings().publicUrl());
+  }
+
+  private static boolean isIndexed(Restaurant restaurant) {
+    return restaurant.isListed()
+        && !restaurant.menu().demo()
+        && (restaurant.real() == null || restaurant.hasMenu());
+  }
+
+  private RestaurantSummary.Shopfront front(
+      String id, String name, List<String> cuisines, boolean isInvented)
+      throws CommittedState.Outdated {
+    Optional<SetLook> look =
+        Registers.remembered(SetLook.class, ShopOperations.KIND, SetLook::restaurantId, id, facts);
+    Optional<String> colour = look.map(SetLook::colour);
+    Optional<String> cover = look.map(SetLook::cover).map(Photo::path);
+    if (isInvented) {
+      int pick = Math.floorMod(Subjects.of(id), DEMO_COLOURS.size());
+      colour = colour.or(() -> Optional.of(DEMO_COLOURS.get(pick)));
+      cover = cover.or(() -> cuisines.stream().findFirst().flatMap(Drawings::ofCuisine));
+    }
+    return new RestaurantSummary.Shopfront(
+        address(id, name),
+        colour.orElse(null),
+        look.map(SetLook::logo).map(Photo::path).orElse(null),
+        cover.orElse(null));
+  }
+
+  private String address(String id, String name) throws CommittedState.Outdated {
+    return given(id).orElseGet(() -> ShopAddress.derived(id, name));
+  }
+
+  private Optional<String> given(String id) throws CommittedState.Outdated {
+    return facts
+        .remembered(SetShopAddress.AddressFact.key(id), SetShopAddress.AddressFact.class)
+        .map(SetShopAddress.AddressFact::address);
+  }
+
+  private Map<String, String> pictures(String id, List<KitchenDish> dishes, boolean areInvented)
+      throws CommittedState.Outdated {
+    Map<String, String> pictures =
+        new TreeMap<>(photos(id, dishes.stream().map(KitchenDish::id).toList()));
+    if (areInvented) {
+      for (KitchenDish dish : dishes) {
+        Drawings.ofDish(dish.name()).ifPresent(drawing -> pictures.putIfAbsent(dish.id(), drawing));
+      }
+    }
+    return pictures;
+  }
+
+  /** They are remembered together, because each takes a look-up. */
+  private Map<String, String> photos(String id, List<String> dishIds)
+      throws CommittedState.Outdated {
+    String name = "dish-photos/" + id + "/" + Subjects.of(String.join("/", dishIds));
+    return facts
+        .memory()
+        .get(
+            name,
+            () -> ShopOperations.photosOf(id),
+            facts.committed(),
+            () -> {
+              ShopRegisters registers = new ShopRegisters(facts.committed());
+              Map<String, String> photos = new TreeMap<>();
+              for (String dish : dishIds) {
+                registers.photo(id, dish).ifPresent(hash -> photos.put(dish, Photo.path(hash)));
+              }
+              return Optional.of(photos);
+            })
+        .orElseThrow();
+  }
+
+  private Answer indexed(int page) throws CommittedState.Outdated {
+    List<String> ids = profiled.ids(facts.committed()).stream().sorted().toList();
+    List<String> addresses = new ArrayList<>();
+    for (String id : ids.stream().skip((page - 1L) * PAGE_SHOPS).limit(PAGE_SHOPS).toList()) {
+      // The menu of a restaurant that was opened here is never invented, so it is not read.
+      Optional<Restaurant> restaurant =
+          CanonicalHash.isOwnRestaurant(id)
+              ? kitchens.card(id).map(RestaurantCard::restaurant)
+              : kitchens.find(id).map(KitchenReader.Run::restaurant);
+      if (restaurant.filter(ShopReader::isIndexed).isPresent()) {
+        addresses.add(address(id, restaurant.get().name()));
+      }
+    }
+    int pages = Math.max(1, (ids.size() + PAGE_SHOPS - 1) / PAGE_SHOPS);
+    return new ShopQuery.FoundShops(addresses, pages, facts.settings().publicUrl());
+  }
+}

@@ -3662,6 +3662,48 @@ paths:
             text/html: {schema: {type: string}}
         '304': {$ref: '#/components/responses/SamePage'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/r/{address}':
+    parameters: [{name: address, in: path, required: true, schema: {type: string}, example: vine}]
+    get:
+      tags: [operation]
+      summary: A restaurant's shop, with its menu as HTML and as schema.org data
+      x-roles: [anybody]
+      security: [{}]
+      parameters: [{$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200': {$ref: '#/components/responses/WholePage'}
+        '301':
+          description: This is a former address of the shop, or the id of its restaurant.
+          headers: {Location: {required: true, schema: {type: string, pattern: '^/r/'}}}
+        '304': {$ref: '#/components/responses/SamePage'}
+        '404': {$ref: '#/components/responses/WholePage'}
+        '503': {$ref: '#/components/responses/PageUnavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /robots.txt:
+    get:
+      tags: [operation]
+      summary: What search engines should leave alone
+      x-roles: [anybody]
+      security: [{}]
+      responses:
+        '200':
+          description: The rules, and the link of the sitemap.
+          content: {text/plain: {schema: {type: string}}}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /sitemap.xml:
+    get:
+      tags: [operation]
+      summary: The shops that search engines should list
+      x-roles: [anybody]
+      security: [{}]
+      parameters: [{name: page, in: query, schema: {type: integer, minimum: 1, maximum: 50000}}]
+      responses:
+        '200':
+          description: The shops. With more than 500 restaurants and without page, an index of the pages.
+          content: {application/xml: {schema: {type: string}}}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /kitchen: {$ref: '#/components/pathItems/Page'}
   /courier: {$ref: '#/components/pathItems/Page'}
   /receipt: {$ref: '#/components/pathItems/Page'}
@@ -4009,6 +4051,18 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [LINK_GONE]}}}]}}}
+    WholePage:
+      description: The page.
+      headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'},
+        Content-Security-Policy: {$ref: '#/components/headers/ContentPolicy'}, Referrer-Policy: {$ref: '#/components/headers/ReferrerPolicy'}}
+      content: {text/html: {schema: {type: string}}}
+    PageUnavailable:
+      description: Try again later. An overloaded front end answers with a problem, and else with a page.
+      headers: {Cache-Control: {$ref: '#/components/headers/KeptOrNot'}, ETag: {$ref: '#/components/headers/ETagPerhaps'}, Retry-After: {$ref: '#/components/headers/RetryAfterPerhaps'},
+        Content-Security-Policy: {$ref: '#/components/headers/ContentPolicyPerhaps'}, Referrer-Policy: {$ref: '#/components/headers/ReferrerPolicyPerhaps'}}
+      content:
+        text/html: {schema: {type: string}}
+        application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {code: {enum: [OVERLOADED]}}}]}}
     SamePage:
       description: Your cached copy is still valid.
       headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'},

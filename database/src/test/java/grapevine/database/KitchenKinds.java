@@ -14,6 +14,7 @@ import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.shops.SetDishPhoto;
 import grapevine.ordering.shops.SetLook;
+import grapevine.ordering.shops.SetShopAddress;
 import java.util.List;
 import java.util.Map;
 
@@ -171,7 +172,8 @@ final class KitchenKinds {
     all.put(
         SetShopAddress.class,
         (some, call) ->
-            new SetShopAddress(restaurant(some), List.of("shop-" + some.below(2)), some.chance(0.3)));
+            new SetShopAddress(
+                restaurant(some), List.of("shop-" + some.below(2)), some.chance(0.3)));
   }
 
   private static String photo(Universe some) {

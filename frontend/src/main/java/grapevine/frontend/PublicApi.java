@@ -31,6 +31,8 @@ import grapevine.frontend.api.restaurants.RestaurantRoutes;
 import grapevine.frontend.api.reviews.ReviewApi;
 import grapevine.frontend.api.shops.FirstAddress;
 import grapevine.frontend.api.shops.ShopApi;
+import grapevine.frontend.api.shops.ShopPages;
+import grapevine.frontend.api.shops.SitemapApi;
 import grapevine.frontend.api.takings.TakingsApi;
 import grapevine.frontend.api.vouchers.VoucherApi;
 import grapevine.frontend.api.webhooks.WebhookApi;
@@ -106,7 +108,10 @@ final class PublicApi {
     new PushKeyApi(new VapidKey(key)).addTo(router);
     new MetricsApi(loop, metrics, key).addTo(router);
     new ContractApi().addTo(router);
-    new WebPages().addTo(router);
+    ShopPages shops = new ShopPages(calls);
+    shops.addTo(router);
+    new SitemapApi(calls).addTo(router);
+    new WebPages(shops::home).addTo(router);
     return router;
   }
 }

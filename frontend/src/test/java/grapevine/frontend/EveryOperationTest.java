@@ -134,6 +134,9 @@ class EveryOperationTest {
           "/receipt",
           "/office",
           "/cluster",
+          "/r/vine",
+          "/robots.txt",
+          "/sitemap.xml",
           "/favicon.ico",
           "/service-worker.js",
           "/v1/push-key",
@@ -252,7 +255,7 @@ class EveryOperationTest {
     done(frontEnd.get(RESTAURANT + "/shop"));
     String photo = RESTAURANT + "/menu/items/chana/photo";
     put(photo, "{\"picture\":\"/photos/" + "0f".repeat(32) + "\"}", owner);
-    done(frontEnd.delete(photo, owner));
+    done(frontEnd.send(frontEnd.request(photo, owner).delete().build()));
     done(frontEnd.get(order + "/receipt", owner));
     post(order + "/accept", "", owner);
     post(order + "/delay", "{\"readyAt\":\"" + soon + "\"}", owner);

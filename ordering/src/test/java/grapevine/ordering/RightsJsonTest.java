@@ -30,6 +30,7 @@ import grapevine.ordering.restaurants.SetVat;
 import grapevine.ordering.restaurants.Vat;
 import grapevine.ordering.shops.SetDishPhoto;
 import grapevine.ordering.shops.SetLook;
+import grapevine.ordering.shops.SetShopAddress;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -101,6 +101,19 @@ public final class CallHandler {
     return answer(request, authenticator.identify(request), Optional.of(key), work);
   }
 
+  /**
+   * A call for a page that is the same for everybody. It reads no cookie, and its reply sets none.
+   */
+  public ClusterCall forPage(ApiRequest request) {
+    return new ClusterCall(
+        request,
+        Customer.guest("page", Authenticator.Origin.SHOWN),
+        Optional.empty(),
+        Optional.empty(),
+        loop,
+        forcedSeen);
+  }
+
   /** Adds the sender's guest id to a reply, as a header and as a cookie. */
   public Reply renewGuest(Reply reply, ApiRequest request) {
     return authenticator.renew(reply, request);

@@ -208,6 +208,11 @@ public final class ClusterCall {
     return loop.after(Duration.ofMillis(pauseMillis)).thenCompose(paused -> askOpen(query));
   }
 
+  /** Completes after this time. */
+  public CompletableFuture<Void> after(Duration pause) {
+    return loop.after(pause);
+  }
+
   /** Makes a causal update. */
   public CompletableFuture<Acknowledged> update(
       Hash128 callId, Hash128 requestHash, Operation operation) {

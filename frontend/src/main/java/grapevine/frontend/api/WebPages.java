@@ -1,33 +1,20 @@
 package grapevine.frontend.api;
 
-import grapevine.common.Sha256;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.zip.GZIPOutputStream;
+import java.util.function.Function;
 
-/**
- * Serves the web pages from the folder {@code web} of this jar. A page loads scripts, styles and
- * pictures only from its own front end, but may call any, so that it keeps working when its front
- * end fails (ADR 19). Browsers check every cached file before they use it, so that a page never
- * mixes files of two releases.
- */
+/** Serves the web pages from the folder {@code web} of this jar. */
 public final class WebPages {
-  private static final String CONTENT_POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
-          + " connect-src 'self' http: https:; manifest-src 'self'; base-uri 'none'; form-action 'self';"
-          + " frame-ancestors 'none'; require-trusted-types-for 'script';"
-          + " trusted-types service-worker";
 
   /** The page files by path. */
   private static final Map<String, String> PAGES =
@@ -48,7 +35,7 @@ public final class WebPages {
   private static final Map<String, String> TYPES =
       Map.of(
           "html",
-          "text/html; charset=utf-8",
+          WebFile.HTML,
           "css",
           "text/css; charset=utf-8",
           "js",
@@ -61,31 +48,22 @@ public final class WebPages {
           "application/manifest+json");
 
   /** Cached files by name. */
-  private final Map<String, Asset> files = new TreeMap<>();
+  private final Map<String, WebFile> files = new TreeMap<>();
+
+  private final Function<ApiRequest, CompletableFuture<WebFile>> start;
 
   /**
-   * @param tag the ETag, which changes with the content
+   * @param start gives the customer's page for {@code /}
    */
-  private record Content(Reply reply, String tag) {
-    static Content of(String type, byte[] body) {
-      String digest = HexFormat.of().formatHex(Sha256.newDigest().digest(body), 0, 16);
-      return new Content(Reply.of(200, type, body), '"' + digest + '"');
-    }
-  }
-
-  /** A file as it is, and compressed for browsers that can read that. */
-  private record Asset(Content plain, Content compressed) {
-    Content forReader(ApiRequest request) {
-      boolean isAble = request.header("Accept-Encoding").orElse("").contains("gzip");
-      return isAble ? compressed : plain;
-    }
+  public WebPages(Function<ApiRequest, CompletableFuture<WebFile>> start) {
+    this.start = start;
   }
 
   public void addTo(Router router) {
     router.getOpen("/", this::home);
     PAGES.forEach((path, file) -> router.getOpen(path, request -> done(page(file, request))));
     // Browsers request it without being told to.
-    router.getOpen("/favicon.ico", request -> done(fresh(asset("icon.svg"), request)));
+    router.getOpen("/favicon.ico", request -> done(asset("icon.svg").reply(200, request)));
     // A worker serves only the pages at and below its own folder.
     router.getOpen("/service-worker.js", request -> done(part("service-worker.js", request)));
     router.getOpen("/assets/{file}", request -> done(part(request.capture(0), request)));
@@ -100,7 +78,7 @@ public final class WebPages {
     if (file.endsWith(".html")) {
       throw ProblemCode.NOT_FOUND.refused();
     }
-    return fresh(asset(file), request);
+    return asset(file).reply(200, request);
   }
 
   /** The rules of the protocol as moving pictures, from docs/gallery. */
@@ -112,8 +90,11 @@ public final class WebPages {
   /** Browsers get the page; programs get links to the API. */
   private CompletableFuture<Reply> home(ApiRequest request) {
     boolean isBrowser = request.header("Accept").orElse("").contains("text/html");
-    Reply reply = isBrowser ? page("index.html", request) : Reply.json(200, welcome());
-    return done(reply.with("Vary", "Accept"));
+    CompletableFuture<Reply> reply =
+        isBrowser
+            ? start.apply(request).thenApply(file -> file.page(request))
+            : done(Reply.json(200, welcome()));
+    return reply.thenApply(it -> it.with("Vary", "Accept"));
   }
 
   private static CompletableFuture<Reply> done(Reply reply) {
@@ -121,51 +102,32 @@ public final class WebPages {
   }
 
   private Reply page(String file, ApiRequest request) {
-    return fresh(asset(file), request)
-        .with("Content-Security-Policy", CONTENT_POLICY)
-        .with("Referrer-Policy", "no-referrer");
+    return asset(file).page(request);
   }
 
-  private static Reply fresh(Asset asset, ApiRequest request) {
-    Content content = asset.forReader(request);
-    boolean isKept =
-        request.headerLines("If-None-Match").stream().anyMatch(kept -> kept.contains(content.tag));
-    return (isKept ? Reply.empty(304) : content.reply)
-        .with("ETag", content.tag)
-        .with("Vary", "Accept-Encoding")
-        .with("Cache-Control", "no-cache");
-  }
-
-  private synchronized Asset asset(String file) {
+  private synchronized WebFile asset(String file) {
     return files.computeIfAbsent(file, WebPages::read);
   }
 
-  private static Asset read(String file) {
+  private static WebFile read(String file) {
     String type = TYPES.get(file.substring(file.lastIndexOf('.') + 1));
     // An encoded slash can arrive here, so the name is checked.
     if (type == null || !file.matches("([a-z]+/)?[a-z0-9-]+\\.[a-z]+")) {
       throw ProblemCode.NOT_FOUND.refused();
     }
+    return new WebFile(type, bytes(file));
+  }
+
+  /** A file of the folder. Its name is not checked. */
+  public static byte[] bytes(String file) {
     try (InputStream found = WebPages.class.getResourceAsStream("/web/" + file)) {
       if (found == null) {
         throw ProblemCode.NOT_FOUND.refused();
       }
-      byte[] content = found.readAllBytes();
-      Content compressed = Content.of(type, compressed(content));
-      return new Asset(
-          Content.of(type, content),
-          new Content(compressed.reply.with("Content-Encoding", "gzip"), compressed.tag));
+      return found.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read a page from the jar", e);
     }
-  }
-
-  private static byte[] compressed(byte[] content) throws IOException {
-    ByteArrayOutputStream smaller = new ByteArrayOutputStream();
-    try (GZIPOutputStream gzip = new GZIPOutputStream(smaller)) {
-      gzip.write(content);
-    }
-    return smaller.toByteArray();
   }
 
   private static Map<String, String> welcome() {

@@ -57,6 +57,11 @@ public final class Router {
     return add(GET, pattern, endpoint, true, false, 0);
   }
 
+  /** A GET that ignores all query parameters, because other sites add theirs to links. */
+  public Router getPage(String pattern, Endpoint endpoint) {
+    return add(GET, pattern, endpoint, false, false, 0);
+  }
+
   /** A GET whose answer is an event stream. It has no HEAD. */
   public Router getStream(String pattern, Endpoint endpoint, String... parameters) {
     return add(GET, pattern, knowing(endpoint, parameters), false, true, 0);

@@ -41,7 +41,7 @@ public record SetShopAddress(String restaurantId, List<String> wishes, boolean o
    */
   record AddressFact(String address, int held) {
     static String key(String restaurantId) {
-      return ForcedFacts.key("shop", restaurantId);
+      return ForcedFacts.key("address-of-shop", restaurantId);
     }
   }
 

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * The end of a shop's link, such as nonnas-pizza. It has only a to z, digits and single dashes, so
  * that anybody can type it from a leaflet, and no two look alike.
  *
- * <p>A shop that was given none by {@link SetShopAddress} has a <i>derived</i> address: its name, two
- * dashes and its id. That needs no majority and no feature level.
+ * <p>A shop that was given none by {@link SetShopAddress} has a <i>derived</i> address: its name,
+ * two dashes and its id. That needs no majority and no feature level.
  */
 public final class ShopAddress {
   public static final String PATH = "/r/";

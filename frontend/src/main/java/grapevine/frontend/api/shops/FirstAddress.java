@@ -5,6 +5,7 @@ import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.ordering.Operation;
+import grapevine.ordering.shops.SetShopAddress;
 import grapevine.ordering.shops.ShopQuery;
 import java.util.concurrent.CompletableFuture;
 

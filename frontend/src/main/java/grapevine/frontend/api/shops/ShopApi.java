@@ -20,6 +20,7 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.shops.Photo;
 import grapevine.ordering.shops.SetDishPhoto;
 import grapevine.ordering.shops.SetLook;
+import grapevine.ordering.shops.SetShopAddress;
 import grapevine.ordering.shops.Shop;
 import grapevine.ordering.shops.ShopQuery;
 import java.util.List;

@@ -98,6 +98,6 @@ record ShopEdit(String address, String colour, String logo, String cover) {
       throw refusal("/colour", "Give the colour as six hex digits, such as #1f7a4d.");
     }
     String digits = hex.group(1);
-    return "#" + (digits.length() == 3 ? digits.replaceAll(".", "$0$0") : digits);
+    return "#" + (digits.length() == 3 ? digits.replaceAll("[0-9a-f]", "$0$0") : digits);
   }
 }

@@ -1,0 +1,92 @@
+package grapevine.frontend.api;
+
+import grapevine.common.Sha256;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Reply;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * A file for browsers, as it is and compressed. Browsers check a cached one before they use it, so
+ * that a page never mixes files of two releases.
+ */
+public final class WebFile {
+  static final String HTML = "text/html; charset=utf-8";
+
+  /**
+   * A page loads scripts, styles and pictures only from its own front end, but may call any, so
+   * that it keeps working when its front end fails (ADR 19).
+   */
+  private static final String CONTENT_POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
+          + " connect-src 'self' http: https:; manifest-src 'self'; base-uri 'none'; form-action 'self';"
+          + " frame-ancestors 'none'; require-trusted-types-for 'script';"
+          + " trusted-types service-worker";
+
+  private final String type;
+  private final Content plain;
+  private final Content compressed;
+
+  WebFile(String type, byte[] bytes) {
+    this.type = type;
+    this.plain = new Content(bytes);
+    this.compressed = new Content(compress(bytes));
+  }
+
+  private static final class Content {
+    private final byte[] bytes;
+    private final String tag;
+
+    Content(byte[] bytes) {
+      this.bytes = bytes;
+      this.tag = '"' + HexFormat.of().formatHex(Sha256.newDigest().digest(bytes), 0, 16) + '"';
+    }
+  }
+
+  public static WebFile html(String text) {
+    return new WebFile(HTML, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** In bytes, before compression. */
+  public int length() {
+    return plain.bytes.length;
+  }
+
+  public Reply page(ApiRequest request) {
+    return page(200, request);
+  }
+
+  public Reply page(int status, ApiRequest request) {
+    return reply(status, request)
+        .with("Content-Security-Policy", CONTENT_POLICY)
+        .with("Referrer-Policy", "no-referrer");
+  }
+
+  Reply reply(int status, ApiRequest request) {
+    boolean isAble = request.header("Accept-Encoding").orElse("").contains("gzip");
+    Content content = isAble ? compressed : plain;
+    boolean isKept =
+        status == 200
+            && request.headerLines("If-None-Match").stream()
+                .anyMatch(it -> it.contains(content.tag));
+    Reply whole = Reply.of(status, type, content.bytes);
+    return (isKept ? Reply.empty(304) : isAble ? whole.with("Content-Encoding", "gzip") : whole)
+        .with("ETag", content.tag)
+        .with("Vary", "Accept-Encoding")
+        .with("Cache-Control", "no-cache");
+  }
+
+  private static byte[] compress(byte[] content) {
+    ByteArrayOutputStream smaller = new ByteArrayOutputStream();
+    try (GZIPOutputStream gzip = new GZIPOutputStream(smaller)) {
+      gzip.write(content);
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory failed", e);
+    }
+    return smaller.toByteArray();
+  }
+}

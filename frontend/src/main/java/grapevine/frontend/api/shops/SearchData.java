@@ -1,0 +1,125 @@
+package grapevine.frontend.api.shops;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Json;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantSummary;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A shop in the words of schema.org, as JSON-LD. Those have nothing for allergens or for the number
+ * of choices, so these are {@code additionalProperty} and {@code eligibleQuantity}, which our
+ * importer reads.
+ */
+final class SearchData {
+  private static final String SCHEMA = "https://schema.org";
+
+  private static final Map<String, String> DIETS =
+      Map.of(
+          "vegan", "VeganDiet",
+          "vegetarian", "VegetarianDiet",
+          "halal", "HalalDiet",
+          "kosher", "KosherDiet");
+
+  private SearchData() {}
+
+  /** Safe inside a script element: it has no "<", so no text can end the element. */
+  static String of(ShopContent content) {
+    return Json.text(restaurant(content)).replace("<", "\\u003c");
+  }
+
+  private static ObjectNode restaurant(ShopContent content) {
+    RestaurantSummary summary = content.restaurant();
+    ObjectNode node = Json.mapper().createObjectNode().put("@context", SCHEMA);
+    node.put("@type", "Restaurant").put("name", summary.name()).put("url", content.url());
+    summary.cuisines().forEach(cuisine -> node.withArrayProperty("servesCuisine").add(cuisine));
+    content.previewUrl().ifPresent(url -> node.put("image", url));
+    content.photoUrl(content.shop().logo(), "medium").ifPresent(url -> node.put("logo", url));
+    content.profile().ifPresent(profile -> addProfile(node, profile));
+    // Nobody must learn invented dishes, or their allergens, from a search engine.
+    if (!content.menu().demo()) {
+      node.set("hasMenu", menu(content));
+    }
+    return node;
+  }
+
+  private static void addProfile(ObjectNode node, RestaurantProfile profile) {
+    putIfStated(node, "description", profile.description());
+    putIfStated(node, "telephone", profile.phone());
+    if (profile.address() != null || profile.postcode() != null) {
+      ObjectNode address = node.putObject("address").put("@type", "PostalAddress");
+      putIfStated(address, "streetAddress", profile.address());
+      putIfStated(
+          address, "postalCode", profile.postcode() == null ? null : profile.postcode().text());
+    }
+  }
+
+  private static ObjectNode menu(ShopContent content) {
+    ObjectNode menu = Json.mapper().createObjectNode().put("@type", "Menu");
+    for (Menu.Category category : content.menu().categories()) {
+      ObjectNode section = add(menu, "hasMenuSection", "MenuSection", category.name());
+      for (Menu.Item item : category.items()) {
+        ObjectNode dish = add(section, "hasMenuItem", "MenuItem", item.name());
+        addDish(dish, item);
+        content
+            .photoUrl(content.shop().pictures().get(item.id()), "medium")
+            .ifPresent(url -> dish.put("image", url));
+      }
+    }
+    return menu;
+  }
+
+  private static void addDish(ObjectNode dish, Menu.Item item) {
+    putIfStated(dish, "description", item.description());
+    offer(dish, item.pricePence());
+    boolean isStated = !Boolean.FALSE.equals(item.allergensStated());
+    addClaims(dish, item.diet().isEmpty() ? null : item.diet(), isStated ? item.allergens() : null);
+    for (Menu.Option option : item.options()) {
+      ObjectNode group = add(dish, "menuAddOn", "MenuSection", option.name());
+      group
+          .putObject("eligibleQuantity")
+          .put("@type", "QuantitativeValue")
+          .put("minValue", option.min())
+          .put("maxValue", option.max());
+      for (Menu.Choice choice : option.choices()) {
+        ObjectNode addOn = add(group, "hasMenuItem", "MenuItem", choice.name());
+        offer(addOn, choice.pricePence());
+        addClaims(addOn, choice.diet(), choice.allergens());
+      }
+    }
+  }
+
+  /** Null is not stated. An empty list says "none". */
+  private static void addClaims(ObjectNode node, List<String> diet, List<String> allergens) {
+    if (diet != null) {
+      ArrayNode diets = node.putArray("suitableForDiet");
+      diet.forEach(
+          word -> diets.add(DIETS.containsKey(word) ? SCHEMA + "/" + DIETS.get(word) : word));
+    }
+    if (allergens != null) {
+      add(node, "additionalProperty", "PropertyValue", "Allergens")
+          .put("value", allergens.isEmpty() ? "none" : String.join(", ", allergens));
+    }
+  }
+
+  private static void offer(ObjectNode node, long pence) {
+    node.putObject("offers")
+        .put("@type", "Offer")
+        .put("price", BigDecimal.valueOf(pence, 2).toPlainString())
+        .put("priceCurrency", "GBP");
+  }
+
+  private static ObjectNode add(ObjectNode parent, String list, String type, String name) {
+    return parent.withArrayProperty(list).addObject().put("@type", type).put("name", name);
+  }
+
+  private static void putIfStated(ObjectNode node, String field, String text) {
+    if (text != null) {
+      node.put(field, text);
+    }
+  }
+}

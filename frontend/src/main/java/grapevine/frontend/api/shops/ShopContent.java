@@ -1,0 +1,79 @@
+package grapevine.frontend.api.shops;
+
+import grapevine.frontend.api.ClusterCall;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.restaurants.RestaurantSummary;
+import grapevine.ordering.shops.Photo;
+import grapevine.ordering.shops.Shop;
+import grapevine.ordering.shops.ShopQuery;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * All that a shop's page is made from. Equal contents give equal pages, so a page is made once.
+ *
+ * @param isIndexed whether search engines should list it
+ * @param origin where its links begin, without a slash at the end
+ * @param nowMillis rounded down to the minute
+ */
+record ShopContent(
+    Shop shop,
+    boolean isIndexed,
+    RestaurantQuery.FoundRestaurant found,
+    Menu menu,
+    String origin,
+    long nowMillis) {
+
+  private static final long MINUTE_MILLIS = 60_000;
+
+  /** Asks the cluster for the rest. */
+  static CompletableFuture<ShopContent> read(ClusterCall call, ShopQuery.FoundShop shop) {
+    String id = shop.shop().restaurantId();
+    long now = call.nowMillis();
+    return call.ask(new RestaurantQuery.GetRestaurant(id, now))
+        .thenCompose(
+            restaurant ->
+                call.ask(new RestaurantQuery.GetMenu(id, now))
+                    .thenApply(
+                        menu ->
+                            new ShopContent(
+                                shop.shop(),
+                                shop.indexed(),
+                                restaurant.answer(),
+                                menu.answer().menu(),
+                                ShopApi.origin(call, shop.publicUrl()),
+                                now - now % MINUTE_MILLIS)));
+  }
+
+  RestaurantSummary restaurant() {
+    return found.restaurant();
+  }
+
+  /** Empty from a replica manager of feature level 1. */
+  Optional<RestaurantProfile> profile() {
+    return Optional.ofNullable(found.profile());
+  }
+
+  String url() {
+    return origin + shop.path();
+  }
+
+  /** The whole link of a photo. Empty for none, and for a drawing: previews show no SVG. */
+  Optional<String> photoUrl(String picture, String size) {
+    return Photo.hashIn(picture).map(hash -> origin + Photo.path(hash) + "/" + size);
+  }
+
+  /** The cover, or else the logo, or else the first dish that has a photo. */
+  Optional<String> previewUrl() {
+    Stream<String> dishes =
+        menu.categories().stream()
+            .flatMap(category -> category.items().stream())
+            .map(item -> shop.pictures().get(item.id()));
+    return Stream.concat(Stream.of(shop.cover(), shop.logo()), dishes)
+        .flatMap(picture -> photoUrl(picture, "large").stream())
+        .findFirst();
+  }
+}

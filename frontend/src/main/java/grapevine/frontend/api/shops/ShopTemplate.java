@@ -1,0 +1,61 @@
+package grapevine.frontend.api.shops;
+
+import com.samskivert.mustache.Mustache;
+import com.samskivert.mustache.Template;
+import grapevine.common.LastUsed;
+import grapevine.frontend.api.WebFile;
+import grapevine.frontend.api.WebPages;
+import java.io.Reader;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/**
+ * Makes the customer's page from web/index.html. The template escapes all text, and takes its
+ * partials from the same folder. Thread-safe.
+ */
+final class ShopTemplate {
+  /** Roughly: a page, its compressed form, and the content that it was made from. */
+  private static final int BYTES_MAX = 24 << 20;
+
+  private final Template page = compile("index");
+  private final Template missing = compile("shops/missing");
+  private final WebFile plain = WebFile.html(page.execute(new Model(null, null, null)));
+  private final LastUsed.Weighed<String, Made> made =
+      new LastUsed.Weighed<>(BYTES_MAX, it -> 3 * it.file.length());
+
+  /** All are null on the page that shows no shop. */
+  private record Model(ShopHead head, MenuView menu, String searchData) {}
+
+  private record Made(ShopContent content, WebFile file) {}
+
+  /** The page without a shop. */
+  WebFile plain() {
+    return plain;
+  }
+
+  WebFile of(ShopContent content) {
+    String id = content.shop().restaurantId();
+    Made known = made.get(id);
+    if (known != null && known.content.equals(content)) {
+      return known.file;
+    }
+    Model model = new Model(ShopHead.of(content), MenuView.of(content), SearchData.of(content));
+    WebFile file = WebFile.html(page.execute(model));
+    made.put(id, new Made(content, file));
+    return file;
+  }
+
+  /** A page that says why there is no shop to show. */
+  WebFile missing(String title, String advice) {
+    return WebFile.html(missing.execute(Map.of("title", title, "advice", advice)));
+  }
+
+  private static Template compile(String name) {
+    return Mustache.compiler().withLoader(ShopTemplate::source).compile(source(name));
+  }
+
+  private static Reader source(String name) {
+    return new StringReader(new String(WebPages.bytes(name + ".html"), StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,108 @@
+package grapevine.frontend.api.shops;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.shops.ShopAddress;
+import grapevine.ordering.shops.ShopQuery;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Tells search engines which shops there are (sitemaps.org), and what to leave alone. */
+public record SitemapApi(CallHandler calls) {
+  private static final String SITEMAP = "/sitemap.xml";
+  private static final int PAGES_MAX = 50_000;
+
+  /** Pages ask the API for what they show, so only what is private or for staff is excluded. */
+  private static final String RULES =
+      """
+      User-agent: *
+      Disallow: /kitchen
+      Disallow: /courier
+      Disallow: /office
+      Disallow: /cluster
+      Disallow: /join
+      Disallow: /receipt
+      """;
+
+  public void addTo(Router router) {
+    router.getPage("/robots.txt", this::robots).get(SITEMAP, this::sitemap, "page");
+  }
+
+  /** It does not fail, because search engines then stay away from the whole site. */
+  private CompletableFuture<Reply> robots(ApiRequest request) {
+    ClusterCall call = calls.forPage(request);
+    CompletableFuture<String> sitemap =
+        call.level() < FeatureLevel.SIXTH
+            ? CompletableFuture.completedFuture("")
+            : call.ask(new Settings.GetSettings())
+                .thenApply(seen -> ShopApi.origin(call, seen.answer().settings().publicUrl()))
+                .thenApply(origin -> "\nSitemap: " + origin + SITEMAP + "\n")
+                .exceptionally(failure -> "");
+    return sitemap.thenApply(line -> text("text/plain", RULES + line));
+  }
+
+  private CompletableFuture<Reply> sitemap(ApiRequest request) {
+    Optional<String> typed = request.parameters().sent("page");
+    int page = typed.map(SitemapApi::page).orElse(1);
+    ClusterCall call = calls.forPage(request);
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.ask(new ShopQuery.ListShops(page)))
+        .thenApply(
+            seen -> {
+              ShopQuery.FoundShops found = seen.answer();
+              String origin = ShopApi.origin(call, found.publicUrl());
+              if (typed.isEmpty() && found.pages() > 1) {
+                return list(
+                    "sitemapindex",
+                    "sitemap",
+                    IntStream.rangeClosed(1, found.pages())
+                        .mapToObj(number -> origin + SITEMAP + "?page=" + number));
+              }
+              Stream<String> shops = found.addresses().stream().map(it -> ShopAddress.PATH + it);
+              return list(
+                  "urlset",
+                  "url",
+                  Stream.concat(Stream.of("/").filter(start -> page == 1), shops)
+                      .map(origin::concat));
+            });
+  }
+
+  private static int page(String typed) {
+    int page = typed.matches("[0-9]{1,5}") ? Integer.parseInt(typed) : 0;
+    if (page < 1 || page > PAGES_MAX) {
+      throw QueryParameters.refusal("page must be a number from 1 to " + PAGES_MAX + ".");
+    }
+    return page;
+  }
+
+  private static Reply list(String root, String entry, Stream<String> links) {
+    String entries =
+        links
+            .map(
+                link ->
+                    "<%1$s><loc>%2$s</loc></%1$s>\n".formatted(entry, link.replace("&", "&amp;")))
+            .collect(Collectors.joining());
+    return text(
+        "application/xml",
+        """
+        <?xml version="1.0" encoding="UTF-8"?>
+        <%1$s xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">
+        %2$s</%1$s>
+        """
+            .formatted(root, entries));
+  }
+
+  private static Reply text(String type, String text) {
+    return Reply.of(200, type + "; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+  }
+}

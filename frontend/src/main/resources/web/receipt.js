@@ -2,9 +2,10 @@
 
 import {get} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
-import {button, h, notice} from './shared/dom.js';
+import {button, h} from './shared/dom.js';
 import {dishName, money, statusText, typed} from './shared/format.js';
 import {start} from './shared/router.js';
+import {empty} from './shared/states.js';
 import {WAYS} from './takings/ways.js';
 
 const TITLES = {ORDER_SUMMARY: 'Order summary', RECEIPT: 'Receipt', VAT_RECEIPT: 'VAT receipt'};
@@ -20,7 +21,7 @@ const sum = (label, pence, attributes) => h('tr', attributes, h('th', {scope: 'r
 
 async function receiptView({name: id, leaving}) {
   if (!id) {
-    return [h('h1', {}, 'Receipt'), notice('info', h('p', {}, 'Open an order, and follow its link to the receipt.'))];
+    return [h('h1', {}, 'Receipt'), empty('receipt', 'No order is chosen', 'Open an order, and follow its link to the receipt.')];
   }
   const receipt = await get(`/v1/orders/${encodeURIComponent(id)}/receipt`, {signal: leaving});
   document.documentElement.classList.toggle('long', receipt.lines.length + receipt.refunds.length > ROWS_IN_LARGE_PRINT);

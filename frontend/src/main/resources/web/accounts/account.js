@@ -6,7 +6,9 @@ import {kitchens, recheckRights} from '../shared/rights.js';
 import {address, go} from '../shared/router.js';
 import {loginForm, whoIsIn} from './login.js';
 
-const WORK = {RESTAURANT: ['/kitchen', 'To your kitchen'], COURIER: ['/courier', 'To your deliveries'], OPERATOR: ['/office', 'To the office']};
+const WORK = {
+  RESTAURANT: ['/kitchen', 'To your kitchen', 'pot'], COURIER: ['/courier', 'To your deliveries', 'bike'], OPERATOR: ['/office', 'To the office', 'home'],
+};
 
 export async function accountView({again, leaving}) {
   const me = account();
@@ -17,9 +19,10 @@ export async function accountView({again, leaving}) {
       loginForm({done: () => leaving.aborted || go(address('orders'))}),
     ];
   }
-  const item = ([href, label]) => h('li', {}, h('a', {href}, label));
-  const links = h('ul', {}, [[address('orders'), 'Your orders'], [address('favourites'), 'Your favourites'], WORK[me.role]].filter(Boolean).map(item));
+  const item = ([href, label, icon]) => h('li', {}, h('a', {href, 'data-icon': icon}, label));
+  const links = h('ul', {class: 'panel ways-on'},
+    [[address('orders'), 'Your orders', 'receipt'], [address('favourites'), 'Your favourites', 'heart'], WORK[me.role]].filter(Boolean).map(item));
   // Not awaited, because logging out must work without a connection.
   recheckRights().then(() => me.role !== 'RESTAURANT' && kitchens().length > 0 && links.append(item(WORK.RESTAURANT)));
-  return [h('h1', {}, 'Your account'), whoIsIn(again), links];
+  return h('div', {class: 'account'}, h('h1', {}, 'Your account'), whoIsIn(again), links);
 }

@@ -123,7 +123,7 @@ function list(title, id, none, more, above = null) {
     element: h('section', {}, h('h2', {}, `${title} `, number), above, items, below),
     count(hasMore) {
       number.textContent = `${items.childElementCount}${hasMore ? '+' : ''}`;
-      fill(below, (hasMore || items.childElementCount === 0) && h('p', {class: 'soft'}, hasMore ? more : none));
+      fill(below, (hasMore || items.childElementCount === 0) && h('p', {class: hasMore ? 'soft' : 'none'}, hasMore ? more : none));
     },
     refuse(why) {
       number.textContent = '0';

@@ -36,6 +36,7 @@ export function sought({id, title, hint, kind, query, what, card, none, later, l
         cursor = page.nextCursor;
       }
       state.textContent = howFar(shown.size + items.length, page);
+      state.classList.toggle('none', !cursor && shown.size + items.length === 0);
       more.hidden = !cursor;
     } catch (problem) {
       state.textContent = `This list is not complete. ${problem.message}`;

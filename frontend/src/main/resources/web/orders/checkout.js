@@ -7,6 +7,7 @@ import {ask, get} from '../shared/api.js';
 import {button, field, fill, h, notice} from '../shared/dom.js';
 import {clock, dishName, money, typed, when} from '../shared/format.js';
 import {address, go, progress} from '../shared/router.js';
+import {empty} from '../shared/states.js';
 import {onChange, read, write} from '../shared/store.js';
 import {learnFacts, lineList} from './basket-lines.js';
 import {basketNow, linesOf, onBasket} from './basket.js';
@@ -23,7 +24,8 @@ export async function checkoutView({leaving, again}) {
   }
   const unpaid = await unpaidNotice(leaving);
   if (!basketNow()) {
-    return [h('h1', {}, 'Basket'), unpaid, h('p', {}, 'It is empty.'), h('p', {}, h('a', {href: '#/', class: 'button'}, 'Find a restaurant'))];
+    return [h('h1', {}, 'Basket'), unpaid, empty('basket', 'It is empty', 'The dishes that you choose appear here.',
+      h('a', {href: '#/', class: 'button main'}, 'Find something to eat'))];
   }
   placing();
   const [title, ...rest] = new Checkout(leaving, again).view();

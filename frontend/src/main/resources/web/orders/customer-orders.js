@@ -6,6 +6,7 @@ import {account, get, withQuery} from '../shared/api.js';
 import {button, fill, h, notice} from '../shared/dom.js';
 import {dishName, isOver, money, statusOf, when} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
+import {empty} from '../shared/states.js';
 import {write} from '../shared/store.js';
 import {headingOf, keep, mayFill} from './basket.js';
 import {offerDetails} from './checkout-details.js';
@@ -22,7 +23,7 @@ export async function ordersView({query, leaving}) {
       h('a', {href: address('checkout')}, 'Check it'))),
     !account() && notice('info', h('p', {}, 'You are a guest in this browser. ',
       h('a', {href: address('account')}, 'Sign up'), ' to see your orders on other devices too.')),
-    page.items.length === 0 && h('p', {}, 'None yet. ', h('a', {href: '#/'}, 'Find a restaurant')),
+    page.items.length === 0 && empty('receipt', 'None yet', 'Your orders appear here.', h('a', {href: '#/', class: 'button main'}, 'Find something to eat')),
     h('ul', {class: 'plain', id: 'orders'}, page.items.map(order => card(order, leaving))),
     h('p', {class: 'more'},
       cursor && h('a', {class: 'button quiet', href: address('orders')}, 'Newest'),

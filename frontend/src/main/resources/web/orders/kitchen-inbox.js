@@ -56,6 +56,8 @@ export async function inboxView({argument: id, leaving}) {
     later.show((now?.later ?? []).filter(order => !isBegun(order)), now?.hasMoreLater);
     columns.forEach(each => each.count());
     bar.count();
+    // Only a board that has its orders can say that there are none.
+    columns.forEach(each => each.sayNone(Boolean(now?.orders)));
     if (now?.orders) {
       const all = [...now.later, ...now.orders];
       all.forEach(showOpened);
@@ -134,6 +136,8 @@ function column(name, statuses) {
     statuses,
     list,
     element: h('h2', {}, `${name} `, number),
+    sayNone: isKnown => (isKnown ? list.setAttribute('data-none', statuses.includes('PLACED') ? 'No new orders. They appear here by themselves.' : 'None')
+      : list.removeAttribute('data-none')),
     count() {
       const now = String(list.childElementCount);
       if (number.textContent !== now) {

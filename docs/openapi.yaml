@@ -1483,6 +1483,156 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/addresses:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [accounts]
+      summary: Your saved delivery addresses
+      x-roles: [account]
+      security: [{session: []}]
+      responses:
+        '200':
+          description: The addresses, the one that was saved last first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SavedAddresses'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    post:
+      tags: [accounts]
+      summary: Save a delivery address
+      x-roles: [account]
+      security: [{session: []}]
+      description: It replaces a saved address with the same lines and postcode. An account can keep 10.
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/AddressRequest'}
+            example: {name: Ann Lee, line1: 1 North Road, postcode: DH1 3LE, phone: 0191 496 0000}
+      responses:
+        '200':
+          description: All addresses, this one first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SavedAddresses'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '409': {$ref: '#/components/responses/AddressesFull'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/BadContact'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/addresses/{addressId}':
+    parameters: [{name: addressId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: adr_1},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    delete:
+      tags: [accounts]
+      summary: Remove a saved address
+      x-roles: [account]
+      security: [{session: []}]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The addresses that are left. An unknown id changes nothing.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SavedAddresses'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/push-subscriptions:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [talk]
+      summary: Your push subscriptions
+      x-roles: [anybody]
+      responses:
+        '200':
+          description: The subscriptions, the newest first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PushSubscriptions'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    post:
+      tags: [talk]
+      summary: Let a browser get push messages
+      x-roles: [anybody]
+      description: >-
+        The endpoint must be public and use https, unless an operator has named an exception. The same endpoint, purpose and restaurant
+        replace a subscription. A person has at most 10, and a new one replaces the oldest. An account's subscription ends with the
+        session that made it. A customer is also told of orders that are open already, but not of their earlier steps.
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PushSubscriptionRequest'}
+            examples:
+              customer: {value: {purpose: CUSTOMER, endpoint: 'https://push.example.com/send/1', auth: BTBZMqHH6r4Tts7J_aSIgg,
+                p256dh: BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4}}
+              kitchen: {value: {purpose: KITCHEN, restaurantId: vine, endpoint: 'https://push.example.com/send/1', auth: BTBZMqHH6r4Tts7J_aSIgg,
+                p256dh: BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4},
+                x-roles: [its-owner, its-manager, its-cook]}
+              courier: {value: {purpose: COURIER, districts: DH1, endpoint: 'https://push.example.com/send/1', auth: BTBZMqHH6r4Tts7J_aSIgg,
+                p256dh: BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4}, x-roles: [COURIER]}
+      responses:
+        '200':
+          description: The subscription.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PushSubscription'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoAccount'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/BadContact'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/push-subscriptions/{subscriptionId}':
+    parameters: [{name: subscriptionId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, example: sub_1},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    delete:
+      tags: [talk]
+      summary: End a push subscription
+      x-roles: [anybody]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: The subscriptions that are left. An unknown id changes nothing.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PushSubscriptions'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/orders:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     post:
@@ -4237,6 +4387,18 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [MENU_FULL]}}}]}}}
+    AddressesFull:
+      description: The list of addresses is full (10 addresses).
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ADDRESSES_FULL]}}}]}}}
+    BadContact:
+      description: The postcode cannot be read, or the key was used for another request.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [POSTCODE_INVALID, IDEMPOTENCY_KEY_REUSED]}}}]}}}
     FavouritesFull:
       description: The list of favourites is full (100 restaurants).
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -5202,6 +5364,63 @@ components:
         zones: {type: array, items: {$ref: '#/components/schemas/FeeZone'}}
 
     # Favourites and reordering.
+    AddressRequest:
+      type: object
+      additionalProperties: false
+      required: [name, line1, postcode]
+      properties:
+        name: {$ref: '#/components/schemas/ShortText', minLength: 1}
+        line1: {$ref: '#/components/schemas/ShortText', minLength: 1}
+        line2: {type: [string, 'null'], maxLength: 100}
+        postcode: {type: string, maxLength: 100}
+        phone: {type: [string, 'null'], maxLength: 100}
+        doorNote: {type: [string, 'null'], maxLength: 500}
+    SavedAddress:
+      type: object
+      additionalProperties: false
+      required: [id, name, line1, line2, postcode, phone, doorNote]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {$ref: '#/components/schemas/ShortText', minLength: 1}
+        line1: {$ref: '#/components/schemas/ShortText', minLength: 1}
+        line2: {type: [string, 'null'], maxLength: 100}
+        postcode: {type: string, maxLength: 100}
+        phone: {type: [string, 'null'], maxLength: 100}
+        doorNote: {type: [string, 'null'], maxLength: 500}
+    SavedAddresses:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/SavedAddress'}}
+    PushSubscriptionRequest:
+      type: object
+      additionalProperties: false
+      required: [endpoint, p256dh, auth, purpose]
+      properties:
+        endpoint: {type: string, maxLength: 2000}
+        p256dh: {type: string, maxLength: 100, description: 'The browser''s public key, in base64url'}
+        auth: {type: string, maxLength: 100, description: 'The browser''s secret, in base64url'}
+        purpose: {type: string, enum: [CUSTOMER, KITCHEN, COURIER], description: 'Your orders, a kitchen''s new orders, or offers'}
+        restaurantId: {$ref: '#/components/schemas/Id', description: Only for KITCHEN}
+        postcode: {type: string, maxLength: 100, description: 'Only for COURIER. Without it and without districts, offers come from everywhere.'}
+        withinMetres: {type: integer, minimum: 100, maximum: 30000, default: 5000, description: Around the postcode}
+        districts: {type: string, maxLength: 1000, description: 'Only for COURIER, in place of a postcode, as in: LS6, LS7'}
+    PushSubscription:
+      type: object
+      additionalProperties: false
+      required: [id, purpose, createdAt]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        purpose: {type: string, enum: [CUSTOMER, KITCHEN, COURIER], description: 'Your orders, a kitchen''s new orders, or offers'}
+        restaurantId: {$ref: '#/components/schemas/Id', description: Only for KITCHEN}
+        createdAt: {type: string, format: date-time}
+    PushSubscriptions:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/PushSubscription'}}
     Favourites:
       type: object
       additionalProperties: false
@@ -6651,7 +6870,7 @@ components:
         METHOD_NOT_ALLOWED, REQUEST_TIMEOUT, PRICE_CHANGED, TOO_LATE_TO_CANCEL, ILLEGAL_MOVE, NOT_COMPLETED, NAME_TAKEN, CLAIM_LOST,
         PAYMENT_METHOD_REFUSED, REFUND_TOO_LARGE, REFUND_UNKNOWN, SIGNATURE_INVALID, PHOTO_REFUSED, TOO_MANY_PHOTOS,
         SOLD_OUT, QUARTER_FULL, VOUCHER_USED_UP, VOUCHER_TAKEN, VOUCHER_UNKNOWN, VOUCHERS_FULL, REVIEW_UNKNOWN,
-        MENU_FULL, MENU_FILE_REFUSED, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
+        MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
         NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,
         WEBHOOK_UNKNOWN, WEBHOOKS_FULL, WEBHOOK_OFF,

@@ -74,6 +74,7 @@ final class Looks {
     Universe.LINKS.forEach(link -> all.add(new AccountQuery.GetLink(link, Universe.NOW)));
     all.add(new OrderQuery.GetOrder(Universe.orderId(PaymentKinds.PAID), OPERATOR));
     all.add(new Settings.GetSettings());
+    all.addAll(ContactKinds.looks());
     all.addAll(WebhookKinds.looks());
     all.add(new OfficeQuery.SeekAccounts("", null, null));
     all.add(new OfficeQuery.SeekRestaurants("", Universe.RESTAURANTS.get(0)));

@@ -164,6 +164,7 @@ final class OperationKinds {
     KitchenKinds.addTo(all);
     PaymentKinds.addTo(all);
     WebhookKinds.addTo(all);
+    ContactKinds.addTo(all);
     ProviderKinds.addTo(all);
     return all;
   }

@@ -17,7 +17,9 @@ import grapevine.frontend.api.accounts.AccountRoutes;
 import grapevine.frontend.api.cluster.ClusterFeed;
 import grapevine.frontend.api.cluster.ClusterRoutes;
 import grapevine.frontend.api.cluster.MetricsApi;
+import grapevine.frontend.api.contacts.AddressApi;
 import grapevine.frontend.api.contacts.PushKeyApi;
+import grapevine.frontend.api.contacts.SubscriptionApi;
 import grapevine.frontend.api.deliveries.DeliveryApi;
 import grapevine.frontend.api.events.WatchApi;
 import grapevine.frontend.api.messages.MessageRoutes;
@@ -102,6 +104,8 @@ final class PublicApi {
     new PhotoApi(calls, photos).addTo(router);
     new ReviewApi(calls).addTo(router);
     new VoucherApi(calls, operators).addTo(router);
+    new AddressApi(calls).addTo(router);
+    new SubscriptionApi(calls, deliveries).addTo(router);
     new TakingsApi(calls).addTo(router);
     new OfficeApi(calls, operators).addTo(router);
     new WebhookApi(calls, operators, new WebhookSecrets(key)).addTo(router);

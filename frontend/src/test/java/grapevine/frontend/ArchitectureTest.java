@@ -24,7 +24,7 @@ class ArchitectureTest {
       Map.ofEntries(
           Map.entry("accounts", List.of()),
           Map.entry("cluster", List.of("orders")),
-          Map.entry("contacts", List.of()),
+          Map.entry("contacts", List.of("deliveries", "places")),
           Map.entry("deliveries", List.of("orders", "places")),
           Map.entry("events", List.of("deliveries", "orders")),
           Map.entry("messages", List.of()),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.frontend.contract.Contract;
 import grapevine.frontend.contract.Operation;
 import grapevine.frontend.fake.Basket;
+import grapevine.frontend.fake.Devices;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.FakeReplicaPort;
 import grapevine.frontend.fake.HttpAnswer;
@@ -171,6 +172,18 @@ class EveryOperationTest {
     put("/v1/favourites/" + FakeCluster.RESTAURANT, "{}", guest);
     done(frontEnd.get("/v1/favourites", guest));
     delete("/v1/favourites/" + FakeCluster.RESTAURANT, guest);
+    String device =
+        post("/v1/push-subscriptions", Devices.of("phone", "CUSTOMER", ""), guest).text("id");
+    done(frontEnd.get("/v1/push-subscriptions", guest));
+    delete("/v1/push-subscriptions/" + device, guest);
+    String[] ada = {"Authorization", frontEnd.bearer("ada", Role.CUSTOMER)};
+    post(
+        "/v1/addresses",
+        "{\"name\":\"Ada\",\"line1\":\"1 North Road\",\"postcode\":\"DH1 3LE\"}",
+        ada);
+    delete(
+        "/v1/addresses/" + frontEnd.get("/v1/addresses", ada).json().at("/items/0/id").asText(),
+        ada);
   }
 
   private void runIt() {

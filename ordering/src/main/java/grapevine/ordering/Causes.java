@@ -1,8 +1,8 @@
 package grapevine.ordering;
 
 import grapevine.ordering.orders.BooksBehind;
-import grapevine.ordering.orders.Unannounced;
 import grapevine.ordering.outbox.Cause;
+import grapevine.ordering.telling.Unannounced;
 import java.util.List;
 
 /** The causes of all features. The outbox of each member works through them. */

@@ -18,6 +18,7 @@ import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.shops.ShopOperations;
 import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.telling.Tell;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.webhooks.WebhookOperations;
@@ -45,6 +46,7 @@ public final class OperationTypes extends TypeIdResolverBase {
               ContactOperations.TYPES,
               OrderOperations.TYPES,
               DeliveryOperations.TYPES,
+              List.of(Tell.TYPE),
               MessageOperations.TYPES,
               List.of(WriteReview.TYPE, AnswerReview.TYPE),
               ClusterOperations.TYPES,

@@ -75,7 +75,7 @@ public final class Subjects {
     return of("taken-actions");
   }
 
-  /** The key of the orders with events of which webhooks have not been told. */
+  /** The key of the orders with events of which webhooks and people have not been told. */
   public static long ofUnannounced() {
     return of("unannounced");
   }

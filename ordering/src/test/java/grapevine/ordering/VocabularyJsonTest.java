@@ -14,6 +14,12 @@ import grapevine.ordering.accounts.UniqueName;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.ordering.cluster.RetireProcess;
+import grapevine.ordering.contacts.DropSubscription;
+import grapevine.ordering.contacts.PushSubscription;
+import grapevine.ordering.contacts.SavedAddress;
+import grapevine.ordering.contacts.SetAddress;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
@@ -38,6 +44,7 @@ import grapevine.ordering.orders.QuotedLine;
 import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.Reserved;
 import grapevine.ordering.orders.Slot;
+import grapevine.ordering.orders.StartTelling;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Batch;
@@ -68,6 +75,9 @@ import grapevine.ordering.restaurants.RestaurantSort;
 import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.reviews.AnswerReview;
+import grapevine.ordering.telling.Occasion;
+import grapevine.ordering.telling.Tell;
+import grapevine.ordering.telling.Telling;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
@@ -427,6 +437,47 @@ class VocabularyJsonTest {
   }
 
   @Test
+  void contacts_and_messages_are_written_with_their_facts_in_a_fixed_order() {
+    String order = CanonicalHash.orderId(HASH);
+    PushSubscription push =
+        new PushSubscription(
+            "https://p/",
+            "k",
+            "a",
+            new PushSubscription.Area(null, 100, List.of("DH1")),
+            new PushSubscription.Login("s", 1));
+    Telling telling = new Telling("p", "sub", order, Occasion.READY, 5);
+    assertThat(
+            Stream.of(
+                    new SetEmail("p", "a@b", "n", 5),
+                    new SetSubscription(
+                        "p", "sub", PushSubscription.Purpose.COURIER, null, push, 5),
+                    new DropSubscription("p", "sub", 5),
+                    new SetAddress(
+                        "p", "adr", new SavedAddress("A", "1", null, POSTCODE, null, null), 5),
+                    new StartTelling(order, OrderStatus.PLACED, 5),
+                    new Tell(
+                        new Announce(order, "r", List.of(), 6),
+                        1,
+                        OrderStatus.READY,
+                        List.of(telling)))
+                .map(operation -> Json.text(operation).replace('"', '\'').replace(order, "o")))
+        .containsExactly(
+            "{'op':'set-email','person':'p','email':'a@b','sender':'n','atMillis':5}",
+            "{'op':'set-subscription','person':'p','id':'sub','kind':'COURIER','restaurantId':null,"
+                + "'push':{'endpoint':'https://p/','p256dh':'k','auth':'a','area':{'centre':null,"
+                + "'metres':100,'districts':['DH1']},'login':{'sessionId':'s','passwordTurn':1}},'atMillis':5}",
+            "{'op':'drop-subscription','person':'p','id':'sub','subscribedAtMillis':5}",
+            "{'op':'set-address','person':'p','id':'adr','address':{'name':'A','line1':'1','line2':null,"
+                + "'postcode':'DH1 3LE','phone':null,'doorNote':null},'atMillis':5}",
+            "{'op':'start-telling','orderId':'o','status':'PLACED','atMillis':5}",
+            "{'op':'tell','announce':{'op':'announce','orderId':'o','restaurantId':'r','events':[],"
+                + "'atMillis':6},'announcedBefore':1,'status':'READY','messages':[{'person':'p',"
+                + "'subscriptionId':'sub','orderId':'o','occasion':'READY','atMillis':5}]}");
+    assertThat(Telling.in(telling.task())).isEqualTo(telling);
+  }
+
+  @Test
   void every_query_reads_back() {
     QuoteRequest basket =
         new QuoteRequest(
@@ -481,9 +532,11 @@ class VocabularyJsonTest {
             new OrderQuery.Quoted(
                 QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true)),
             new OrderQuery.Prepared(
-                order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null),
+                order(), HASH, QUOTE, "R", false, null, null, null, null, null, null, null, null,
+                null),
             new OrderQuery.Prepared(
-                null, null, QUOTE, "R", false, null, null, null, null, null, null, null, null),
+                null, null, QUOTE, "R", false, null, null, null, null, null, null, null, null,
+                null),
             new OrderQuery.FoundOrder(
                 order(), OrderStatus.PLACED, "c", List.of(Actor.CUSTOMER, Actor.RESTAURANT)),
             new OrderQuery.FoundOrders(new OrderPage(List.of(order()), null)),
@@ -500,7 +553,8 @@ class VocabularyJsonTest {
                 "DH1",
                 null,
                 PaymentTerms.NONE,
-                true),
+                true,
+                null),
             new AccountQuery.FoundName(NameKind.ACCOUNT, "Ann", null),
             new DeliveryQuery.FoundClaim("o-1", Service.DELIVERY, OrderStatus.READY, "c", null),
             new OrderQuery.FoundPaymentStage(Statement.Stage.HELD, true),

@@ -118,6 +118,10 @@ public enum ProblemCode {
       409,
       "The menu is full",
       "Nothing was changed. Turn a dish that is off the menu into the new one."),
+  ADDRESSES_FULL(
+      409,
+      "The list of addresses is full (10 addresses)",
+      "Nothing was changed. Remove an address before you add another."),
   FAVOURITES_FULL(
       409,
       "The list of favourites is full (100 restaurants)",

@@ -97,7 +97,7 @@ public record AccountReader(CommittedState committed, FactReader facts) {
         Rights.of(standing, facts.settings().openToCouriers()));
   }
 
-  private Answer staff(String restaurantId) throws CommittedState.Outdated {
+  public AccountQuery.FoundStaff staff(String restaurantId) throws CommittedState.Outdated {
     List<Employee> staff = new ArrayList<>();
     AccountFacts.StaffFact fact =
         facts

@@ -1,5 +1,7 @@
 package grapevine.ordering.answer;
 
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.places.ProviderFact;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.restaurants.SetVat;
@@ -24,7 +26,10 @@ public final class LastRows {
    */
   private volatile AtomicLongArray last;
 
-  /** Events count for their order, postcodes and a restaurant's choices for their register. */
+  /**
+   * Events count for their order, postcodes and a restaurant's choices for their register, and
+   * contacts for their audience.
+   */
   void executed(OperationRow row) {
     if (last == null) {
       last = new AtomicLongArray(SLOTS);
@@ -41,7 +46,9 @@ public final class LastRows {
             || kind == KitchenEdit.SetStripeAccount.KIND
             || kind == ProviderFact.PostcodeResolved.KIND
             || kind == SetVat.KIND;
-    last.set(slot(isOfSubject ? row.indexEntry().subject() : row.callId().high()), row.sequence());
+    long key = isOfSubject ? row.indexEntry().subject() : row.callId().high();
+    boolean isContact = kind == SetEmail.KIND || kind == SetSubscription.KIND;
+    last.set(slot(isContact ? row.indexEntry().audience() : key), row.sequence());
   }
 
   /** Whether no row of these keys lies between the state that was read and this one. */

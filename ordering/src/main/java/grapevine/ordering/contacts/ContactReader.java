@@ -1,19 +1,25 @@
 package grapevine.ordering.contacts;
 
 import grapevine.ordering.Answer;
+import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.FactMemory;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.answer.LastRows;
 import grapevine.ordering.answer.Registers;
+import grapevine.ordering.places.Position;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -61,6 +67,49 @@ public record ContactReader(FactReader facts) {
     return live;
   }
 
+  public List<SetSubscription> subscriptions(String person, PushSubscription.Purpose purpose)
+      throws CommittedState.Outdated {
+    return subscriptions(person).stream().filter(each -> each.kind() == purpose).toList();
+  }
+
+  /**
+   * Whose contacts count for a customer's order: those of the account, and then those of the guest.
+   *
+   * @param isByAccount whether it was placed with a login. Then the guest's id does not open it
+   */
+  public List<String> persons(String customerId, boolean isByAccount)
+      throws CommittedState.Outdated {
+    String account =
+        facts
+            .find(AccountFacts.guestKey(customerId), AccountFacts.GuestFact.class)
+            .map(AccountFacts.GuestFact::accountId)
+            .orElse(customerId);
+    return isByAccount || account.equals(customerId)
+        ? List.of(account)
+        : List.of(account, customerId);
+  }
+
+  /** The address of the first of these persons who has one. */
+  public Optional<SetEmail> emailToUse(List<String> persons) throws CommittedState.Outdated {
+    for (String person : persons) {
+      Optional<SetEmail> email = email(person);
+      if (email.isPresent()) {
+        return email;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The devices on which these persons follow their orders, each once. */
+  public List<SetSubscription> ofCustomer(List<String> persons) throws CommittedState.Outdated {
+    Map<String, SetSubscription> byDevice = new LinkedHashMap<>();
+    for (String person : persons) {
+      subscriptions(person, PushSubscription.Purpose.CUSTOMER)
+          .forEach(each -> byDevice.putIfAbsent(each.id(), each));
+    }
+    return List.copyOf(byDevice.values());
+  }
+
   /** Those that were made for a kitchen. Their people may have lost the right since. */
   public List<SetSubscription> ofKitchen(String restaurantId) throws CommittedState.Outdated {
     return listed(RowIndex.AUDIENCE, ContactKeys.ofKitchen(restaurantId), CHANGES_MAX).stream()
@@ -68,8 +117,19 @@ public record ContactReader(FactReader facts) {
         .toList();
   }
 
-  /** Those that were made by couriers. Their people may have lost the right since. */
-  public List<SetSubscription> ofCouriers() throws CommittedState.Outdated {
+  /**
+   * Those of couriers whose areas have this restaurant, the nearest first. Both may be null if they
+   * are not known. Their people may have lost the right since.
+   */
+  public List<SetSubscription> couriersNear(Position pickUp, String district)
+      throws CommittedState.Outdated {
+    return ofCouriers().stream()
+        .filter(each -> each.push().area() == null || each.push().area().has(pickUp, district))
+        .sorted(Comparator.comparingInt(each -> each.push().metresTo(pickUp)))
+        .toList();
+  }
+
+  List<SetSubscription> ofCouriers() throws CommittedState.Outdated {
     return listed(RowIndex.AUDIENCE, ContactKeys.COURIERS, COURIERS_CHANGES_MAX);
   }
 
@@ -86,6 +146,25 @@ public record ContactReader(FactReader facts) {
         ? Optional.of(Viewer.guest(person))
         : new AccountReader(facts.committed(), facts)
             .viewer(person, login.sessionId(), login.passwordTurn());
+  }
+
+  /**
+   * Whether any row of this contact is here, even one that removes it.
+   *
+   * @param subscriptionId null for the e-mail address
+   */
+  public boolean hasEverHad(String person, String subscriptionId) throws CommittedState.Outdated {
+    OperationKind kind = subscriptionId == null ? SetEmail.KIND : SetSubscription.KIND;
+    return facts
+        .committed()
+        .newest(RowIndex.SUBJECT, ContactKeys.ofPerson(person), kind, ListCursor.START, CHANGES_MAX)
+        .stream()
+        .anyMatch(
+            row ->
+                subscriptionId == null
+                    || row.as(SetSubscription.class)
+                        .filter(set -> set.id().equals(subscriptionId))
+                        .isPresent());
   }
 
   private boolean isLive(SetSubscription subscription) throws CommittedState.Outdated {

@@ -46,13 +46,25 @@ public record PushSubscription(
     /** Both may be null if they are not known. */
     boolean has(Position pickUp, String district) {
       return centre != null && pickUp != null
-          ? centre.metresTo(pickUp) <= metres
+          ? !centre.isSurelyBeyond(metres, pickUp) && centre.metresTo(pickUp) <= metres
           : district != null && districts.contains(district);
     }
   }
 
   /** The session that made the subscription, which ends with it. */
   public record Login(String sessionId, Integer passwordTurn) {}
+
+  /**
+   * For sorting couriers. Those in the right district come after the measured, and before the rest.
+   */
+  int metresTo(Position pickUp) {
+    if (area == null) {
+      return Integer.MAX_VALUE;
+    }
+    return area.centre == null || pickUp == null
+        ? Integer.MAX_VALUE - 1
+        : area.centre.metresTo(pickUp);
+  }
 
   /** The endpoint and the keys must not reach a log. */
   @Override

@@ -12,16 +12,21 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What an order's rows have to tell webhooks, and how much of it is announced. It does not depend
- * on the sequence of the rows.
+ * What an order's rows have to tell webhooks and people, and how much of it is announced. It does
+ * not depend on the sequence of the rows.
  *
- * @param history the events of the order's own rows, the oldest first; empty if webhooks are not
- *     told of this order
+ * @param history the events of the order's own rows, the oldest first; empty if nobody is told of
+ *     this order
  * @param claim the newest change of its claim; null without one
+ * @param start null unless its customer has given a contact after placing it
  */
 public record Announcing(
-    List<WebhookEvent> history, WebhookEvent claim, WebhookFacts.Announced announced) {
-  static final Announcing NOTHING = new Announcing(List.of(), null, WebhookFacts.Announced.NONE);
+    List<WebhookEvent> history,
+    WebhookEvent claim,
+    WebhookFacts.Announced announced,
+    StartTelling start) {
+  static final Announcing NOTHING =
+      new Announcing(List.of(), null, WebhookFacts.Announced.NONE, null);
 
   private static final Comparator<WebhookEvent> OLDEST_FIRST =
       Comparator.comparingLong(WebhookEvent::atMillis)
@@ -32,15 +37,15 @@ public record Announcing(
     history = List.copyOf(history);
   }
 
-  static Announcing of(PlaceOrder order) {
-    if (order.announced() == null) {
+  static Announcing of(PlaceOrder order, StartTelling start) {
+    if (order.announced() == null && start == null) {
       return NOTHING;
     }
     WebhookEvent placed = WebhookEvent.of(EventType.PLACED, "", order.placedAtMillis());
     WebhookEvent accepted = WebhookEvent.of(EventType.ACCEPTED, "", order.placedAtMillis());
     boolean isAccepted = order.firstStatus() == OrderStatus.ACCEPTED;
     return new Announcing(
-        isAccepted ? List.of(placed, accepted) : List.of(placed), null, NOTHING.announced);
+        isAccepted ? List.of(placed, accepted) : List.of(placed), null, NOTHING.announced, start);
   }
 
   Announcing after(OrderChange change) {
@@ -48,14 +53,14 @@ public record Announcing(
       return this;
     }
     if (change.announced() != null) {
-      return new Announcing(history, claim, change.announced());
+      return new Announcing(history, claim, change.announced(), start);
     }
     if (change.isClaim()) {
       IndexEntry entry = change.row().indexEntry();
       EventType type = entry.audience() == null ? EventType.UNCLAIMED : EventType.CLAIMED;
       // A fact is indexed under the number of its decision, not under a time.
       return new Announcing(
-          history, WebhookEvent.of(type, Long.toString(entry.atMillis()), 0), announced);
+          history, WebhookEvent.of(type, Long.toString(entry.atMillis()), 0), announced, start);
     }
     // Choosing the door only ends the wait for payment, and the order's first event tells of that.
     if (!(change.event() instanceof OrderEvent event) || event instanceof PayAtDoor) {
@@ -66,7 +71,7 @@ public record Announcing(
         .map(type -> WebhookEvent.of(type, change.row().callId().toString(), event.atMillis()))
         .ifPresent(longer::add);
     longer.sort(OLDEST_FIRST);
-    return new Announcing(longer, claim, announced);
+    return new Announcing(longer, claim, announced, start);
   }
 
   /** The events that are not announced yet. An order that only its customer sees has none. */

@@ -7,6 +7,8 @@ import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.contacts.Reach;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.places.Place;
 import grapevine.ordering.places.PlaceReader;
@@ -72,6 +74,18 @@ public record BasketAnswers(
       return CatalogueQueries.restaurantUnknown();
     }
     Optional<Restaurant> pickedUpAt = restaurant.filter(any -> isLocated(request));
+    Position pickUp = pickedUpAt.isEmpty() ? null : position(pickedUpAt.get(), prepare.atMillis());
+    String district = pickedUpAt.flatMap(Restaurant::postcode).map(Postcode::outcode).orElse(null);
+    Drivers drivers = drivers(request);
+    Reach reach = new Reach(new ContactReader(facts));
+    boolean isWatched =
+        WebhookFacts.isAnyFor(request.restaurantId(), facts)
+            || reach.hasKitchen(request.restaurantId())
+            || (pickedUpAt.isPresent()
+                && (drivers == Drivers.PUBLIC
+                    ? reach.hasCouriersNear(pickUp, district)
+                    : reach.hasCouriers()));
+    boolean isPersonal = !isWatched && reach.hasCustomers();
     Answer prepared =
         new OrderQuery.Prepared(
             existing.map(Found::order).orElse(null),
@@ -82,12 +96,13 @@ public record BasketAnswers(
             mustBeForced,
             voucherUse.orElse(null),
             request.equals(prepare.request()) ? null : request.voucher(),
-            pickedUpAt.isEmpty() ? null : position(pickedUpAt.get(), prepare.atMillis()),
-            drivers(request),
-            pickedUpAt.flatMap(Restaurant::postcode).map(Postcode::outcode).orElse(null),
+            pickUp,
+            drivers,
+            district,
             restaurant.isEmpty() ? null : vat(restaurant.get(), request),
             PaymentTerms.of(request.restaurantId(), facts),
-            WebhookFacts.isAnyFor(request.restaurantId(), facts) ? true : null);
+            isWatched || (isPersonal && reach.hasCustomer(prepare.customerId())) ? true : null,
+            isPersonal ? true : null);
     return awaiting(prepared, request, restaurant, prepare.atMillis());
   }
 

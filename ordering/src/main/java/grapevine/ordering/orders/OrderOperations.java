@@ -13,6 +13,7 @@ public final class OrderOperations {
           HandOver.TYPE,
           PayAtDoor.TYPE,
           RefundOrder.TYPE,
+          StartTelling.TYPE,
           AdjustReservation.TYPE,
           ReservePlaces.TYPE,
           SetQuarterLimit.TYPE);

@@ -85,20 +85,29 @@ public record OrderProgress(
    * @return empty without the order
    */
   public static Optional<OrderProgress> of(CallId order, List<OperationRow> rows) {
-    OrderProgress progress = null;
+    List<OrderChange> changes = new ArrayList<>();
+    OperationRow placed = null;
+    StartTelling start = null;
     for (OperationRow row : rows) {
       if (row.callId().equals(order) && row.indexEntry().kind() == OperationKind.ORDER) {
-        progress = placed(row, row.as(PlaceOrder.class));
+        placed = row;
       }
-    }
-    for (int i = 0; progress != null && i < rows.size(); i++) {
-      Optional<OrderChange> change = OrderChange.of(rows.get(i));
       // Two orders can have the same first half of their call ids.
-      if (change.isPresent() && change.get().order().equals(order)) {
-        progress = progress.after(change.get());
+      OrderChange change = OrderChange.of(row).filter(it -> it.order().equals(order)).orElse(null);
+      if (change != null && change.event() instanceof StartTelling found) {
+        start = found;
+      } else if (change != null) {
+        changes.add(change);
       }
     }
-    return Optional.ofNullable(progress);
+    if (placed == null) {
+      return Optional.empty();
+    }
+    OrderProgress progress = placed(placed, placed.as(PlaceOrder.class), start);
+    for (OrderChange change : changes) {
+      progress = progress.after(change);
+    }
+    return Optional.of(progress);
   }
 
   /**
@@ -113,10 +122,11 @@ public record OrderProgress(
             || body.contains("announced")
             || body.contains("byTelephone")
             || PlaceOrder.mayPayOnline(body);
-    return placed(row, isParsed ? row.as(PlaceOrder.class) : Optional.empty());
+    return placed(row, isParsed ? row.as(PlaceOrder.class) : Optional.empty(), null);
   }
 
-  private static OrderProgress placed(OperationRow row, Optional<PlaceOrder> facts) {
+  private static OrderProgress placed(
+      OperationRow row, Optional<PlaceOrder> facts, StartTelling start) {
     boolean isForLater = facts.map(PlaceOrder::timing).map(Timing::dueAtMillis).isPresent();
     Delivery delivery =
         facts
@@ -141,7 +151,7 @@ public record OrderProgress(
         OrderChange.Cooking.NOT_BEGUN,
         null,
         facts.map(Paying::of).orElse(Paying.NOT_ONLINE),
-        facts.map(Announcing::of).orElse(Announcing.NOTHING),
+        facts.map(order -> Announcing.of(order, start)).orElse(Announcing.NOTHING),
         row.contentHash());
   }
 
@@ -149,7 +159,10 @@ public record OrderProgress(
     return ofEvents.join(paying.status());
   }
 
-  /** With one more event, or with the newest of one of its facts. */
+  /**
+   * With one more event, or with the newest of one of its facts. A {@link StartTelling} needs the
+   * earlier events, so only {@link #of} takes it.
+   */
   public OrderProgress after(OrderChange change) {
     IndexEntry indexEntry = change.row().indexEntry();
     if (indexEntry.kind() == OperationKind.FACT) {
@@ -187,7 +200,13 @@ public record OrderProgress(
         && (handed == null || HandOver.SEQUENCE.compare(other.row, handed.row) > 0);
   }
 
-  /** What webhooks have yet to be told. */
+  /** Whether it is a delivery that waits for a courier. */
+  public boolean isOffered() {
+    boolean isTaken = claim != null || (handed != null && handed.driver != null);
+    return placed.delivery != null && !isTaken && OFFERED.contains(status());
+  }
+
+  /** What has yet to be announced. */
   public List<WebhookEvent> news() {
     return announcing.news(paying, status());
   }
@@ -232,7 +251,7 @@ public record OrderProgress(
           listing(Subjects.ofCourier(handed.driver), handed.row.indexEntry().atMillis(), null));
     } else if (claim != null) {
       listings.add(listing(claim.audience(), claim.atMillis(), null));
-    } else if (placed.delivery != null && OFFERED.contains(status)) {
+    } else if (isOffered()) {
       offerToAll(placed.delivery, dueAtMillis, listings);
       listings.add(whenDue(placed.delivery.offers, dueAtMillis, null));
     }

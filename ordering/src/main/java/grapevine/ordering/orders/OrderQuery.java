@@ -85,6 +85,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
    * @param vat as in {@link Billing}
    * @param payment as in {@link Quoted}
    * @param announced as in {@link PlaceOrder}
+   * @param personal true if {@code announced} can differ for another customer; else null, and not
+   *     written
    */
   record Prepared(
       Order existing,
@@ -99,7 +101,8 @@ public sealed interface OrderQuery<A extends Answer> extends Query<A> {
       @JsonInclude(JsonInclude.Include.NON_NULL) String district,
       @JsonInclude(JsonInclude.Include.NON_NULL) Vat vat,
       @JsonInclude(JsonInclude.Include.NON_NULL) PaymentTerms payment,
-      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced)
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean announced,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean personal)
       implements Answer {}
 
   /** If the viewer may not see the order, the answer is the same as for an unknown order. */

@@ -103,7 +103,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
     }
   }
 
-  static VectorTimestamp upTo(Dot dot) {
+  public static VectorTimestamp upTo(Dot dot) {
     return dot.origin().equals(MemberId.FORCED)
         ? VectorTimestamp.ZERO.withForced(dot.n())
         : VectorTimestamp.of(dot);

@@ -38,7 +38,7 @@ import java.util.Optional;
  * @param privacy null, and then not written, if the order has nothing of it
  * @param byTelephone true if the restaurant has entered it; else null, and not written
  * @param billing null, and then not written, if the order has nothing of it
- * @param announced true if webhooks are to be told of it; else null, and not written
+ * @param announced true if webhooks or people are to be told of it; else null, and not written
  */
 public record PlaceOrder(
     String orderId,
@@ -169,7 +169,7 @@ public record PlaceOrder(
         timing == null || timing.dueAtMillis() == null ? placedAtMillis : timing.dueAtMillis());
   }
 
-  Privacy privacyOrNone() {
+  public Privacy privacyOrNone() {
     return privacy == null ? Privacy.NONE : privacy;
   }
 

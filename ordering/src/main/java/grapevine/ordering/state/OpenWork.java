@@ -7,6 +7,7 @@ import grapevine.ordering.Subjects;
 import grapevine.ordering.orders.OrderChange;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.orders.StartTelling;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
@@ -93,6 +94,10 @@ public final class OpenWork {
 
   private void advance(OrderChange change, RecentRows recent) {
     long sequence = change.row().sequence();
+    if (change.event() instanceof StartTelling) {
+      readAgain(change.order(), sequence, recent);
+      return;
+    }
     Optional<OrderProgress> before = takeProgress(change.order(), sequence - 1, recent);
     Optional<OrderProgress> after = before.map(progress -> progress.after(change));
     hasOrphans |= before.isEmpty();

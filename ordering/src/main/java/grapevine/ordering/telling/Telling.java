@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
  */
 public record Telling(
     String person, String subscriptionId, String orderId, Occasion occasion, long atMillis) {
+  private static final String PREFIX = "tell_";
+
   /** All mail goes to one server. */
   private static final String MAIL_SERVER = "mail";
 
@@ -22,6 +24,10 @@ public record Telling(
     Bounds.optional("subscriptionId", subscriptionId, Bounds.ID_CHARS);
     CanonicalHash.requireOrderId(orderId);
     Bounds.present("occasion", occasion);
+  }
+
+  public static boolean isIn(Task task) {
+    return task.id().startsWith(PREFIX);
   }
 
   public static Telling in(Task task) {
@@ -34,13 +40,18 @@ public record Telling(
         Long.parseLong(parts[1]));
   }
 
+  /** A kitchen or a courier is told when there is something to do, and a customer at once. */
+  long dueAtMillis(long nowMillis) {
+    return occasion == Occasion.NEW_ORDER || occasion == Occasion.OFFER ? atMillis : nowMillis;
+  }
+
   /** The same message always has the same id, which can serve as that of an e-mail. */
   public Task task() {
     String detail = occasion + " " + atMillis + " " + person;
     String receiver = subscriptionId == null ? MAIL_SERVER : subscriptionId;
     byte[] parts = (receiver + "/" + orderId + "/" + detail).getBytes(StandardCharsets.UTF_8);
     return new Task(
-        "tell_" + Hash128.of("grapevine/telling/1", parts).base32(),
+        PREFIX + Hash128.of("grapevine/telling/1", parts).base32(),
         subscriptionId == null ? Task.Kind.MAIL : Task.Kind.PUSH,
         receiver,
         orderId,

@@ -1,5 +1,6 @@
 package grapevine.ordering.telling;
 
+import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.LastRows;
@@ -74,6 +75,26 @@ public record TellingReader(ContactReader contacts) {
     return view.map(it -> new Push(to.get(), it.show(order)));
   }
 
+  /** Whether this state has the contact, the order, and the events that the message is about. */
+  boolean knows(Telling telling) throws CommittedState.Outdated {
+    Optional<OrderReader.Found> found = order(telling);
+    if (found.isEmpty() || !contacts.hasEverHad(telling.person(), telling.subscriptionId())) {
+      return false;
+    }
+    OrderStatus told =
+        contacts
+            .facts()
+            .find(Tell.Told.key(telling.orderId()), Tell.Told.class)
+            .map(Tell.Told::status)
+            .orElse(OrderStatus.LOWEST);
+    boolean isStatus =
+        telling.occasion() != Occasion.DELAYED && telling.occasion() != Occasion.SHORTENED;
+    String at = Rfc3339.ofMillis(telling.atMillis());
+    return found.get().exactStatus().compareTo(told) >= 0
+        && (isStatus
+            || found.get().order().events().stream().anyMatch(event -> event.at().equals(at)));
+  }
+
   /** The task of a courier who has to wait for the restaurant's own drivers is due only then. */
   private static boolean mayTake(Viewer viewer, Order order) {
     return viewer.drivesFor(order.restaurantId())
@@ -94,16 +115,10 @@ public record TellingReader(ContactReader contacts) {
       // The e-mail is also the receipt, so later steps do not outdate it.
       case PLACED ->
           telling.subscriptionId() == null ? !status.isLost() : status == OrderStatus.PLACED;
-      case ACCEPTED,
-          PREPARING,
-          READY,
-          OUT_FOR_DELIVERY,
-          COMPLETED,
-          REJECTED,
-          EXPIRED,
-          CANCELLED,
-          DELIVERY_FAILED ->
-          status.publicName().equals(telling.occasion().name());
+      case ACCEPTED, PREPARING, READY, OUT_FOR_DELIVERY, COMPLETED ->
+          status.name().equals(telling.occasion().name());
+      // Only the first refusal is told, so it stands for whichever has won since.
+      case REJECTED, EXPIRED, CANCELLED, DELIVERY_FAILED -> status.isLost();
       case RESUMED, SHORTENED -> !status.isLost();
       case DELAYED -> !status.isFinal();
       case NEW_ORDER ->

@@ -44,7 +44,7 @@ final class QuoteCache {
   }
 
   void put(QuoteRequest basket, Priced found) {
-    if (found.prepared().quote().orderable()) {
+    if (found.prepared().quote().orderable() && found.prepared().personal() == null) {
       priced.put(basket, found);
     }
   }

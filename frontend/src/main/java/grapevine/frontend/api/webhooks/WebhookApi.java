@@ -2,9 +2,9 @@ package grapevine.frontend.api.webhooks;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.FieldRefused;
-import grapevine.common.net.Destination;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.CallableUrl;
 import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
@@ -28,7 +28,6 @@ import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookQuery;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -109,8 +108,7 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
     return allowed(call, body.restaurantId)
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(ready -> requireRestaurant(call, body.restaurantId))
-        .thenCompose(known -> call.ask(new WebhookQuery.GetAddressExceptions()))
-        .thenAccept(seen -> requireCallable(body.url, seen.answer().addresses()))
+        .thenCompose(known -> CallableUrl.require(call, "/url", body.url))
         .thenApply(
             callable ->
                 new AddWebhook(
@@ -131,19 +129,6 @@ public record WebhookApi(CallHandler calls, OperatorRights operators, WebhookSec
     return id == null
         ? CompletableFuture.completedFuture(null)
         : call.ask(new RestaurantQuery.GetRestaurant(PathIds.restaurant(id), call.nowMillis()));
-  }
-
-  /** This tells people early. The sender checks again at each call, and resolves the name. */
-  private static void requireCallable(String url, List<String> exceptions) {
-    Optional<String> refusal;
-    try {
-      refusal = Destination.ofUrl(url).refusal(exceptions);
-    } catch (IllegalArgumentException e) {
-      refusal = Optional.of(e.getMessage());
-    }
-    if (refusal.isPresent()) {
-      throw ProblemCode.FIELD_INVALID.refusedAt("/url", refusal.get());
-    }
   }
 
   private CompletableFuture<Reply> turn(ClusterCall call) {

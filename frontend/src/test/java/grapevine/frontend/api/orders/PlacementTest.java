@@ -60,6 +60,6 @@ class PlacementTest {
 
   private static OrderQuery.Prepared prepared(Quote quote) {
     return new OrderQuery.Prepared(
-        null, null, quote, "R", false, null, null, null, null, null, null, null, null);
+        null, null, quote, "R", false, null, null, null, null, null, null, null, null, null);
   }
 }

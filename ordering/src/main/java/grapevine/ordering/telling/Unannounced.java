@@ -1,6 +1,10 @@
-package grapevine.ordering.orders;
+package grapevine.ordering.telling;
 
 import grapevine.ordering.Subjects;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.outbox.Cause;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
@@ -14,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The orders with events of which their webhooks have not been told. */
+/** The orders with events of which their webhooks and their people have not been told. */
 public final class Unannounced implements Cause {
   /** Of one step. The order stays on the list until all are announced. */
   private static final int EVENTS_MAX = 50;
@@ -37,17 +41,20 @@ public final class Unannounced implements Cause {
     for (CallId fact : OpenWork.factsOf(entry.order())) {
       state.operation(fact).ifPresent(rows::add);
     }
-    List<WebhookEvent> news =
-        OrderProgress.of(entry.order(), rows).map(OrderProgress::news).orElse(List.of());
+    Optional<OrderProgress> progress = OrderProgress.of(entry.order(), rows);
+    List<WebhookEvent> news = progress.map(OrderProgress::news).orElse(List.of());
     if (placed == null || news.isEmpty()) {
       return Optional.empty();
     }
+    PlaceOrder order = placed.as(PlaceOrder.class).orElseThrow();
     Announce announce =
         new Announce(
             entry.orderId(),
-            placed.as(PlaceOrder.class).orElseThrow().restaurantId(),
+            order.restaurantId(),
             news.subList(0, Math.min(news.size(), EVENTS_MAX)),
             nowMillis);
-    return Optional.of(new Step(announce, records));
+    Optional<Tell> tell =
+        new Recipients(ContactReader.of(state), order).tell(announce, progress.get());
+    return Optional.of(new Step(tell.isPresent() ? tell.get() : announce, records));
   }
 }

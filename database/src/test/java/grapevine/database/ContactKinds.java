@@ -1,0 +1,84 @@
+package grapevine.database;
+
+import grapevine.ordering.Operation;
+import grapevine.ordering.Query;
+import grapevine.ordering.contacts.DropSubscription;
+import grapevine.ordering.contacts.GetContacts;
+import grapevine.ordering.contacts.PushSubscription;
+import grapevine.ordering.contacts.SavedAddress;
+import grapevine.ordering.contacts.SetAddress;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.contacts.SetSubscription;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.StartTelling;
+import grapevine.ordering.places.Postcode;
+import grapevine.ordering.telling.Occasion;
+import grapevine.ordering.telling.Tell;
+import grapevine.ordering.telling.Telling;
+import grapevine.ordering.webhooks.Announce;
+import grapevine.ordering.webhooks.EventType;
+import grapevine.ordering.webhooks.WebhookEvent;
+import java.util.List;
+import java.util.Map;
+
+/** How to make the operations of contacts and of telling. */
+final class ContactKinds {
+  private static final String PERSON = Samples.CUSTOMER;
+  private static final List<String> IDS = List.of("c0", "c1");
+
+  private ContactKinds() {}
+
+  static void addTo(Map<Class<? extends Operation>, OperationKinds.Generator> all) {
+    all.put(
+        SetEmail.class,
+        (some, call) ->
+            new SetEmail(
+                some.pick(Universe.CUSTOMERS),
+                some.chance(0.8) ? some.pick(IDS) + "@example.com" : null,
+                null,
+                some.millis()));
+    all.put(SetSubscription.class, (some, call) -> subscription(some));
+    all.put(
+        DropSubscription.class,
+        (some, call) -> new DropSubscription(PERSON, some.pick(IDS), Universe.NOW));
+    all.put(SetAddress.class, (some, call) -> address(some));
+    all.put(
+        StartTelling.class,
+        (some, call) -> new StartTelling(some.order(), OrderStatus.PLACED, some.millis()));
+    all.put(Tell.class, (some, call) -> tell(some));
+  }
+
+  static List<Query<?>> looks() {
+    return Universe.CUSTOMERS.stream().<Query<?>>map(GetContacts::new).toList();
+  }
+
+  private static Operation subscription(Universe some) {
+    PushSubscription.Purpose purpose = some.pick(List.of(PushSubscription.Purpose.values()));
+    return new SetSubscription(
+        PERSON,
+        some.pick(IDS),
+        purpose,
+        purpose == PushSubscription.Purpose.KITCHEN ? some.pick(Universe.RESTAURANTS) : null,
+        some.chance(0.8)
+            ? new PushSubscription("https://push.invalid/", "k" + some.below(2), "a", null, null)
+            : null,
+        Universe.NOW);
+  }
+
+  private static Operation address(Universe some) {
+    SavedAddress address =
+        new SavedAddress(
+            some.pick(Universe.NAMES), "1 North Road", null, new Postcode("DH1 3LE"), null, null);
+    return new SetAddress(PERSON, some.pick(IDS), some.chance(0.8) ? address : null, some.millis());
+  }
+
+  private static Operation tell(Universe some) {
+    String order = some.order();
+    List<WebhookEvent> events = List.of(WebhookEvent.of(EventType.PLACED, "", some.millis()));
+    return new Tell(
+        new Announce(order, some.pick(Universe.RESTAURANTS), events, some.millis()),
+        some.below(2),
+        OrderStatus.PLACED,
+        List.of(new Telling(PERSON, null, order, Occasion.PLACED, some.millis())));
+  }
+}

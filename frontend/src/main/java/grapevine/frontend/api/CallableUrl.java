@@ -1,0 +1,38 @@
+package grapevine.frontend.api;
+
+import grapevine.common.net.Destination;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.webhooks.WebhookQuery;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Checks a URL that a user wants the cluster to call. This tells people early. The sender checks
+ * again at each call, and resolves the name.
+ */
+public final class CallableUrl {
+  private CallableUrl() {}
+
+  /**
+   * @param pointer to the field of the body that has the URL
+   */
+  public static CompletableFuture<Void> require(ClusterCall call, String pointer, String url) {
+    return call.ask(new WebhookQuery.GetAddressExceptions())
+        .thenAccept(
+            seen -> {
+              Optional<String> refusal = refusal(url, seen.answer().addresses());
+              if (refusal.isPresent()) {
+                throw ProblemCode.FIELD_INVALID.refusedAt(pointer, refusal.get());
+              }
+            });
+  }
+
+  private static Optional<String> refusal(String url, List<String> exceptions) {
+    try {
+      return Destination.ofUrl(url).refusal(exceptions);
+    } catch (IllegalArgumentException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+}

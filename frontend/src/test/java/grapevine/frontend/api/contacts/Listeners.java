@@ -1,0 +1,88 @@
+package grapevine.frontend.api.contacts;
+
+import static grapevine.frontend.fake.Shop.done;
+
+import grapevine.frontend.fake.Devices;
+import grapevine.frontend.fake.FakeOutbox;
+import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import grapevine.ordering.telling.Telling;
+import grapevine.ordering.telling.TellingReader;
+import grapevine.ordering.telling.WhenKnown;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The real outbox, with senders that only note who is told what, as in "phone ACCEPTED". */
+final class Listeners {
+  private final RunningFrontEnd frontEnd;
+  private final FakeOutbox outbox;
+  private final List<String> heard = new ArrayList<>();
+
+  Listeners(RunningFrontEnd frontEnd) {
+    this.frontEnd = frontEnd;
+    outbox =
+        frontEnd
+            .cluster()
+            .outbox(
+                Map.of(
+                    Task.Kind.MAIL,
+                    new WhenKnown(this::mail),
+                    Task.Kind.PUSH,
+                    new WhenKnown(this::push)));
+  }
+
+  static String subscribe(Person who, String device, String purpose, String more) {
+    return done(who.post("/v1/push-subscriptions", Devices.of(device, purpose, more)))
+        .path("id")
+        .asText();
+  }
+
+  /** Gives an account the address NAME@example.com. */
+  void giveEmail(String account) {
+    frontEnd
+        .cluster()
+        .make(new SetEmail(account, account + "@example.com", null, frontEnd.nowMillis()));
+  }
+
+  /** What is sent now, in alphabetical order. */
+  List<String> heard() {
+    heard.clear();
+    outbox.run();
+    return heard.stream().sorted().toList();
+  }
+
+  FakeOutbox outbox() {
+    return outbox;
+  }
+
+  List<Listing> listed(long list) {
+    return outbox.states().newest(state -> state.listed(ListRange.all(list), 100));
+  }
+
+  private Attempt mail(Action action, CommittedStates states, long nowMillis) {
+    Telling telling = Telling.in(action.task());
+    states
+        .newest(state -> TellingReader.of(state).mail(telling))
+        .ifPresent(
+            mail ->
+                heard.add(mail.to().email().replace("example.com", "") + " " + telling.occasion()));
+    return Attempt.done(null);
+  }
+
+  private Attempt push(Action action, CommittedStates states, long nowMillis) {
+    Telling telling = Telling.in(action.task());
+    states
+        .newest(state -> TellingReader.of(state).push(telling))
+        .map(push -> push.to().push().endpoint().replace("https://push.example.com/", ""))
+        .ifPresent(device -> heard.add(device + " " + telling.occasion()));
+    return Attempt.done(null);
+  }
+}

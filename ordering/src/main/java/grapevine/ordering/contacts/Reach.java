@@ -1,0 +1,78 @@
+package grapevine.ordering.contacts;
+
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.places.Position;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.RowIndex;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Says whether anybody is to be told of an order that is placed now. Every order asks this, so the
+ * answers are remembered until a contact changes.
+ */
+public record Reach(ContactReader contacts) {
+  /** Where couriers have subscribed. */
+  private record Areas(boolean isEverywhere, List<PushSubscription.Area> areas) {}
+
+  /** Whether any customer has ever given a contact. Until then, none has to be looked up. */
+  public boolean hasCustomers() throws CommittedState.Outdated {
+
+    return remembered(
+        "customers",
+        () -> ContactKeys.CUSTOMERS,
+        state -> state.isAny(RowIndex.AUDIENCE, ContactKeys.CUSTOMERS));
+  }
+
+  public boolean hasCustomer(String customerId) throws CommittedState.Outdated {
+    List<String> persons = contacts.persons(customerId, false);
+    return contacts.emailToUse(persons).isPresent() || !contacts.ofCustomer(persons).isEmpty();
+  }
+
+  public boolean hasKitchen(String restaurantId) throws CommittedState.Outdated {
+    return remembered(
+        "kitchen/" + restaurantId,
+        () -> ContactKeys.ofKitchen(restaurantId),
+        state -> !contacts.ofKitchen(restaurantId).isEmpty());
+  }
+
+  public boolean hasCouriers() throws CommittedState.Outdated {
+    Areas all = areas();
+    return all.isEverywhere || !all.areas.isEmpty();
+  }
+
+  /** Both may be null if they are not known. */
+  public boolean hasCouriersNear(Position pickUp, String district) throws CommittedState.Outdated {
+    Areas all = areas();
+    return all.isEverywhere || all.areas.stream().anyMatch(area -> area.has(pickUp, district));
+  }
+
+  private Areas areas() throws CommittedState.Outdated {
+    return remembered(
+        "couriers",
+        () -> ContactKeys.COURIERS,
+        state -> {
+          List<PushSubscription.Area> areas = new ArrayList<>();
+          contacts.ofCouriers().forEach(each -> areas.add(each.push().area()));
+          boolean isEverywhere = areas.removeIf(Objects::isNull);
+          return new Areas(isEverywhere, areas.stream().distinct().toList());
+        });
+  }
+
+  private <T> T remembered(String name, LongSupplier audience, CommittedStates.Reading<T> reading)
+      throws CommittedState.Outdated {
+    FactReader facts = contacts.facts();
+    return facts
+        .memory()
+        .get(
+            "contacts/" + name,
+            audience,
+            facts.committed(),
+            () -> Optional.of(reading.of(facts.committed())))
+        .orElseThrow();
+  }
+}

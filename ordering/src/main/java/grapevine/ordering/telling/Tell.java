@@ -1,0 +1,63 @@
+package grapevine.ordering.telling;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.webhooks.Announce;
+import grapevine.ordering.webhooks.WebhookFacts;
+import java.util.List;
+
+/**
+ * Forced: announces events, and wants the messages to people that follow from them. It loses if
+ * anything was announced since its member read the order. So each message is wanted once.
+ *
+ * @param announcedBefore how many events of the order were announced when it was read
+ * @param status the highest that people know of, with these messages
+ */
+public record Tell(
+    Announce announce, int announcedBefore, OrderStatus status, List<Telling> messages)
+    implements ForcedOperation {
+  public static final OperationType TYPE = new OperationType("tell", Tell.class);
+
+  public Tell {
+    Bounds.present("announce", announce);
+    Bounds.present("status", status);
+    messages = List.copyOf(messages);
+  }
+
+  /** A fact: the highest status of an order that people know of. */
+  record Told(OrderStatus status) {
+    static String key(String orderId) {
+      return ForcedFacts.key("told", orderId);
+    }
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    int announced =
+        state
+            .find(WebhookFacts.announcedKey(announce.orderId()), WebhookFacts.Announced.class)
+            .orElse(WebhookFacts.Announced.NONE)
+            .marks()
+            .size();
+    if (announced != announcedBefore || !(announce.decide(state) instanceof ForcedResult.Done)) {
+      return ForcedResult.OVERTAKEN;
+    }
+    state.keep(Told.key(announce.orderId()), new Told(status));
+    for (Telling message : messages) {
+      Action.want(message.task(), message.dueAtMillis(announce.atMillis()), state);
+    }
+    return ForcedResult.DONE;
+  }
+}

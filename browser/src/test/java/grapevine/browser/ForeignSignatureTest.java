@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import grapevine.standin.Signature;
 import grapevine.stripe.StripeEvents;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -21,11 +20,7 @@ class ForeignSignatureTest {
 
   @Test
   void its_event_is_accepted_unless_it_was_changed_and_the_stand_in_signs_alike() throws Exception {
-    for (String file : List.of("package.json", "package-lock.json", "sign.js")) {
-      Files.copy(Path.of("src/test/resources/emulate", file), folder.resolve(file));
-    }
-    run("npm", "ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund");
-    List<String> sent = run("node", "sign.js", SECRET);
+    List<String> sent = NodeProgram.install("emulate", "sign.js", folder).run(SECRET);
     assertThat(sent).hasSize(2);
     String signature = sent.get(0);
     byte[] body = Base64.getDecoder().decode(sent.get(1));
@@ -40,18 +35,5 @@ class ForeignSignatureTest {
     assertThatThrownBy(() -> events.check(changed, signature, signedAtMillis))
         .isInstanceOf(StripeEvents.Refused.class);
     assertThat(Signature.header(SECRET, body, signedAtMillis)).isEqualTo(signature);
-  }
-
-  private List<String> run(String... command) throws Exception {
-    Path errors = folder.resolve("errors");
-    Process process =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectError(errors.toFile())
-            .start();
-    List<String> lines = process.inputReader(UTF_8).lines().toList();
-    int exitCode = process.waitFor();
-    assertThat(exitCode).as(Files.readString(errors)).isZero();
-    return lines;
   }
 }

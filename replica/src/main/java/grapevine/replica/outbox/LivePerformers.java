@@ -1,6 +1,7 @@
 package grapevine.replica.outbox;
 
 import grapevine.common.security.ClusterKey;
+import grapevine.common.tls.VapidKey;
 import grapevine.ordering.outbox.Performer;
 import grapevine.ordering.outbox.Performers;
 import grapevine.ordering.outbox.Task;
@@ -9,6 +10,7 @@ import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Reconciler;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.push.PushPerformer;
 import grapevine.replica.webhook.WebhookPerformer;
 import java.util.EnumMap;
 import java.util.Map;
@@ -33,6 +35,7 @@ public final class LivePerformers {
           all.put(Task.Kind.RECONCILIATION, new Reconciler(provider));
         });
     all.put(Task.Kind.WEBHOOK, new WebhookPerformer(new WebhookSecrets(key), client));
+    all.put(Task.Kind.PUSH, new PushPerformer(new VapidKey(key), client));
     return new Performers(all);
   }
 }

@@ -27,20 +27,20 @@ import okhttp3.OkHttpClient;
 import okhttp3.tls.HandshakeCertificates;
 
 /** A receiver on loopback. Its clients resolve every name to loopback, and can reach only it. */
-final class Till implements AutoCloseable {
+public final class Till implements AutoCloseable {
   static final String NAME = "till.test";
 
-  final List<RecordedRequest> requests = new CopyOnWriteArrayList<>();
-  final List<String> lookUps = new CopyOnWriteArrayList<>();
-  final OnePort sockets;
+  public final List<RecordedRequest> requests = new CopyOnWriteArrayList<>();
+  public final List<String> lookUps = new CopyOnWriteArrayList<>();
+  public final OnePort sockets;
   private final MockWebServer server = new MockWebServer();
   private volatile Answering answering = request -> status(200).build();
 
-  interface Answering {
+  public interface Answering {
     MockResponse to(RecordedRequest request) throws InterruptedException;
   }
 
-  Till() {
+  public Till() {
     server.setDispatcher(
         new Dispatcher() {
           @Override
@@ -57,7 +57,7 @@ final class Till implements AutoCloseable {
     sockets = new OnePort(port());
   }
 
-  static MockResponse.Builder status(int code) {
+  public static MockResponse.Builder status(int code) {
     return new MockResponse.Builder().code(code);
   }
 
@@ -73,7 +73,7 @@ final class Till implements AutoCloseable {
   }
 
   /** An order of which webhooks are told. */
-  static Operation order(CallId id, long atMillis) {
+  public static Operation order(CallId id, long atMillis) {
     String json =
         """
         {"op":"place-order","orderId":"%s","customerId":"c","requestHash":"%s","placedAtMillis":%d,
@@ -91,7 +91,7 @@ final class Till implements AutoCloseable {
         Webhook.idOf(Hash128.of(id)), null, null, url(path), List.of(), key.clusterId(), 1);
   }
 
-  void answer(Answering next) {
+  public void answer(Answering next) {
     answering = next;
   }
 
@@ -103,15 +103,15 @@ final class Till implements AutoCloseable {
     return server.getPort();
   }
 
-  String url(String path) {
+  public String url(String path) {
     return "http://" + NAME + ":" + port() + path;
   }
 
-  List<String> exception() {
+  public List<String> exception() {
     return List.of(NAME + ":" + port());
   }
 
-  GuardedClient client() {
+  public GuardedClient client() {
     return client(new OkHttpClient.Builder());
   }
 

@@ -4,35 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Hash128;
-import grapevine.common.Json;
-import grapevine.common.release.FeatureLevel;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.security.KeyPurpose;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.CanonicalHash;
-import grapevine.ordering.Operation;
-import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Task;
-import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.OrderingState;
-import grapevine.ordering.state.ReadView;
-import grapevine.ordering.state.RowsOnDisk;
-import grapevine.ordering.state.WrittenRows;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.SetAddressExceptions;
 import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import grapevine.protocol.CallId;
-import grapevine.protocol.Dot;
-import grapevine.protocol.DurableState.Timestamps;
-import grapevine.protocol.LogRecord;
-import grapevine.protocol.MemberId;
-import grapevine.protocol.Payload;
-import grapevine.protocol.Token;
-import grapevine.protocol.Update;
-import grapevine.protocol.VectorTimestamp;
+import grapevine.replica.StateInMemory;
 import grapevine.replica.TestCluster;
 import grapevine.replica.outside.GuardedClient;
 import java.time.Duration;
@@ -45,27 +29,24 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Single tries, with the real state in memory. The test says when each is made. */
-class WebhookPerformerTest implements CommittedStates {
+class WebhookPerformerTest {
   private static final ClusterKey KEY = TestCluster.KEY;
-  private static final MemberId ME = new MemberId("rm1", 1);
   private static final CallId REGISTERED = new CallId(1, 1);
   private static final CallId ORDER = new CallId(2, 2);
   private static final String ID = Webhook.idOf(Hash128.of(REGISTERED));
 
   @AutoClose private final Till till = new Till();
   @AutoClose private final GuardedClient client = till.client();
-  private final OrderingState state = new OrderingState(RowsOnDisk.NONE, 0, 0, row -> {});
+  private final StateInMemory state = new StateInMemory();
   private WebhookPerformer performer = new WebhookPerformer(new WebhookSecrets(KEY), client);
   // The library's verifier reads the system's clock.
   private long now = HostClock.SYSTEM.millis();
-  private long forced;
-  private long confirmed = 1;
 
   @BeforeEach
   void register() {
-    force(REGISTERED, till.webhook(REGISTERED, "/orders", KEY));
-    force(new SetAddressExceptions(till.exception()));
-    state.apply(record(new Dot(ME, 1), ORDER, Till.order(ORDER, now)));
+    state.force(REGISTERED, till.webhook(REGISTERED, "/orders", KEY));
+    state.force(new SetAddressExceptions(till.exception()));
+    state.apply(ORDER, Till.order(ORDER, now));
   }
 
   @Test
@@ -89,7 +70,7 @@ class WebhookPerformerTest implements CommittedStates {
   @Test
   void the_body_says_on_how_many_disks_the_order_is() {
     perform(0);
-    confirmed = 0;
+    state.keepOnOneDisk();
     perform(0);
 
     assertThat(Stream.of(0, 1).map(i -> body(i).at("/data/durability").asInt()))
@@ -117,7 +98,7 @@ class WebhookPerformerTest implements CommittedStates {
     till.answer(request -> Till.status(410).build());
     Attempt gone = perform(0);
     assertThat(gone.ending()).isEqualTo(Attempt.Ending.GIVEN_UP);
-    gone.findings().forEach(this::force);
+    gone.findings().forEach(state::force);
 
     assertThat(perform(1)).isEqualTo(Attempt.givenUp(Webhook.State.OFF.words()));
     assertThat(till.requests).hasSize(1);
@@ -145,13 +126,13 @@ class WebhookPerformerTest implements CommittedStates {
 
     till.answer(request -> Till.status(200).build());
     Action sentAgain = new Action(task(), Action.State.TAKEN, 5, 0, now, now, "rm1", false, null);
-    assertThat(performer.perform(sentAgain, this, now).ending()).isEqualTo(Attempt.Ending.DONE);
+    assertThat(performer.perform(sentAgain, state, now).ending()).isEqualTo(Attempt.Ending.DONE);
     assertThat(perform(1).ending()).isEqualTo(Attempt.Ending.DONE);
   }
 
   @Test
   void a_withdrawn_exception_counts_from_the_next_try() {
-    force(new SetAddressExceptions(List.of()));
+    state.force(new SetAddressExceptions(List.of()));
 
     assertThat(perform(0).note()).contains("ask an operator");
     assertThat(till.sockets.asked()).isEmpty();
@@ -161,11 +142,12 @@ class WebhookPerformerTest implements CommittedStates {
   void a_waiting_delivery_is_not_sent_after_its_restaurant_has_lost_its_owner() {
     CallId own = new CallId(3, 3);
     String id = Webhook.idOf(Hash128.of(own));
-    force(own, new AddWebhook(id, "r1", "former", till.url("/"), List.of(), KEY.clusterId(), 1));
+    state.force(
+        own, new AddWebhook(id, "r1", "former", till.url("/"), List.of(), KEY.clusterId(), 1));
     Task task = new Task("msg_2", Task.Kind.WEBHOOK, id, task().subject(), task().detail());
     Action waiting = new Action(task, Action.State.TAKEN, 2, 1, now, now, "rm1", false, null);
 
-    assertThat(performer.perform(waiting, this, now))
+    assertThat(performer.perform(waiting, state, now))
         .isEqualTo(Attempt.givenUp(Webhook.State.OWNER_CHANGED.words()));
     assertThat(till.sockets.asked()).isEmpty();
   }
@@ -189,27 +171,11 @@ class WebhookPerformerTest implements CommittedStates {
     }
   }
 
-  @Override
-  public <T> T newest(Reading<T> reading) {
-    VectorTimestamp all = VectorTimestamp.of(new Dot(ME, 1)).withForced(forced);
-    Timestamps timestamps = new Timestamps(all, VectorTimestamp.ZERO, all, confirmed, confirmed, 1);
-    ReadView view =
-        new ReadView(timestamps, state.sequence(), 0, FeatureLevel.KNOWN, state.recent());
-    try {
-      return reading.of(new CommittedState(WrittenRows.NONE, view));
-    } catch (CommittedState.Outdated impossible) {
-      throw new AssertionError(impossible);
-    }
-  }
-
-  @Override
-  public void close() {}
-
   private Attempt perform(int failures) {
     Action action =
         new Action(
             task(), Action.State.TAKEN, failures + 1, failures, now, now, "rm1", false, null);
-    return performer.perform(action, this, now);
+    return performer.perform(action, state, now);
   }
 
   private static Task task() {
@@ -219,17 +185,5 @@ class WebhookPerformerTest implements CommittedStates {
 
   private JsonNode body(int request) {
     return Till.verified(till.requests.get(request), new WebhookSecrets(KEY).of(ID));
-  }
-
-  private void force(Operation operation) {
-    force(new CallId(0, forced), operation);
-  }
-
-  private void force(CallId id, Operation operation) {
-    state.decide(record(new Dot(MemberId.FORCED, ++forced), id, operation));
-  }
-
-  private static LogRecord record(Dot dot, CallId id, Operation operation) {
-    return new LogRecord(dot, new Update(id, Token.EMPTY, 1, 7, Payload.of(Json.bytes(operation))));
   }
 }

@@ -1,0 +1,46 @@
+package grapevine.browser;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A program from the tests' resources, in a folder with the packages that it needs from npm. */
+record NodeProgram(Path folder, String script) {
+  static NodeProgram install(String name, String script, Path folder) throws Exception {
+    for (String file : List.of("package.json", "package-lock.json", script)) {
+      Files.copy(Path.of("src/test/resources", name, file), folder.resolve(file));
+    }
+    NodeProgram program = new NodeProgram(folder, script);
+    program.linesOf(
+        program.launch(
+            "npm", "ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"));
+    return program;
+  }
+
+  /** Returns what it has printed. */
+  List<String> run(String argument) throws Exception {
+    return linesOf(start(argument));
+  }
+
+  Process start(String argument) throws IOException {
+    return launch("node", script, argument);
+  }
+
+  private Process launch(String... command) throws IOException {
+    return new ProcessBuilder(command)
+        .directory(folder.toFile())
+        .redirectError(folder.resolve("errors").toFile())
+        .start();
+  }
+
+  private List<String> linesOf(Process process) throws Exception {
+    List<String> lines = process.inputReader(UTF_8).lines().toList();
+    int exitCode = process.waitFor();
+    assertThat(exitCode).as(Files.readString(folder.resolve("errors"))).isZero();
+    return lines;
+  }
+}

@@ -1,0 +1,65 @@
+// The browser's side of Web Push: the permission, the service worker, and the subscription at its push service.
+
+const WORKER = '/service-worker.js';
+const REFUSED = 'Notifications are blocked for this site: allow them in the settings of your browser or phone, and tap again.';
+
+/** The content policy lets a page load a worker only through this policy, which knows one address. */
+const policy = window.trustedTypes?.createPolicy('service-worker', {createScriptURL: () => WORKER});
+
+const isSupported = () => Boolean(navigator.serviceWorker && window.PushManager && window.Notification);
+
+export const isAllowed = () => isSupported() && window.Notification?.permission === 'granted';
+
+/** Call it at once on a tap, or Safari does not ask. Returns what to do instead, or null if notifications are allowed. */
+export async function askPermission() {
+  if (!window.isSecureContext) {
+    return 'Notifications need a secure connection: open this page by its https address, or keep it open.';
+  }
+  if (!isSupported()) {
+    // Only Safari has this property, and on an iPhone or iPad only apps on the home screen get push messages.
+    return navigator.standalone === false
+      ? 'On an iPhone or iPad with iOS 16.4 or newer, tap Share and then Add to Home Screen, and open this page from there.'
+      : 'This browser cannot show notifications: keep this page open, or use a newer browser.';
+  }
+  const answer = await window.Notification?.requestPermission();
+  return answer === 'granted' ? null : answer === 'denied' ? REFUSED : 'Tap again, and choose Allow when your browser asks.';
+}
+
+/**
+ * Returns {endpoint, keys}. Each scope has its own subscription, so a phone shows a message as that of the right app.
+ *
+ * @param key the cluster's public key in base64url
+ */
+export async function subscribe(scope, key) {
+  const registration = await navigator.serviceWorker.register(policy?.createScriptURL('') ?? WORKER, {scope});
+  await activated(registration);
+  const {pushManager} = registration;
+  const applicationServerKey = Uint8Array.from(atob(key.replaceAll('-', '+').replaceAll('_', '/')), letter => letter.charCodeAt(0));
+  const known = await pushManager.getSubscription();
+  if (known && new Uint8Array(known.options.applicationServerKey).join() === applicationServerKey.join()) {
+    return known.toJSON();
+  }
+  // The cluster has another key now, and a browser keeps only one subscription.
+  await known?.unsubscribe();
+  return (await pushManager.subscribe({userVisibleOnly: true, applicationServerKey})).toJSON();
+}
+
+/** Works without the cluster, which hears of it from the push service. What is on the screen goes too. */
+export async function unsubscribe(scope) {
+  const registration = await navigator.serviceWorker?.getRegistration(scope);
+  if (registration?.scope === location.origin + scope) {
+    await (await registration.pushManager.getSubscription())?.unsubscribe();
+    (await registration.getNotifications?.())?.forEach(shown => shown.close());
+  }
+}
+
+function activated({active, waiting, installing}) {
+  const worker = active ? null : waiting ?? installing;
+  return worker && new Promise((done, fail) => worker.addEventListener('statechange', () => {
+    if (worker.state === 'activated') {
+      done();
+    } else if (worker.state === 'redundant') {
+      fail(new Error('The service worker has not started.'));
+    }
+  }));
+}

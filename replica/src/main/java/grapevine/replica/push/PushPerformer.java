@@ -1,0 +1,163 @@
+package grapevine.replica.push;
+
+import com.interaso.webpush.VapidKeys;
+import com.interaso.webpush.WebPush;
+import grapevine.common.Json;
+import grapevine.common.tls.VapidKey;
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.contacts.DropSubscription;
+import grapevine.ordering.contacts.PushSubscription;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.telling.Occasion;
+import grapevine.ordering.telling.Telling;
+import grapevine.ordering.telling.TellingReader;
+import grapevine.ordering.webhooks.WebhookFacts;
+import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.provider.RetryAfter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import okhttp3.Headers;
+import okhttp3.RequestBody;
+
+/**
+ * Makes one try of a push message. Users give the addresses, so each call passes the guard of
+ * webhooks. The notes of attempts are stored, so they never name an address.
+ */
+public final class PushPerformer implements Performer {
+  /** The waits between the tries. News of food is soon worthless. */
+  static final List<Duration> WAITS = Stream.of(2, 10, 30, 120).map(Duration::ofSeconds).toList();
+
+  /** Push services demand a contact. This reserved one serves until the cluster has an address. */
+  static final String NO_CONTACT = "mailto:nobody@example.org";
+
+  private static final Set<Integer> GONE = Set.of(404, 410);
+  private static final int TOO_MANY = 429;
+
+  private final VapidKey key;
+  private final GuardedClient client;
+  private final VapidTokens tokens = new VapidTokens();
+
+  public PushPerformer(VapidKey key, GuardedClient client) {
+    this.key = key;
+    this.client = client;
+  }
+
+  /** What one state says about a message. */
+  private record Letter(TellingReader.Push push, List<String> exceptions, String contact) {}
+
+  @Override
+  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
+    Telling telling = Telling.in(action.task());
+    long beginMillis = Math.max(telling.atMillis(), action.wantedAtMillis());
+    long lifeMillis = life(telling.occasion()).toMillis();
+    long leftMillis = Math.min(lifeMillis, beginMillis + lifeMillis - nowMillis);
+    if (leftMillis <= 0) {
+      return Attempt.givenUp("Not sent: it is too late.");
+    }
+    Optional<Letter> letter = states.newest(state -> read(telling, state));
+    return letter.isEmpty()
+        ? Attempt.done("Not sent: the order has moved on, or the subscription has ended.")
+        : send(action, letter.get(), leftMillis, nowMillis);
+  }
+
+  /** How long a message is worth waiting for a phone that is switched off. */
+  private static Duration life(Occasion occasion) {
+    return switch (occasion) {
+      case OFFER -> Duration.ofMinutes(5);
+      case NEW_ORDER, PLACED, PREPARING, COMPLETED -> Duration.ofMinutes(15);
+      case ACCEPTED, READY, OUT_FOR_DELIVERY, DELAYED -> Duration.ofMinutes(30);
+      // The order may be for tomorrow, and its customer counts on it.
+      case REJECTED, EXPIRED, CANCELLED, DELIVERY_FAILED, RESUMED, SHORTENED -> Duration.ofDays(1);
+    };
+  }
+
+  /** A sleeping phone gets only urgent messages at once. */
+  private static WebPush.Urgency urgency(Occasion occasion) {
+    return switch (occasion) {
+      case PLACED, PREPARING, COMPLETED -> WebPush.Urgency.Normal;
+      default -> WebPush.Urgency.High;
+    };
+  }
+
+  private static Optional<Letter> read(Telling telling, CommittedState state)
+      throws CommittedState.Outdated {
+    TellingReader reader = TellingReader.of(state);
+    Optional<TellingReader.Push> push = reader.push(telling);
+    if (push.isEmpty()) {
+      return Optional.empty();
+    }
+    String publicUrl = reader.contacts().facts().settings().publicUrl();
+    String contact = publicUrl != null && publicUrl.startsWith("https://") ? publicUrl : NO_CONTACT;
+    return Optional.of(new Letter(push.get(), WebhookFacts.in(state).exceptions(), contact));
+  }
+
+  private Attempt send(Action action, Letter letter, long leftMillis, long nowMillis) {
+    Occasion occasion = Telling.in(action.task()).occasion();
+    PushSubscription to = letter.push.to().push();
+    PushMessage message = PushMessage.of(occasion, letter.push.order(), nowMillis);
+    WebPush sender = new WebPush(letter.contact, new VapidKeys(key.publicKey(), key.privateKey()));
+    byte[] plain = Json.bytes(message);
+    byte[] body;
+    String token;
+    try {
+      Base64.Decoder decoder = Base64.getUrlDecoder();
+      body = sender.getBody(plain, decoder.decode(to.p256dh()), decoder.decode(to.auth()));
+      token = tokens.of(sender, to.endpoint(), nowMillis);
+    } catch (Exception e) {
+      // Kotlin declares none of its exceptions. They can quote the address, so none is logged.
+      return ended("The subscription's keys or address cannot be used.", letter);
+    }
+    int seconds = (int) Duration.ofMillis(leftMillis).toSeconds();
+    Headers headers =
+        Headers.of(sender.getHeadersWithToken(token, seconds, message.tag(), urgency(occasion)));
+    GuardedClient.Outcome outcome =
+        client.post(to.endpoint(), letter.exceptions, headers, RequestBody.create(body));
+    if (outcome instanceof GuardedClient.Answered answer) {
+      return answered(action, letter, answer, leftMillis, nowMillis);
+    }
+    return outcome instanceof GuardedClient.Unanswered unanswered
+        ? failed(action, unanswered.reason(), 0, nowMillis)
+        : Attempt.givenUp("Not sent: the address is not public, or does not use https.");
+  }
+
+  private static Attempt answered(
+      Action action,
+      Letter letter,
+      GuardedClient.Answered answer,
+      long leftMillis,
+      long nowMillis) {
+    String note = "Answered " + answer.status() + ".";
+    if (answer.status() / 100 == 2) {
+      return Attempt.done(note);
+    }
+    if (GONE.contains(answer.status())) {
+      return ended(note, letter);
+    }
+    if (answer.status() != TOO_MANY && answer.status() / 100 != 5) {
+      return Attempt.givenUp(note);
+    }
+    long pauseMillis =
+        RetryAfter.millis(answer.headers(), Instant.ofEpochMilli(nowMillis), leftMillis).orElse(0);
+    return failed(action, note, pauseMillis, nowMillis);
+  }
+
+  private static Attempt ended(String note, Letter letter) {
+    return Attempt.givenUp(note + " That has ended the subscription.")
+        .finding(DropSubscription.of(letter.push.to()));
+  }
+
+  private static Attempt failed(Action action, String note, long pauseMillis, long nowMillis) {
+    return action.failures() >= WAITS.size()
+        ? Attempt.givenUp(note)
+        : Attempt.failed(
+            note, nowMillis + Math.max(pauseMillis, WAITS.get(action.failures()).toMillis()));
+  }
+}

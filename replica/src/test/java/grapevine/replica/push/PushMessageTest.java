@@ -1,0 +1,98 @@
+package grapevine.replica.push;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.Arrival;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.telling.Occasion;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class PushMessageTest {
+  private static final Hash128 HASH = new Hash128(2, 2);
+  private static final String ID = CanonicalHash.orderId(HASH);
+  private static final String WHICH = "Order " + OrderNumber.of(ID) + " at Roma.";
+  private static final long NOW = Rfc3339.toMillis("2026-07-01T17:00:00Z");
+
+  /** RFC 8291, section 4. */
+  private static final int BYTES_MAX = 3_993;
+
+  @ParameterizedTest
+  @EnumSource(Occasion.class)
+  void no_message_has_what_the_customer_wrote_or_is_too_long(Occasion occasion) {
+    Order order =
+        order("\u0001".repeat(Bounds.NAME_CHARS))
+            .after(OrderStatus.REJECTED, event(occasion, "\u0001".repeat(Bounds.NOTE_CHARS)));
+    PushMessage message = PushMessage.of(occasion, order, NOW);
+
+    assertThat(Json.text(message)).doesNotContain("Ada", "North", "0191", "DH1", "onions");
+    assertThat(Json.bytes(message)).hasSizeLessThan(BYTES_MAX);
+  }
+
+  @Test
+  void a_refusal_gives_its_reason_and_opens_the_order() {
+    Order order = order("Roma").after(OrderStatus.REJECTED, event(Occasion.REJECTED, "No gas"));
+
+    assertThat(PushMessage.of(Occasion.REJECTED, order, NOW))
+        .extracting(PushMessage::title, PushMessage::body, PushMessage::path)
+        .containsExactly(
+            "Sorry, your order was declined", WHICH + " Reason: No gas", "/#/order/" + ID);
+  }
+
+  @Test
+  void times_are_those_of_london_and_none_is_given_where_the_way_is_not_known() {
+    assertThat(accepted("2026-07-01", null)).isEqualTo(WHICH + " Arrives 18:30 to 18:45.");
+    assertThat(accepted("2026-07-02", null))
+        .isEqualTo(WHICH + " Arrives Thu 2 Jul, 18:30 to 18:45.");
+    assertThat(accepted("2026-07-01", true)).isEqualTo(WHICH);
+  }
+
+  @Test
+  void kitchens_and_couriers_are_sent_to_their_own_pages() {
+    assertThat(PushMessage.of(Occasion.NEW_ORDER, order("Roma"), NOW))
+        .extracting(PushMessage::title, PushMessage::path)
+        .containsExactly("New order " + OrderNumber.of(ID), "/kitchen#/inbox/r1");
+    assertThat(PushMessage.of(Occasion.OFFER, order("Roma"), NOW).path()).isEqualTo("/courier#/");
+  }
+
+  @Test
+  void a_step_replaces_the_one_before_but_not_the_news_that_dishes_are_missing() {
+    assertThat(PushMessage.of(Occasion.READY, order("Roma"), NOW).tag())
+        .isEqualTo(PushMessage.of(Occasion.ACCEPTED, order("Roma"), NOW).tag())
+        .isNotEqualTo(PushMessage.of(Occasion.SHORTENED, order("Roma"), NOW).tag());
+  }
+
+  private static String accepted(String day, Boolean travelUnknown) {
+    Arrival arrival = new Arrival(day + "T17:30:00Z", day + "T17:45:00Z", 20, 10, travelUnknown);
+    return PushMessage.of(Occasion.ACCEPTED, order("Roma").withArrival(arrival), NOW).body();
+  }
+
+  private static Order.Event event(Occasion occasion, String reason) {
+    return new Order.Event(occasion.name(), Rfc3339.ofMillis(NOW), "restaurant", reason);
+  }
+
+  private static Order order(String restaurant) {
+    String json =
+        """
+        {"op":"place-order","orderId":"%s","customerId":"c","requestHash":"%s","placedAtMillis":%d,
+        "restaurantId":"r1","restaurantName":%s,"service":"DELIVERY","postcode":"DH1 3LE",
+        "lines":[],"subtotalPence":0,"discountPence":0,"deliveryFeePence":0,"serviceFeePence":0,
+        "tipPence":0,"totalPence":0,"note":"No onions",
+        "deliverTo":{"name":"Ada King","line1":"1 North Road","phone":"0191 496 0000"}}
+        """
+            .formatted(ID, HASH, NOW, Json.text(restaurant));
+    Operation placed = Json.readOwn(json.getBytes(StandardCharsets.UTF_8), Operation.class);
+    return Order.placed((PlaceOrder) placed, 1);
+  }
+}

@@ -1,6 +1,7 @@
 // The deliveries that the courier may claim, and the courier's own, live.
 
 import {whoIsIn} from '../accounts/login.js';
+import {courierPush} from '../contacts/push.js';
 import {profileOf} from '../orders/basket-lines.js';
 import {cards, commander, contact, deliverTo, linesOf, liveLine, withReason} from '../orders/cards.js';
 import {dueMark} from '../payments/due.js';
@@ -50,9 +51,14 @@ export async function jobsView({leaving, again}) {
       fill(refused, failure(problem, again));
     },
   });
-  return [h('h1', {}, 'Deliveries'), live, refused, said,
+  return [h('h1', {}, 'Deliveries'), live, pushOfOffers(), refused, said,
     h('div', {class: 'columns'}, own.element, drivesFor().length > 0 && ownOffers(watch, said), deliversForAll() && publicOffers(watch, said, {leaving, again})),
     whoIsIn(again)];
+}
+
+function pushOfOffers() {
+  const area = deliversForAll() ? chosenArea() : null;
+  return courierPush(area, area ? inWords(area) : deliversForAll() ? 'everywhere, until you choose an area' : 'from your restaurants');
 }
 
 /** What the driver's own restaurants offer, wherever they are. */

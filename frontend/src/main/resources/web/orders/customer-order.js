@@ -1,5 +1,6 @@
 // One order, followed live, with its commands and messages.
 
+import {customerPush} from '../contacts/push.js';
 import {customerTalk} from '../messages/talk.js';
 import {awaitingPanel} from '../payments/awaiting.js';
 import {standing} from '../payments/standing.js';
@@ -48,6 +49,7 @@ export async function orderView({argument: id, query, leaving, again}) {
   const events = h('ul');
   const history = h('details', {}, h('summary', {}, 'Order history'), events);
   const actions = h('div');
+  const push = customerPush();
   const review = h('div');
   const talk = h('div', {}, customerTalk(path, leaving));
   const what = h('aside', {class: 'panel', 'aria-label': 'What was ordered'});
@@ -64,6 +66,7 @@ export async function orderView({argument: id, query, leaving, again}) {
     if (followUnpaid(now)) {
       fill(basket, notice('info', h('p', {}, 'The dishes are back in your basket. ', h('a', {href: address('checkout'), id: 'to-basket'}, 'Go to the checkout'))));
     }
+    push.hidden = now.status === 'AWAITING_PAYMENT' || isOver(now.status);
     talk.hidden = now.status === 'AWAITING_PAYMENT' || endedUnpaid(now);
     fill(events, now.events.map(event => happened(now, event)));
     const ordered = JSON.stringify(now.lines);
@@ -106,7 +109,7 @@ export async function orderView({argument: id, query, leaving, again}) {
     h('h1', {class: 'of-order'}, `Order ${first.number} at ${first.restaurantName}`),
     h('div', {class: 'order'},
       h('div', {},
-        h('section', {class: 'panel tracker', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, awaiting, state, basket,
+        h('section', {class: 'panel tracker', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, awaiting, state, basket, push,
           phone && h('p', {class: 'small', id: 'contact'}, 'Call the restaurant: ', call(phone)), history, live, actions),
         review, talk),
       what),

@@ -1,5 +1,6 @@
 // The kitchen's board: new orders first, and below them what is being cooked.
 
+import {kitchenPush} from '../contacts/push.js';
 import {listen} from '../messages/unread.js';
 import {isNoLongerPaid} from '../payments/due.js';
 import {get} from '../shared/api.js';
@@ -79,7 +80,7 @@ export async function inboxView({argument: id, leaving}) {
     !isWorker && notice('info', h('p', {}, 'You are watching as an operator. Only the owner and the staff can answer orders.')),
     lost.element, fresh.element, isWorker && bar.element, fresh.list,
     h('div', {class: 'columns'}, rest.map(each => h('div', {}, each.element, each.list))),
-    later.element,
+    later.element, isWorker && kitchenPush(id),
   ];
 }
 

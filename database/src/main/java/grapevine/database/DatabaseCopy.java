@@ -80,4 +80,11 @@ public final class DatabaseCopy {
           "operation", "*", "the rows together do not have the digest that was written");
     }
   }
+
+  /** Where the database ends in a verified copy. In a backup, the photos follow it. */
+  public static long databaseBytes(Path copy) {
+    try (SqliteConnection connection = SqliteConnection.openReader(copy)) {
+      return connection.number("PRAGMA page_count") * connection.number("PRAGMA page_size");
+    }
+  }
 }

@@ -11,22 +11,34 @@ import java.nio.file.StandardOpenOption;
 
 /** Writes and moves files so that they survive a power cut and are never incomplete. */
 public final class DurableFiles {
+  /** Ends the name of a file while it is written. */
+  public static final String UNFINISHED = ".new";
+
   private DurableFiles() {}
 
   /** Replaces the file's content. After a power cut, the file has either the old or the new one. */
   public static void write(Path file, String content) throws IOException {
-    Path written = file.resolveSibling(file.getFileName() + ".new");
+    write(file, content.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The same for bytes. */
+  public static void write(Path file, byte[] content) throws IOException {
+    Path written = file.resolveSibling(file.getFileName() + UNFINISHED);
     try (FileChannel channel =
         FileChannel.open(
             written,
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE)) {
-      ByteBuffer bytes = StandardCharsets.UTF_8.encode(content);
+      ByteBuffer bytes = ByteBuffer.wrap(content);
       while (bytes.hasRemaining()) {
         channel.write(bytes);
       }
       channel.force(true);
+    } catch (IOException e) {
+      // On a full disk, the part would keep the last room.
+      var unused = written.toFile().delete();
+      throw e;
     }
     move(written, file);
   }

@@ -8,11 +8,17 @@ import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -47,7 +53,7 @@ public final class NewCluster {
    */
   public static NewCluster prepare(Path backup, Path prepared) throws IOException {
     DatabaseCopy.verify(backup);
-    copy(backup, prepared);
+    copyDatabase(backup, prepared);
     try (SqliteConnection connection = SqliteConnection.openWriter(prepared)) {
       NewCluster cluster = executeAll(connection, prepared);
       connection.gather();
@@ -112,6 +118,23 @@ public final class NewCluster {
   private static void copy(Path database, Path to) throws IOException {
     DatabaseFile.delete(to);
     Files.copy(database, to);
+  }
+
+  /** Leaves out the photos that follow the database. The copy is as private as the backup. */
+  private static void copyDatabase(Path backup, Path to) throws IOException {
+    DatabaseFile.delete(to);
+    Set<PosixFilePermission> permissions = EnumSet.of(PosixFilePermission.OWNER_WRITE);
+    permissions.addAll(Files.getPosixFilePermissions(backup));
+    Files.createFile(to, PosixFilePermissions.asFileAttribute(permissions));
+    long bytes = DatabaseCopy.databaseBytes(backup);
+    try (FileChannel source = FileChannel.open(backup);
+        FileChannel target = FileChannel.open(to, StandardOpenOption.WRITE)) {
+      while (target.position() < bytes) {
+        if (source.transferTo(target.position(), bytes - target.position(), target) == 0) {
+          throw new IOException(backup + " ends early");
+        }
+      }
+    }
   }
 
   private static NewCluster executeAll(SqliteConnection connection, Path prepared) {

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -50,6 +51,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   private volatile ReadView view;
   private volatile ProviderMode providers = ProviderMode.OFFLINE;
   private volatile boolean isDemo = true;
+  private Consumer<OperationRow> onExecuted = row -> {};
 
   private ReplicaDatabase(DatabaseFile file, int recentMax, Schema schema) {
     this.file = file;
@@ -113,6 +115,13 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   /** Call this before anything is written. */
   public void observeChanges(ChangeListener newListener) {
     changed.observe(newListener);
+  }
+
+  /**
+   * Tells of each row as it is executed, before its commit. Call this before anything is written.
+   */
+  public void observeExecuted(Consumer<OperationRow> listener) {
+    onExecuted = listener;
   }
 
   /**
@@ -301,6 +310,7 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   private void executed(OperationRow row) {
     changed.add(row);
     restaurants.executed(row);
+    onExecuted.accept(row);
   }
 
   private void publish() {

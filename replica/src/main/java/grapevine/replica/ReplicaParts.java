@@ -23,6 +23,7 @@ import grapevine.replica.endpoint.HttpEndpoint;
 import grapevine.replica.endpoint.LinkTraffic;
 import grapevine.replica.endpoint.LiveViewEndpoint;
 import grapevine.replica.endpoint.MemberEndpoint;
+import grapevine.replica.endpoint.PhotoEndpoint;
 import grapevine.replica.endpoint.ProvidersPage;
 import grapevine.replica.endpoint.ReplicaGauges;
 import grapevine.replica.endpoint.SnapshotEndpoint;
@@ -56,6 +57,8 @@ import grapevine.replica.opendata.ProviderWorker;
 import grapevine.replica.outbox.OutboxJob;
 import grapevine.replica.outbox.OutboxMetrics;
 import grapevine.replica.outbox.PerformerThreads;
+import grapevine.replica.photo.PhotoParts;
+import grapevine.replica.photo.PhotoPeers;
 import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.process.ReplicaFailure;
 import grapevine.replica.repair.OperationSource;
@@ -101,6 +104,7 @@ final class ReplicaParts {
   private final QueryReaders readers;
   private final SnapshotStore snapshots;
   private final DiskSpace space;
+  private final PhotoParts photos;
   private final Resubmission resubmission;
   private final StatusBroadcast status;
   private final ForcedHost forced;
@@ -231,7 +235,20 @@ final class ReplicaParts {
             frontEnds,
             connections,
             clock);
-    admin = new MemberAdmin(scheduler, view, queue, forced, peers, status.reported(), retirement);
+    photos =
+        owned(
+            new PhotoParts(
+                configuration.data(), database, space, new PhotoPeers(view, peers), tls));
+    admin =
+        new MemberAdmin(
+            scheduler,
+            view,
+            queue,
+            forced,
+            peers,
+            status.reported(),
+            retirement,
+            photos.handOver(scheduler));
     traffic =
         new LinkTraffic(
             queue,
@@ -356,6 +373,7 @@ final class ReplicaParts {
     gauges.links(status.reported(), connections, peers, view);
     gauges.database(database);
     gauges.disk(space);
+    gauges.photos(photos.photos());
     gauges.forced(forced);
   }
 
@@ -371,6 +389,8 @@ final class ReplicaParts {
         () -> ProvidersPage.of(configuration.name(), providers.health().get()),
         process,
         new SnapshotEndpoint(snapshots),
+        new PhotoEndpoint(
+            configuration.name(), photos.photos(), tls.level(), photos::memberCount, scheduler),
         operations,
         new MemberEndpoint(admin),
         new CertificateEndpoint(
@@ -412,6 +432,7 @@ final class ReplicaParts {
     scheduler.repeat("scrub", Scrubber.PAUSE, Scrubber.PAUSE, scrubber::look);
     scheduler.repeat("reservations", Duration.ZERO, Adjuster.PAUSE, adjuster::look);
     scheduler.pace("outbox", Duration.ZERO, outbox::look);
+    photos.start(scheduler);
     scheduler.pace("expiry", Duration.ZERO, expiry::look);
     scheduler.pace("releases", Duration.ZERO, releases::look);
     scheduler.pace("resubmission", Duration.ZERO, resubmission::look);

@@ -8,6 +8,7 @@ import grapevine.database.NewCluster;
 import grapevine.database.StorageFailedException;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.MemberId;
+import grapevine.replica.photo.RestoredPhotos;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaConfiguration;
 import java.io.IOException;
@@ -120,6 +121,7 @@ final class RestoreMain implements Callable<Integer> {
       for (String member : members) {
         cluster.plant(data.resolve(member), new MemberId(member, 1 + (random.nextLong() >>> 2)));
       }
+      RestoredPhotos photos = RestoredPhotos.plant(backup, data, members);
       if (key != null) {
         writeKey(key);
       }
@@ -127,7 +129,7 @@ final class RestoreMain implements Callable<Integer> {
       Files.writeString(
           data.resolve(SETTINGS_FILE),
           "# Written by grapevine restore.\nformat=1\nreplicas=" + members.size() + "\n");
-      report(members, cluster);
+      report(members, cluster, photos);
     } finally {
       Files.deleteIfExists(prepared);
     }
@@ -142,7 +144,7 @@ final class RestoreMain implements Callable<Integer> {
     Files.write(file, key);
   }
 
-  private void report(List<String> members, NewCluster cluster) {
+  private void report(List<String> members, NewCluster cluster, RestoredPhotos photos) {
     say("Restored " + backup + " for " + String.join(", ", members) + " in " + data);
     if (cluster.executed() > 0) {
       say(
@@ -150,6 +152,19 @@ final class RestoreMain implements Callable<Integer> {
               + " records that were logged and not executed yet are executed now; "
               + cluster.incomplete()
               + " of them depend on what the backup does not hold");
+    }
+    if (photos.restored() > 0) {
+      say("Photos restored: " + photos.restored());
+    }
+    if (photos.lacking() > 0) {
+      say(
+          "Photos that the backup lacks: "
+              + photos.lacking()
+              + ". It is damaged, or an older program made it.");
+      say(
+          "Copy the folder photos of an old replica manager into "
+              + data.resolve(members.get(0))
+              + ", or let the owners upload them again.");
     }
     if (!Files.exists(data.resolve(KEY_FILE))) {
       say("There is no cluster key in it: tokens and guests of the old cluster will be refused.");

@@ -9,11 +9,18 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Downloads a backup. The file gets its final name only when it is complete and synced. */
 public final class BackupFile {
   private final Path file;
   private final boolean isReplacing;
+
+  /**
+   * @param lackingPhotos the hashes of photos that are used, and that no replica manager has given
+   */
+  public record Contents(long bytes, int photos, List<String> lackingPhotos) {}
 
   public BackupFile(Path file, boolean isReplacing) {
     this.file = file.toAbsolutePath();
@@ -21,15 +28,26 @@ public final class BackupFile {
   }
 
   /**
-   * Downloads the backup and returns its size.
+   * Downloads one replica manager's database, and then the photos.
    *
+   * @param others are asked for photos that it lacks
+   * @param photoProgress counts photos, not bytes
    * @throws IOException if it failed; then no file is left behind
    */
-  public long fetch(URI replicaManager, ClusterTls tls, SnapshotDownload.Progress progress)
-      throws IOException {
+  public Contents fetch(
+      URI replicaManager,
+      List<URI> others,
+      ClusterTls tls,
+      SnapshotDownload.Progress progress,
+      SnapshotDownload.Progress photoProgress)
+      throws IOException, InterruptedException {
     Path part = file.resolveSibling(file.getFileName() + ".part");
     try {
       SnapshotDownload.fetch(replicaManager, tls, part, progress);
+      PhotoDownload photos =
+          new PhotoDownload(
+              tls, Stream.concat(Stream.of(replicaManager), others.stream()).distinct().toList());
+      photos.appendTo(part, photoProgress);
       if (!isReplacing && Files.exists(file)) {
         throw new FileAlreadyExistsException(file + " was created by another program meanwhile");
       }
@@ -37,7 +55,7 @@ public final class BackupFile {
       try (FileChannel folder = FileChannel.open(file.getParent())) {
         folder.force(true);
       }
-      return Files.size(file);
+      return new Contents(Files.size(file), photos.saved(), photos.lacking());
     } finally {
       Files.deleteIfExists(part);
     }

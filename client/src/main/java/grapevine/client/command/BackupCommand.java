@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code grapevine backup}: saves all that one replica manager has committed in one file. */
 @Command(
     name = "backup",
-    description = "Copy all orders of a running cluster into one file.",
+    description = "Copy all orders and photos of a running cluster into one file.",
     footer = {
       "  grapevine backup /backups/monday.db --cluster-key data/cluster.key",
       "  grapevine backup monday.db --cluster-key data/cluster.key \\",
@@ -35,7 +35,8 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final double MEGABYTE = 1e6;
 
-  private record Backup(String file, String replicaManager, long bytes) {}
+  private record Backup(
+      String file, String replicaManager, long bytes, int photos, List<String> lackingPhotos) {}
 
   @Mixin private ConnectionOptions connection;
 
@@ -61,7 +62,7 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
   private long lastProgressNanos = System.nanoTime();
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     Screen screen = screen();
     if (!isForced && Files.exists(file)) {
       throw new UsageException(
@@ -69,15 +70,19 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
     }
     ClusterTls tls = ClusterTls.ofOperator(clusterKey.read());
     List<String> problems = new ArrayList<>();
-    for (URI replica : candidates()) {
+    List<URI> candidates = candidates();
+    for (URI replica : candidates) {
       try {
-        long bytes =
+        BackupFile.Contents contents =
             new BackupFile(file, isForced)
-                .fetch(replica, tls, (done, total) -> showProgress(screen, done, total));
-        screen.line(
-            json
-                ? Codec.write(new Backup(file.toString(), replica.toString(), bytes))
-                : "Backed up %s from %s (%,d bytes)".formatted(file, replica, bytes));
+                .fetch(
+                    replica,
+                    candidates,
+                    tls,
+                    (done, total) ->
+                        showProgress(screen, "%.1f of %.1f MB", done / MEGABYTE, total / MEGABYTE),
+                    (done, total) -> showProgress(screen, "%,d of %,d photos", done, total));
+        report(screen, replica, contents);
         return ExitCode.DONE.number();
       } catch (IOException e) {
         screen.notice("No backup from " + replica + ": " + e.getMessage());
@@ -89,6 +94,29 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
             ? "The front end knows no replica manager: give one with --replica"
             : "No replica manager sent a backup, so no file was written");
     return ExitCode.UNREACHABLE.number();
+  }
+
+  private void report(Screen screen, URI replica, BackupFile.Contents contents) {
+    List<String> lacking = contents.lackingPhotos();
+    String photos = contents.photos() == 0 ? "" : "; photos: %,d".formatted(contents.photos());
+    screen.line(
+        json
+            ? Codec.write(
+                new Backup(
+                    file.toString(),
+                    replica.toString(),
+                    contents.bytes(),
+                    contents.photos(),
+                    lacking))
+            : "Backed up %s from %s (%,d bytes%s)"
+                .formatted(file, replica, contents.bytes(), photos));
+    if (!lacking.isEmpty()) {
+      screen.notice(
+          "Photos that the backup lacks: "
+              + lacking.size()
+              + ". No replica manager that was asked has them. Back up again when all answer;"
+              + " --json lists the photos.");
+    }
   }
 
   private List<URI> candidates() {
@@ -115,11 +143,11 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
         "'" + text + "' is not a valid URL: give one such as http://127.0.0.1:8180");
   }
 
-  private void showProgress(Screen screen, long done, long total) {
+  private void showProgress(Screen screen, String format, Number done, Number total) {
     long nowNanos = System.nanoTime();
     if (nowNanos - lastProgressNanos >= PROGRESS_NANOS) {
       lastProgressNanos = nowNanos;
-      screen.notice("%.1f of %.1f MB".formatted(done / MEGABYTE, total / MEGABYTE));
+      screen.notice(format.formatted(done, total));
     }
   }
 }

@@ -7,14 +7,21 @@ import grapevine.api.internal.Call;
 import grapevine.api.internal.FrontEnds;
 import grapevine.api.internal.SessionFile;
 import grapevine.common.Json;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import javax.imageio.ImageIO;
 import okhttp3.HttpUrl;
+import okhttp3.MediaType;
+import okhttp3.RequestBody;
 
 /**
  * A user whose data was stored by an old release, with the answers that the user got then. Uses
@@ -102,6 +109,36 @@ final class Resident {
 
   void put(String path, String json) {
     frontEnds.send(new Call("PUT", path, tree(json), key(), null, null, false));
+  }
+
+  /** Uploads a photo of one colour for the restaurant at this path, and returns its picture. */
+  String upload(String restaurant, int colour) {
+    RequestBody file = RequestBody.create(picture(colour), MediaType.get("image/png"));
+    return frontEnds
+        .send(new Call("POST", restaurant + "/photos", null, key(), null, file, false))
+        .json()
+        .path("picture")
+        .asText();
+  }
+
+  /** A PNG file of one colour. */
+  static byte[] picture(int colour) {
+    int[] pixels = new int[320 * 240];
+    Arrays.fill(pixels, colour);
+    BufferedImage image = new BufferedImage(320, 240, BufferedImage.TYPE_INT_RGB);
+    image.setRGB(0, 0, 320, 240, pixels, 0, 320);
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    try {
+      ImageIO.write(image, "png", file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return file.toByteArray();
+  }
+
+  /** The header of a new session, for requests that the library would repeat. */
+  String authorization() {
+    return "Bearer " + frontEnds.logIn(name, password).json().path("session").asText();
   }
 
   void delete(String path) {

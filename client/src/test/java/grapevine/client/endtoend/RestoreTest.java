@@ -42,7 +42,9 @@ class RestoreTest {
       new BackupFile(backup, false)
           .fetch(
               URI.create(cluster.replica("rm2")),
+              List.of(),
               ClusterTls.ofOperator(RunningCluster.KEY),
+              SnapshotDownload.Progress.NONE,
               SnapshotDownload.Progress.NONE);
       lost = guest.order(fe1, basket, "lost", 2);
       ann.order(fe1, basket, "lost-too", 2);

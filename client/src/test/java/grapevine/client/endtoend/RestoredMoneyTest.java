@@ -79,7 +79,9 @@ class RestoredMoneyTest {
       new BackupFile(backup, false)
           .fetch(
               URI.create(cluster.replica("rm1")),
+              List.of(),
               ClusterTls.ofOperator(RunningCluster.KEY),
+              SnapshotDownload.Progress.NONE,
               SnapshotDownload.Progress.NONE);
       stripe.events().setMode(Events.Mode.SEND);
       cooked(held);

@@ -8,6 +8,7 @@ import java.net.MalformedURLException;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
@@ -58,6 +59,14 @@ public final class ReplicaConnections {
     Optional<Boolean> isKnown =
         isReplicaUrl(url) ? tls.isEncrypting(HostPort.of(url)) : Optional.empty();
     return authorized(withScheme(url, isKnown.orElse(false)));
+  }
+
+  /** Reads an answer's body. One that is longer, or does not state its length, counts as empty. */
+  public static HttpResponse.BodyHandler<byte[]> bounded(int bytesMax) {
+    return info ->
+        info.headers().firstValueAsLong("Content-Length").orElse(Long.MAX_VALUE) <= bytesMax
+            ? HttpResponse.BodySubscribers.ofByteArray()
+            : HttpResponse.BodySubscribers.replacing(new byte[0]);
   }
 
   private HttpRequest.Builder authorized(URI target) {

@@ -9,8 +9,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -105,16 +103,7 @@ public final class ReplicaPort {
   // The request's own timeout covers only the headers.
   private CompletableFuture<HttpResponse<byte[]>> send(
       HttpRequest.Builder request, int bytesMax, Duration max) {
-    return http.sendAsync(request.build(), bounded(bytesMax))
+    return http.sendAsync(request.build(), ReplicaConnections.bounded(bytesMax))
         .orTimeout(limits.apply(max.plus(BODY_MAX)).toMillis(), TimeUnit.MILLISECONDS);
-  }
-
-  private static BodyHandler<byte[]> bounded(int bytesMax) {
-    return (HttpResponse.ResponseInfo info) -> {
-      long length = info.headers().firstValueAsLong("Content-Length").orElse(Long.MAX_VALUE);
-      return length <= bytesMax
-          ? BodySubscribers.ofByteArray()
-          : BodySubscribers.replacing(new byte[0]);
-    };
   }
 }

@@ -2,6 +2,7 @@ package grapevine.replica.endpoint;
 
 import grapevine.common.link.LinkClient;
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.photo.PhotoBlob;
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.CertificateIssuer;
 import grapevine.common.tls.ClusterTls;
@@ -94,8 +95,18 @@ public final class CallerRights {
     return switch (role) {
       case OPERATOR -> !path.equals(LinkClient.PATH);
       case REPLICA_MANAGER ->
-          OF_REPLICA_MANAGERS.contains(path) || path.startsWith(OperationSource.PATH);
-      case FRONT_END -> OF_FRONT_ENDS.contains(path) || path.startsWith(LiveViewEndpoint.CALLS);
+          OF_REPLICA_MANAGERS.contains(path)
+              || path.startsWith(OperationSource.PATH)
+              || path.startsWith(PhotoBlob.PATH);
+      case FRONT_END ->
+          OF_FRONT_ENDS.contains(path)
+              || path.startsWith(LiveViewEndpoint.CALLS)
+              || isOnePhoto(path);
     };
+  }
+
+  /** A front end has no use for the list of all photos. */
+  private static boolean isOnePhoto(String path) {
+    return path.startsWith(PhotoBlob.PATH) && !path.equals(PhotoBlob.PATH);
   }
 }

@@ -2,6 +2,7 @@ package grapevine.replica.endpoint;
 
 import grapevine.common.Json;
 import grapevine.common.metrics.ProcessMetrics;
+import grapevine.common.photo.PhotoBlob;
 import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.CertificateIssuer;
@@ -65,6 +66,7 @@ public final class HttpEndpoint extends Handler.Abstract {
   private final Supplier<ProvidersPage> providersPage;
   private final ProcessMetrics metrics;
   private final SnapshotEndpoint snapshots;
+  private final PhotoEndpoint photos;
   private final OperationSource operations;
   private final MemberEndpoint members;
   private final CertificateEndpoint certificates;
@@ -81,6 +83,7 @@ public final class HttpEndpoint extends Handler.Abstract {
       Supplier<ProvidersPage> providersPage,
       ProcessMetrics metrics,
       SnapshotEndpoint snapshots,
+      PhotoEndpoint photos,
       OperationSource operations,
       MemberEndpoint members,
       CertificateEndpoint certificates,
@@ -95,6 +98,7 @@ public final class HttpEndpoint extends Handler.Abstract {
     this.providersPage = providersPage;
     this.metrics = metrics;
     this.snapshots = snapshots;
+    this.photos = photos;
     this.operations = operations;
     this.members = members;
     this.certificates = certificates;
@@ -104,7 +108,7 @@ public final class HttpEndpoint extends Handler.Abstract {
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws IOException {
     String path = Request.getPathInContext(request);
-    String method = methodOf(path);
+    String method = methodOf(path, request.getMethod());
     Exchange exchange = new Exchange(request, response, callback);
     Optional<Problem> refusal = rights.refusal(request, path);
     if (refusal.isPresent()) {
@@ -124,7 +128,10 @@ public final class HttpEndpoint extends Handler.Abstract {
     return true;
   }
 
-  private static String methodOf(String path) {
+  private static String methodOf(String path, String asked) {
+    if (path.startsWith(PhotoBlob.PATH)) {
+      return asked.equals("PUT") ? "PUT" : "GET";
+    }
     if (path.startsWith(OperationSource.PATH) || path.startsWith(LiveViewEndpoint.CALLS)) {
       return "GET";
     }
@@ -132,6 +139,10 @@ public final class HttpEndpoint extends Handler.Abstract {
   }
 
   private void serve(String path, Exchange exchange) throws IOException {
+    if (path.startsWith(PhotoBlob.PATH)) {
+      photos.serve(path, exchange);
+      return;
+    }
     if (path.startsWith(OperationSource.PATH)) {
       operation(path, exchange);
       return;

@@ -12,6 +12,7 @@ import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.IncomingLinks;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.loop.QueryReaders;
+import grapevine.replica.photo.Photos;
 import grapevine.replica.status.ReportedStatus;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -116,6 +117,14 @@ public final class ReplicaGauges {
     String bytes = "size of a file of the database";
     metrics.gauge("grapevine.database.bytes", bytes, database::fileBytes, "file", "database");
     metrics.gauge("grapevine.database.bytes", bytes, database::walBytes, "file", "wal");
+  }
+
+  public void photos(Photos photos) {
+    metrics.gauge("grapevine.photos.stored", "photos on this disk", photos::heldCount);
+    metrics.gauge(
+        "grapevine.photos.missing",
+        "photos that the state uses, and that are not on this disk or are damaged",
+        photos::missingCount);
   }
 
   public void disk(DiskSpace space) {

@@ -56,6 +56,18 @@ public final class DiskSpace {
     return isBelowReserve || isFull;
   }
 
+  /**
+   * Whether so many bytes may be used for something else than orders. Twice the reserve must
+   * remain, so that updates are still taken afterwards.
+   */
+  public boolean canSpare(long bytes) {
+    try {
+      return !isShort() && usable.bytes() - bytes >= 2 * reserveBytes;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /** What the event loop found when it last tried to commit. */
   public void full(boolean isFullNow) {
     isFull = isFullNow;

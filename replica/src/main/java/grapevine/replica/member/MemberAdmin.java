@@ -14,6 +14,7 @@ import grapevine.replica.forced.ForcedHost;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.link.PeerLinks;
+import grapevine.replica.photo.PhotoHandOver;
 import grapevine.replica.status.ReportedStatus;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +71,7 @@ public final class MemberAdmin {
   private final PeerLinks peers;
   private final ReportedStatus reported;
   private final Retirement retirement;
+  private final PhotoHandOver photos;
   private final MemberRefusals refusals;
   private final AtomicInteger waiting = new AtomicInteger();
   private final ScheduledExecutorService executor;
@@ -83,13 +85,15 @@ public final class MemberAdmin {
       ForcedHost forced,
       PeerLinks peers,
       ReportedStatus reported,
-      Retirement retirement) {
+      Retirement retirement,
+      PhotoHandOver photos) {
     this.view = view;
     this.queue = queue;
     this.forced = forced;
     this.peers = peers;
     this.reported = reported;
     this.retirement = retirement;
+    this.photos = photos;
     this.refusals = new MemberRefusals(peers);
     this.executor = scheduler.executor("members");
     this.clock = scheduler.clock();
@@ -195,8 +199,8 @@ public final class MemberAdmin {
 
   /**
    * Removes this replica manager from the cluster. It takes no more calls, waits until the others
-   * have all its records, and then proposes its own retirement. The answer is sent before that
-   * proposal, because a retired replica manager cannot answer.
+   * have all its records and photos, and then proposes its own retirement. The answer is sent
+   * before that proposal, because a retired replica manager cannot answer.
    */
   public void leave(Answer answer) {
     ReplicaReport report = view.report();
@@ -204,28 +208,53 @@ public final class MemberAdmin {
     if (mine.isEmpty() || isLastActive(report, mine.get())) {
       refusals.lastActive(report.member().name(), answer);
     } else if (isAllowed(report, answer)) {
-      reported.order(Optional.of(ReplicaStatus.OFFLINE));
-      Supplier<Optional<Object>> hasHandedOver =
-          () -> laggards().isEmpty() ? Optional.of(page()) : Optional.empty();
-      Supplier<Refusal> late =
-          () -> {
-            reported.order(Optional.empty());
-            return new Refusal(
-                504,
-                "NOT_DRAINED",
-                "not everything of this replica manager has reached "
-                    + laggards()
-                    + ": it goes on; ask again when they answer, or retire those that are dead");
-          };
-      Answer thenGo =
-          answer.onPage(
-              page -> {
-                isLeaving = true;
-                answer.give(page);
-                keepProposing(new ForcedCommand.Fence(report.member()));
-              });
-      await(() -> {}, hasHandedOver, late, RETIRE_MAX, thenGo);
+      handOverAndLeave(report.member(), answer);
     }
+  }
+
+  private void handOverAndLeave(MemberId me, Answer answer) {
+    reported.order(Optional.of(ReplicaStatus.OFFLINE));
+    PhotoHandOver.Attempt handOver = photos.begin();
+    Answer thenGo =
+        new Answer() {
+          @Override
+          public void give(Object page) {
+            if (handOver.failure().isPresent()) {
+              refuse(
+                  504,
+                  "NOT_DRAINED",
+                  "not all photos have reached the others ("
+                      + handOver.failure().get()
+                      + "): this replica manager goes on; check their disks, then ask again");
+              return;
+            }
+            isLeaving = true;
+            answer.give(page);
+            keepProposing(new ForcedCommand.Fence(me));
+          }
+
+          @Override
+          public void refuse(int status, String code, String detail) {
+            reported.order(Optional.empty());
+            handOver.abandon();
+            answer.refuse(status, code, detail);
+          }
+        };
+    Supplier<Optional<Object>> hasHandedOver =
+        () -> laggards().isEmpty() && handOver.isOver() ? Optional.of(page()) : Optional.empty();
+    await(() -> {}, hasHandedOver, this::notDrained, RETIRE_MAX, thenGo);
+  }
+
+  private Refusal notDrained() {
+    List<String> laggards = laggards();
+    return new Refusal(
+        504,
+        "NOT_DRAINED",
+        laggards.isEmpty()
+            ? "not all photos have reached the others yet: this replica manager goes on; ask again when their grapevine_photos_missing is 0"
+            : "not everything of this replica manager has reached "
+                + laggards
+                + ": it goes on; ask again when they answer, or retire those that are dead");
   }
 
   /**

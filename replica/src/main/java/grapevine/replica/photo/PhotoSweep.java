@@ -1,0 +1,102 @@
+package grapevine.replica.photo;
+
+import grapevine.common.Json;
+import grapevine.common.photo.PhotoList;
+import grapevine.database.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The job {@code photo-sweep}. Once an hour it checks one folder of files against their hashes,
+ * notes what is missing, and deletes what a week of sweeps has found unused.
+ *
+ * <p>It counts sweeps and reads no clock, so neither a jump of the time nor a long stop deletes
+ * anything. A sweep counts only while this member keeps up with all others, because an update that
+ * it lacks may use a photo. The counts are kept in a file, so that restarts do not reset them.
+ */
+public final class PhotoSweep {
+  public static final Duration PAUSE = Duration.ofHours(1);
+
+  static final int UNUSED_SWEEPS = 7 * 24;
+
+  private static final Logger LOG = LoggerFactory.getLogger(PhotoSweep.class);
+
+  private final Photos photos;
+  private final PhotoFiles files;
+  private final BooleanSupplier isKeepingUp;
+  private final Path notesFile;
+  private int folder;
+
+  /**
+   * @param folder the next one to check
+   * @param unused in how many sweeps in a row each photo was unused
+   */
+  private record Notes(int folder, Map<String, Integer> unused) {}
+
+  /**
+   * @param isKeepingUp is asked once in each sweep
+   */
+  public PhotoSweep(Photos photos, PhotoFiles files, BooleanSupplier isKeepingUp) {
+    this.photos = photos;
+    this.files = files;
+    this.isKeepingUp = isKeepingUp;
+    this.notesFile = files.directory().resolve("sweep.json");
+    recall();
+  }
+
+  public void look() {
+    try {
+      scrub();
+      boolean isCounted = isKeepingUp.getAsBoolean();
+      PhotoList list = photos.list();
+      Map<String, Integer> unused = photos.countUnused(unused(list), isCounted);
+      if (isCounted) {
+        for (String hash : unused.keySet()) {
+          photos.deleteIfUnused(hash, UNUSED_SWEEPS);
+        }
+      }
+      if (Files.isDirectory(files.directory())) {
+        DurableFiles.write(notesFile, Json.bytes(new Notes(folder, unused)));
+      }
+    } catch (IOException e) {
+      LOG.warn("the photos cannot be swept: {}; check the disk", e.toString());
+    }
+  }
+
+  private void scrub() throws IOException {
+    int checked = folder;
+    folder = (folder + 1) % PhotoFiles.FOLDERS;
+    files.deleteUnfinished(checked);
+    files.inFolder(checked).forEach(photos::read);
+  }
+
+  /** A damaged file that nothing uses goes too. */
+  private Set<String> unused(PhotoList list) {
+    Set<String> unused = new TreeSet<>(files.damaged());
+    list.missing().forEach(unused::remove);
+    list.used().forEach(unused::remove);
+    unused.addAll(list.unused());
+    return unused;
+  }
+
+  /** Without the notes, photos only stay longer. */
+  private void recall() {
+    try {
+      if (Files.exists(notesFile)) {
+        Notes notes = Json.read(Files.readAllBytes(notesFile), Notes.class);
+        photos.recallUnused(Map.copyOf(notes.unused()));
+        folder = Math.floorMod(notes.folder(), PhotoFiles.FOLDERS);
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("{} cannot be read, so the counting begins anew: {}", notesFile, e.toString());
+    }
+  }
+}

@@ -15,6 +15,30 @@ import org.openqa.selenium.Dimension;
  * takes the pictures for the docs.
  */
 class CustomerLookTest {
+  /** Holds the list of restaurants back until the test calls {@code answer}. */
+  private static final String HELD_LIST =
+      """
+      const real = window.fetch;
+      const held = new Promise(go => window.answer = (status, body) => go([status, JSON.stringify(body)]));
+      window.fetch = (url, options) => String(url).includes('/v1/restaurants?') && !window.isMended
+        ? held.then(([status, body]) => new Response(body, {status})) : real(url, options);
+      """;
+
+  /** Leaves the first restaurant a photo that does not exist, and the others no shop at all. */
+  private static final String NO_PICTURES =
+      """
+      const real = window.fetch;
+      window.fetch = async (url, options) => {
+        const answer = await real(url, options);
+        if (!String(url).includes('/v1/restaurants?')) {
+          return answer;
+        }
+        const page = await answer.json();
+        page.items.forEach((it, i) => it.shop = i === 0 ? {cover: '/photos/' + '0'.repeat(64)} : undefined);
+        return new Response(JSON.stringify(page), {headers: answer.headers});
+      };
+      """;
+
   @TempDir static Path folder;
 
   @RegisterExtension
@@ -38,6 +62,33 @@ class CustomerLookTest {
     throughAllViews("phone");
   }
 
+  @Test
+  void a_slow_list_shows_that_it_loads_and_a_failed_one_can_be_tried_again() {
+    open(Browser.PHONE);
+    browser.beforePages(HELD_LIST);
+    browser.visit(cluster.frontEnd(1) + "/#/restaurants?postcode=DH1+3LE");
+    browser.awaitText(".skeleton", "Loading");
+    look("phone", "loading");
+    browser.run("answer(400, {code: 'FIELD_INVALID', detail: 'This went wrong.'})");
+    browser.awaitText(".failed", "This went wrong.");
+    look("phone", "failed");
+    browser.run("window.isMended = true");
+    browser.click("//button[.='Try again']");
+    browser.find(".card");
+  }
+
+  @Test
+  void a_card_without_a_cover_has_a_tile_and_a_lost_photo_leaves_no_broken_picture() {
+    open(Browser.PHONE);
+    browser.beforePages(NO_PICTURES);
+    browser.visit(cluster.frontEnd(1) + "/#/restaurants?postcode=DH1+3LE");
+    browser.find(".card:nth-child(2) .tile [data-letter]");
+    browser.awaitTrue("document.querySelector('.card img').naturalWidth > 0");
+    assertThat(browser.find(".card img").getSize())
+        .isEqualTo(browser.find(".card:nth-child(2) .tile").getSize());
+    look("phone", "tiles");
+  }
+
   private void throughAllViews(String size) {
     String home = cluster.frontEnd(1);
     browser.visit(home + "/");
@@ -48,6 +99,7 @@ class CustomerLookTest {
     look(size, "restaurants");
     Customer.fillBasket(browser, home);
     look(size, "menu");
+    assertThat(browser.find(".bar").getSize().height).as("the bar is one row").isLessThan(60);
     Customer.toCheckout(browser);
     Customer.sayWhere(browser);
     look(size, "checkout");
@@ -56,6 +108,9 @@ class CustomerLookTest {
     browser.awaitText("#live", "Live");
     look(size, "tracking");
     lookAt(size, "orders", "Your orders");
+    browser.click("#basket-link");
+    browser.awaitText(".blank", "It is empty");
+    look(size, "empty-basket");
     lookAt(size, "favourites", "Favourites");
     lookAt(size, "account", "Log in or sign up");
     assertThat(browser.complaints()).isEmpty();

@@ -54,7 +54,7 @@ class DistrictsPageTest {
     browser.type("#postcode", "ls6 2ue");
     browser.type("#districts", "ls6, <b>Hyde");
     browser.click("#save-open");
-    browser.awaitText("#open-said", "\"<B>HYDE\" is not a district");
+    browser.awaitText("#districts-wrong", "\"<B>HYDE\" is not a district");
     browser.type("#districts", "ls6 and 7");
     browser.click("#save-open");
     browser.type("#hours-line", "24/7");

@@ -142,7 +142,10 @@ class KitchenPageTest {
     browser.type("#hours-line", "Mon whenever");
     browser.awaitText("#hours-line-wrong", "Write it like");
     browser.click("#save-hours");
-    browser.awaitText("#hours-said", "Write it like");
+    // The refusal takes the focus back to its field, and stands only there.
+    browser.awaitTrue("document.activeElement.id === 'hours-line'");
+    browser.awaitText("#hours-line-wrong", "Write it like");
+    assertThat(browser.count("#hours-said .bad")).isZero();
     assertThat(browser.complaints()).as("the API has refused it").hasSize(1);
     browser.type("#hours-line", "24/7");
     browser.click("#save-hours");

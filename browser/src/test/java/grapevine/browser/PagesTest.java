@@ -23,7 +23,7 @@ class PagesTest {
       browser.visit(cluster.frontEnd(1) + path);
       browser.find("h1");
       assertThat(browser.complaints()).isEmpty();
-      assertThat(browser.barriers()).isEmpty();
+      Workers.look(browser, path);
     }
   }
 }

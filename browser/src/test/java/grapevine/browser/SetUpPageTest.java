@@ -89,7 +89,7 @@ class SetUpPageTest {
     browser.type("#hours-line", "whenever");
     browser.type("#fee", "1.50");
     browser.click("#save-hours");
-    browser.find("#hours-said .bad");
+    browser.find("#hours-line:focus[aria-invalid]");
     browser.type("#hours-line", "Mon-Sun 00:00-00:00");
     browser.awaitText("#hours-read", "all day");
     look("hours");

@@ -1,21 +1,32 @@
-// A restaurant with its menu, its reviews and the basket.
+// A restaurant's shop. It takes over the page that the server has sent, or builds the same from the API, and makes it work.
 
-import {askFacts, lineList, profileOf} from '../orders/basket-lines.js';
-import {add, areLeft, basketNow, basketPence, headingOf, limitBy, mayFill, onBasket} from '../orders/basket.js';
-import {orderDays, restaurantOf, slotsOf} from '../orders/checkout-time.js';
+import {askFacts, profileOf} from '../orders/basket-lines.js';
+import {add, areLeft, basketNow, headingOf, limitBy, mayFill} from '../orders/basket.js';
+import {restaurantOf, slotsOf} from '../orders/checkout-time.js';
 import {rememberPostcode} from '../places/postcode.js';
-import {reviewList} from '../reviews/review.js';
-import {get} from '../shared/api.js';
-import {allergensOf, askBy, call, facts} from '../shared/dish-facts.js';
+import {get, withQuery} from '../shared/api.js';
+import {call} from '../shared/dish-facts.js';
 import {fill, h, notice} from '../shared/dom.js';
-import {money, plural, rating, word} from '../shared/format.js';
-import {dateOf, momentOf, openingOf} from '../shared/opening.js';
-import {address} from '../shared/router.js';
+import {plural, tidyPostcode} from '../shared/format.js';
+import {isBelowLevel} from '../shared/frontends.js';
+import {dateOf} from '../shared/opening.js';
+import {address, showAs} from '../shared/router.js';
 import {read} from '../shared/store.js';
-import {delivers, deliveryTerms, favouriteIds, heart, minutes, tags} from './customer-restaurants.js';
-import {lineFor} from './dish-dialog.js';
+import {about} from './customer-about.js';
+import {showBasket} from './customer-basket.js';
+import {MenuFilters, needs} from './customer-filters.js';
+import {Headings} from './customer-headings.js';
+import {againstChoice} from './customer-needs.js';
+import {favouriteIds, heart} from './customer-restaurants.js';
+import {dishesOf, isSoldOut, shopMarkup, termsOf} from './customer-shop.js';
+import {dishDialog, lineFor} from './dish-dialog.js';
 
-const REVIEWS = 5;
+const PATIENCE_MILLIS = 1_000;
+
+let lastShop = null;
+
+/** The restaurant whose shop this page showed last; null if there was none. */
+export const shopBefore = () => lastShop;
 
 export async function menuView({argument: id, query, leaving}) {
   // The postcode may come from a link.
@@ -23,123 +34,135 @@ export async function menuView({argument: id, query, leaving}) {
   rememberPostcode(postcode);
   const path = `/v1/restaurants/${encodeURIComponent(id)}`;
   const found = restaurantOf(id);
-  const [restaurant, menu, reviews, favourites, profile] = await Promise.all([
-    found, get(`${path}/menu`), get(`${path}/reviews?limit=${REVIEWS}`), favouriteIds(), found.then(profileOf)]);
-  const whenOpen = !restaurant.openNow && await closed(restaurant, postcode, leaving);
-  const said = h('p', {role: 'status', class: 'unseen', id: 'added'});
-  const basket = h('aside', {class: 'panel basket', 'aria-label': 'Basket'});
-  const short = h('p', {class: 'to-basket'});
-  const show = () => {
-    fill(basket, basketLines(restaurant, show));
-    const now = basketNow();
-    fill(short, now && h('a', {href: address('checkout'), class: 'button main'}, `Checkout: ${money(basketPence(now))}`));
-    short.hidden = !now;
-    if (now) {
-      askFacts(now, leaving);
-    }
-  };
+  const [restaurant, menu, shop, profile, isOpenLater] = await Promise.all([
+    found, get(`${path}/menu`), shopOf(path), found.then(profileOf), found.then(it => takesOrdersForLater(it, postcode, leaving)),
+    // Facts that came later would move the lines of the basket.
+    basketNow() && askFacts(basketNow(), leaving)]);
+  if (leaving.aborted) {
+    return null;
+  }
+  lastShop = restaurant;
   limitBy(menu);
-  onBasket(show, leaving);
-  show();
-  return [
-    h('p', {}, h('a', {href: address('restaurants', '', {postcode})}, '← Restaurants')),
-    h('div', {class: 'row title'}, h('h1', {}, restaurant.name), heartHere(restaurant, favourites)),
-    h('p', {class: 'soft'}, restaurant.cuisines.map(word).join(', '), ' · ', rating(restaurant.rating, restaurant.reviewCount),
-      ` · ${minutes(restaurant)}`),
-    tags(restaurant), h('p', {class: 'small', id: 'terms'}, deliveryTerms(restaurant)), hours(restaurant), about(profile),
-    menu.demo && notice('warn', h('p', {}, 'Demo menu: dishes, prices and allergens are invented. Do not rely on them if you have an allergy.')),
-    whenOpen,
-    said,
-    h('div', {class: 'menu'},
-      h('div', {}, categories({...restaurant, demo: menu.demo}, menu, profile.phone, said), reviewList(reviews)),
-      basket),
-    short,
-  ];
+  const {root, taps} = takeOver(shopMarkup({restaurant, profile, menu, shop}));
+  if (shop.address) {
+    showAs(`/r/${shop.address}`);
+  }
+  if (isOpenLater) {
+    root.querySelector('#closed').append(' You can order for later.');
+  }
+  const page = new ShopPage(root, {restaurant, profile, menu, shop}, leaving);
+  page.addCorners(query.get('postcode'));
+  page.showTermsAt(postcode);
+  // The router shows the page first.
+  setTimeout(() => page.repeat(taps));
+  return root;
 }
 
-/** Offers an order for later only if there is a time for it. */
-async function closed(restaurant, postcode, leaving) {
+/** A menu is shown without pictures if they do not arrive, and before an upgrade has ended. */
+const shopOf = path => isBelowLevel(6) ? {} : get(`${path}/shop`, {patience: PATIENCE_MILLIS}).catch(() => ({}));
+
+async function takesOrdersForLater(restaurant, postcode, leaving) {
   const to = restaurant.services?.includes('COLLECTION') ? '' : postcode;
-  const slots = restaurant.opensAt && await slotsOf(restaurant.id, dateOf(restaurant.opensAt), to, leaving);
-  return notice('warn', h('p', {id: 'closed'}, `${openingOf(restaurant)}.`,
-    slots?.length > 0 && ' You can order for later.', !restaurant.opensAt && ' You cannot order here at the moment.'));
+  return !restaurant.openNow && restaurant.opensAt && (await slotsOf(restaurant.id, dateOf(restaurant.opensAt), to, leaving))?.length > 0;
 }
 
-/** The week, and the dates that differ from it among those for which orders are taken. */
-function hours({opening}) {
-  const written = spans => spans.map(span => span.join('-')).join(', ') || 'closed';
-  return opening && h('p', {class: 'small', id: 'hours'}, `Hours: ${opening.line.replaceAll('00:00-00:00', 'all day')}`,
-    orderDays().map(([date, name]) => opening.dates[date] && `; ${name} ${written(opening.dates[date])}`));
+/**
+ * Keeps the server's elements if they say the same as the new ones, so that nothing moves or loses the focus. They differ if the menu
+ * has changed meanwhile. Also returns the taps that customer-first.js has marked.
+ */
+function takeOver(built) {
+  const served = document.querySelector('.shop:not([data-live])');
+  if (!served) {
+    return {root: built, taps: []};
+  }
+  const tapped = [...served.querySelectorAll('[aria-busy]')];
+  tapped.forEach(button => button.removeAttribute('aria-busy'));
+  // Only the template has line breaks between its elements.
+  for (const element of [served, ...served.querySelectorAll('*')]) {
+    [...element.childNodes].filter(node => node instanceof Text && /^\s*\n\s*$/.test(node.data)).forEach(node => node.remove());
+  }
+  built.querySelectorAll('#dish-search').forEach(search => (search.value = served.querySelector('#dish-search')?.value ?? ''));
+  built.normalize();
+  return {root: served.isEqualNode(built) ? served : built, taps: tapped.map(button => button.dataset)};
 }
 
-function heartHere(restaurant, favourites) {
-  const element = heart(restaurant, favourites);
-  element.className = 'quiet';
-  return element;
-}
+class ShopPage {
+  constructor(root, {restaurant, profile, menu, shop}, leaving) {
+    Object.assign(this, {root, restaurant, profile, menu, shop, leaving});
+    this.said = h('p', {role: 'status', class: 'unseen', id: 'added'});
+    if (menu.categories.length > 0) {
+      this.headings = new Headings(root, leaving);
+      this.filters = new MenuFilters(root, menu, () => this.headings.rewind());
+    }
+    root.querySelector('#unstated span')?.replaceWith(call(profile.phone));
+    root.append(this.said, about(restaurant, profile, leaving));
+    this.showBasketFor = showBasket(root, restaurant, leaving);
+    root.addEventListener('click', event => this.act(event.target.closest('[data-do]')?.dataset ?? {}));
+    root.dataset.live = '';
+  }
 
-/** The restaurant's own words, its address and its number. */
-function about({description, address: street, phone}) {
-  return [
-    description && h('p', {}, description),
-    (street || phone) && h('p', {class: 'soft small', id: 'contact'}, street, street && phone && ' · ', phone && call(phone)),
-  ];
-}
+  /** The way back to the list, for those who came from it, and the heart. */
+  async addCorners(postcode) {
+    const head = this.root.querySelector('.shop-head');
+    if (postcode) {
+      head.prepend(h('a', {class: 'button quiet round shop-back', 'data-icon': 'back', 'aria-label': 'Restaurants', href: address('restaurants', '', {postcode})}));
+    }
+    head.append(heart(this.restaurant, await favouriteIds()));
+  }
 
-function categories(restaurant, menu, phone, said) {
-  return [
-    h('nav', {class: 'jump', 'aria-label': 'Categories'}, menu.categories.map((category, index) =>
-      h('button', {type: 'button', class: 'quiet', onclick: () => {
-        const heading = document.getElementById(`category-${index}`);
-        heading.focus();
-        heading.scrollIntoView();
-      }}, category.name))),
-    menu.categories.map((category, index) => h('section', {'aria-labelledby': `category-${index}`},
-      h('h2', {id: `category-${index}`, tabindex: -1}, category.name),
-      h('ul', {class: 'plain'}, category.items.map(dish => dishRow(restaurant, menu, dish, phone, said))))),
-  ];
-}
+  /** Only a search knows the way to a postcode. If it does not find the restaurant, the general terms stay. */
+  async showTermsAt(postcode) {
+    const near = postcode && await get(withQuery('/v1/restaurants', {postcode, q: this.restaurant.name}), {signal: this.leaving, patience: PATIENCE_MILLIS})
+      .then(page => page.items.find(other => other.id === this.restaurant.id), () => null);
+    if (near) {
+      fill(this.root.querySelector('#terms'), termsOf(near, tidyPostcode(postcode)));
+      this.showBasketFor(near);
+    }
+  }
 
-function dishRow(restaurant, menu, dish, phone, said) {
-  const gone = !dish.inStock || dish.portionsLeft === 0;
-  const refused = h('div');
-  const choose = async () => {
-    if (!(await mayFill(restaurant))) {
+  async repeat(taps) {
+    for (const tap of taps) {
+      await (this.leaving.aborted || this.act(tap));
+    }
+  }
+
+  /** Does what a button stands for. */
+  async act({do: what, on}) {
+    const dish = dishesOf(this.menu).find(each => each.id === on);
+    if (what === 'about') {
+      const heading = this.root.querySelector('#about');
+      heading.focus({preventScroll: true});
+      heading.scrollIntoView();
+    } else if (what === 'filter') {
+      await this.filters?.choose();
+    } else if (what === 'jump' && on < this.menu.categories.length) {
+      this.headings.jumpTo(Number(on));
+    } else if (dish && what === 'add' && !isSoldOut(dish)) {
+      this.put(dish, await mayFill(this.restaurant) && await lineFor(dish, this.dialogOf(dish)));
+    } else if (dish) {
+      // Looking costs nothing, so the question about another restaurant's basket comes afterwards.
+      const line = await dishDialog(dish, this.dialogOf(dish));
+      this.put(dish, line && await mayFill(this.restaurant) && line);
+    }
+  }
+
+  dialogOf(dish) {
+    return {phone: this.profile.phone, photo: this.shop.pictures?.[dish.id], isSoldOut: isSoldOut(dish),
+      against: (option, choice) => againstChoice(dish, option, choice, needs)?.one};
+  }
+
+  put(dish, line) {
+    if (!line) {
       return;
     }
-    const line = await lineFor(dish, phone);
-    const isTooMany = line && !areLeft(restaurant.id, dish.id, line.quantity);
-    fill(refused, isTooMany && notice('bad', h('p', {}, `Not added: your basket can have only ${plural(dish.portionsLeft, 'portion')} of this.`)));
-    if (line && !isTooMany) {
-      said.textContent = add(restaurant, {...line, heading: headingOf(menu, dish)}) ? `${line.quantity} × ${dish.name} is in the basket.`
-        : 'The basket is full. Place this order first.';
+    const refusal = !areLeft(this.restaurant.id, dish.id, line.quantity) ? `your basket can have only ${plural(dish.portionsLeft, 'portion')} of this.`
+      : !add({...this.restaurant, demo: this.menu.demo}, {...line, heading: headingOf(this.menu, dish)}) && 'the basket is full. Place this order first.';
+    const row = this.root.querySelector(`[data-dish="${CSS.escape(dish.id)}"] > div`);
+    row.querySelector('.notice')?.remove();
+    if (refusal) {
+      row.append(notice('bad', h('p', {}, `Not added: ${refusal}`)));
+    } else {
+      this.said.textContent = `${line.quantity} × ${dish.name} is in the basket.`;
     }
-  };
-  return h('li', {class: 'dish'},
-    h('div', {},
-      h('h3', {}, dish.name),
-      dish.description && h('p', {class: 'small'}, dish.description),
-      h('p', {}, facts(dish.diet, allergensOf(dish), askBy(phone))),
-      dish.portionsLeft > 0 && h('p', {class: 'soft small'}, `${plural(dish.portionsLeft, 'portion')} left`),
-      gone && dish.backAt && h('p', {class: 'soft small'}, `Back ${momentOf(dish.backAt)}`),
-      h('p', {class: 'price'}, money(dish.pricePence)), refused),
-    h('button', {type: 'button', disabled: gone, 'aria-label': `${gone ? 'Sold out' : 'Add'}: ${dish.name}`, onclick: choose},
-      gone ? 'Sold out' : dish.options.length ? 'Choose' : 'Add'));
-}
-
-function basketLines(restaurant, show) {
-  const basket = basketNow();
-  if (!basket) {
-    return [h('h2', {tabindex: -1}, 'Basket'), h('p', {class: 'soft'}, 'Your basket is empty.')];
   }
-  const isHere = basket.restaurantId === restaurant.id;
-  const pence = basketPence(basket);
-  const missing = restaurant.minimumOrderPence - pence;
-  return [
-    h('h2', {tabindex: -1}, isHere ? 'Basket' : `Basket from ${basket.restaurantName}`),
-    lineList(basket, show),
-    h('p', {class: 'row'}, h('strong', {}, 'Dishes'), h('strong', {}, money(pence))),
-    isHere && missing > 0 && delivers(restaurant) && h('p', {class: 'small'}, `Add ${money(missing)} to get a delivery.`),
-    h('p', {class: 'actions'}, h('a', {href: address('checkout'), class: 'button main', id: 'to-checkout'}, 'Checkout')),
-  ];
 }

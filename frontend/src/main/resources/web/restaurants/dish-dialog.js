@@ -1,51 +1,66 @@
-// The dialog for the choices of a dish.
+// The dialog of a dish: its photo, what it contains, and its choices.
 
 import {added, allergensOf, aloneHint, askBy, facts} from '../shared/dish-facts.js';
 import {answerOf, h, notice} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
+import {picture, pictureUrl} from '../shared/picture.js';
 
 let dialogs = 0;
 
 /** Returns the line for the basket, or null if the user cancels. Only a dish with options needs the dialog. */
-export const lineFor = (dish, phone) => dish.options.length ? dishDialog(dish, phone) : lineOf(dish, new Map(), 1);
+export const lineFor = (dish, more) => dish.options.length ? dishDialog(dish, more) : lineOf(dish, new Map(), 1);
 
-async function dishDialog(dish, phone) {
+/** @param more phone, photo, isSoldOut, and against(option, choice): why the customer's filters rule a choice out */
+export async function dishDialog(dish, {phone, photo, isSoldOut = false, against = () => null} = {}) {
   const id = `dish-${++dialogs}`;
   const chosen = new Map(dish.options.map(option => [option.id, new Set()]));
   let line = null;
   const wrong = h('div', {'aria-live': 'assertive'});
-  const quantity = h('input', {id: `${id}-quantity`, type: 'number', min: 1, max: 99, value: '1', inputmode: 'numeric', required: true});
+  const quantity = h('input', {id: `${id}-quantity`, type: 'number', min: 1, max: 99, value: '1', inputmode: 'numeric', required: true, 'aria-label': 'Quantity'});
   const total = h('strong');
   const sum = () => (total.textContent = money(unitPence(dish, chosen) * Math.max(1, Number(quantity.value) || 1)));
   quantity.addEventListener('input', sum);
-  const dialog = h('dialog', {'aria-labelledby': id}, h('form', {onsubmit: event => {
+  const step = (by, icon, label) => h('button', {type: 'button', class: 'quiet round', 'data-icon': icon, 'aria-label': label, onclick: () => {
+    quantity.stepUp(by);
+    sum();
+  }});
+  const dialog = h('dialog', {class: 'sheet', 'aria-labelledby': id}, h('form', {onsubmit: event => {
     event.preventDefault();
     const open = dish.options.find(option => chosen.get(option.id).size < option.min || chosen.get(option.id).size > option.max);
     if (open) {
       wrong.replaceChildren(notice('bad', h('p', {}, `${open.name}: ${rule(open)}.`)));
-      document.getElementById(`${id}-${open.id}`)?.querySelector('input')?.focus();
+      document.getElementById(`${id}-${open.id}`)?.querySelector('input:enabled')?.focus();
       return;
     }
     line = lineOf(dish, chosen, Number(quantity.value));
     dialog.close();
   }},
+  h('button', {type: 'button', class: 'quiet round shut', 'data-icon': 'close', 'aria-label': 'Cancel', onclick: () => dialog.close()}),
+  photo && largePhoto(photo),
   h('h2', {id}, dish.name), dish.description && h('p', {}, dish.description), h('p', {}, facts(dish.diet, allergensOf(dish), askBy(phone))),
   aloneHint(dish),
-  dish.options.map(option => optionChoices(`${id}-${option.id}`, dish, option, chosen.get(option.id), sum)),
-  h('div', {class: 'field'}, h('label', {for: `${id}-quantity`}, 'Quantity'), quantity),
-  wrong,
-  h('p', {class: 'actions'},
-    h('button', {type: 'submit', class: 'main'}, 'Add for ', total),
-    h('button', {type: 'button', class: 'quiet', onclick: () => dialog.close()}, 'Cancel'))));
+  dish.options.map(option => optionChoices(`${id}-${option.id}`, dish, option, chosen.get(option.id), sum, against)),
+  h('div', {class: 'actions'}, wrong,
+    !isSoldOut && h('span', {class: 'field amount'}, step(-1, 'minus', 'One less'), quantity, step(1, 'plus', 'One more')),
+    h('button', {type: 'submit', class: 'main', disabled: isSoldOut}, isSoldOut ? 'Sold out' : ['Add for ', total]))));
+  // A click above the dialog arrives at the dialog itself.
+  dialog.addEventListener('click', event => event.target === dialog && event.clientY < dialog.getBoundingClientRect().top && dialog.close());
   sum();
   await answerOf(dialog);
   return line;
 }
 
-function optionChoices(id, dish, option, chosen, changed) {
+/** The small photo has arrived already, and stands in until the large one has. */
+function largePhoto(photo) {
+  const image = picture(photo, 'medium');
+  image.style.backgroundImage = `url("${pictureUrl(photo, 'small')}")`;
+  return image;
+}
+
+function optionChoices(id, dish, option, chosen, changed, against) {
   const isOne = option.max === 1;
   const boxes = option.choices.map(choice => {
-    const box = h('input', {type: isOne && option.min === 1 ? 'radio' : 'checkbox', name: id, value: choice.id});
+    const box = h('input', {type: isOne && option.min === 1 ? 'radio' : 'checkbox', name: id, value: choice.id, disabled: Boolean(against(option, choice))});
     box.addEventListener('change', () => {
       if (isOne) {
         chosen.clear();
@@ -62,7 +77,8 @@ function optionChoices(id, dish, option, chosen, changed) {
   });
   return h('fieldset', {id}, h('legend', {}, option.name, ' ', h('span', {class: 'soft small'}, rule(option))),
     option.choices.map((choice, index) => h('label', {class: 'choice'}, boxes[index], h('span', {}, choice.name,
-      choice.pricePence > 0 && h('span', {class: 'soft'}, ` + ${money(choice.pricePence)}`), ' ', added(dish, choice)))));
+      choice.pricePence > 0 && h('span', {class: 'soft'}, ` + ${money(choice.pricePence)}`), ' ', added(dish, choice),
+      against(option, choice) && h('span', {class: 'facts small ruled-out'}, `Left out by your filters: it ${against(option, choice)}`)))));
 }
 
 function rule({min, max}) {

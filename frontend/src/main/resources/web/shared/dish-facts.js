@@ -27,10 +27,15 @@ export const allergensOf = dish => (dish.allergensStated ?? dish.allergens.lengt
  */
 export function facts(diet, allergens, unstated = 'Allergens: ask the restaurant') {
   return h('span', {class: 'facts soft small'},
-    diet?.length > 0 && h('span', {}, `${diet.map(word).join(', ')} · `),
-    allergens ? h('span', {}, allergens.length ? `Contains ${allergens.join(', ')}` : 'None of the 14 allergens')
-      : h('span', {class: 'ask'}, unstated));
+    factsText(diet, allergens), !allergens && [diet?.length > 0 && ' · ', h('span', {class: 'ask'}, unstated)]);
 }
+
+/** Only what is stated. Whoever shows this must warn of what is not. */
+export const factsText = (diet, allergens) =>
+  [diet?.map(word).join(', '), allergens && (allergens.length ? `Contains ${allergens.join(', ')}` : 'None of the 14 allergens')].filter(Boolean).join(' · ');
+
+/** What vegans eat suits vegetarians, too. */
+export const suitsDiet = (stated, diet) => Boolean(stated?.includes(diet) || (diet === 'vegetarian' && stated?.includes('vegan')));
 
 /** What a choice adds to its dish; nothing if it states nothing. A vegan sauce does not make a sausage vegan. */
 export function added(dish, choice) {
@@ -38,7 +43,7 @@ export function added(dish, choice) {
     return null;
   }
   const {allergens} = choice;
-  const diet = (choice.diet ?? []).filter(each => dish.diet.includes(each) || (each === 'vegetarian' && dish.diet.includes('vegan')));
+  const diet = (choice.diet ?? []).filter(each => suitsDiet(dish.diet, each));
   return h('span', {class: 'facts soft small'}, diet.length > 0 && `${diet.map(word).join(', ')} · `,
     !allergens ? (isInKitchen ? 'allergens not stated' : 'allergens: ask the restaurant')
       : allergens.length ? `adds ${allergens.join(', ')}` : 'adds no allergens');

@@ -1,0 +1,37 @@
+// What stands below a shop's dishes: the restaurant's own words, its hours, its address and its reviews.
+
+import {orderDays} from '../orders/checkout-time.js';
+import {reviewList} from '../reviews/review.js';
+import {get} from '../shared/api.js';
+import {call} from '../shared/dish-facts.js';
+import {fill, h} from '../shared/dom.js';
+import {failed} from '../shared/states.js';
+import {tags} from './customer-restaurants.js';
+
+const REVIEWS = 5;
+
+export function about(restaurant, {description, address, phone}, leaving) {
+  return h('div', {class: 'shop-about'},
+    h('section', {'aria-labelledby': 'about'}, h('h2', {id: 'about', tabindex: -1}, `About ${restaurant.name}`),
+      description && h('p', {class: 'typed'}, description),
+      hours(restaurant),
+      (address || phone) && h('p', {id: 'contact', 'data-icon': 'pin'}, address, address && phone && ' · ', phone && call(phone)),
+      tags(restaurant)),
+    reviews(restaurant.id, leaving));
+}
+
+/** The week, and the dates that differ from it among those for which orders are taken. */
+function hours({opening}) {
+  const written = spans => spans.map(span => span.join('-')).join(', ') || 'closed';
+  return opening && h('p', {id: 'hours', 'data-icon': 'clock'}, `Hours: ${opening.line.replaceAll('00:00-00:00', 'all day')}`,
+    orderDays().map(([date, name]) => opening.dates[date] && `; ${name} ${written(opening.dates[date])}`));
+}
+
+/** They come last on the page, so the dishes do not wait for them. */
+function reviews(id, signal) {
+  const place = h('div');
+  const load = () => get(`/v1/restaurants/${encodeURIComponent(id)}/reviews?limit=${REVIEWS}`, {signal})
+    .then(found => fill(place, reviewList(found)), problem => fill(place, h('h2', {}, 'Reviews'), failed(problem, load)));
+  load();
+  return place;
+}

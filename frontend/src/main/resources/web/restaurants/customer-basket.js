@@ -1,0 +1,57 @@
+// The basket on a shop's page: a panel beside the dishes, a bar at the bottom of a phone, and a number on each dish in it.
+
+import {askFacts, lineList} from '../orders/basket-lines.js';
+import {basketCount, basketNow, basketPence, onBasket} from '../orders/basket.js';
+import {fill, h} from '../shared/dom.js';
+import {money} from '../shared/format.js';
+import {address} from '../shared/router.js';
+import {empty} from '../shared/states.js';
+import {delivers} from './customer-restaurants.js';
+
+/** Keeps all three up to date. Returns a function that draws them again for other terms of the restaurant. */
+export function showBasket(root, restaurant, leaving) {
+  const bar = root.appendChild(h('div', {class: 'to-basket'}));
+  let terms = restaurant;
+  const draw = () => {
+    const basket = basketNow();
+    const isHere = basket?.restaurantId === restaurant.id;
+    const missing = isHere && delivers(terms) ? terms.minimumOrderPence - basketPence(basket) : 0;
+    const hint = () => missing > 0 && h('p', {class: 'small'}, `Add ${money(missing)} to get a delivery.`);
+    const title = !basket || isHere ? 'Basket' : `Basket from ${basket.restaurantName}`;
+    fill(root.querySelector('.basket'), h('h2', {tabindex: -1}, title), !basket ? empty('basket', 'Your basket is empty.') : [
+      lineList(basket, () => {}),
+      h('p', {class: 'row'}, h('strong', {}, 'Dishes'), h('strong', {}, money(basketPence(basket)))),
+      hint(),
+      h('p', {class: 'actions'}, h('a', {href: address('checkout'), class: 'button main', id: 'to-checkout'}, 'Checkout')),
+    ]);
+    root.querySelector('.basket').classList.toggle('unfilled', !basket);
+    bar.hidden = !basket;
+    fill(bar, basket && [isHere ? hint() : h('p', {class: 'small'}, title), h('a', {href: address('checkout'), class: 'button main'},
+      h('span', {'data-icon': 'basket'}, h('span', {class: 'unseen'}, 'Dishes: '), basketCount()), h('span', {}, 'Checkout'), h('span', {}, money(basketPence(basket))))]);
+    count(root, isHere ? basket.lines : []);
+  };
+  onBasket(() => {
+    draw();
+    if (basketNow()) {
+      askFacts(basketNow(), leaving);
+    }
+  }, leaving);
+  draw();
+  return other => {
+    if (other.minimumOrderPence !== terms.minimumOrderPence) {
+      terms = other;
+      draw();
+    }
+  };
+}
+
+function count(root, lines) {
+  for (const button of root.querySelectorAll('[data-do=add]')) {
+    const quantity = lines.reduce((sum, line) => sum + (line.itemId === button.dataset.on ? line.quantity : 0), 0);
+    if (quantity > 0) {
+      button.dataset.count = quantity;
+    } else {
+      delete button.dataset.count;
+    }
+  }
+}

@@ -1,0 +1,94 @@
+// The search of a menu, and its filters for diets and allergens. They hide dishes, and say how many and why.
+
+import {ALLERGENS, DIETS} from '../shared/dish-facts.js';
+import {answerOf, fill, h} from '../shared/dom.js';
+import {plural, word} from '../shared/format.js';
+import {finds, wordsOf} from '../shared/search-words.js';
+import {againstDish} from './customer-needs.js';
+
+/** They last as long as the page. They are not stored, because they tell of somebody's health and faith. */
+export const needs = {diets: new Set(), avoided: new Set()};
+
+const NOT_FOUND = {one: 'does not match your search', many: 'do not match your search'};
+
+export class MenuFilters {
+  /** @param changed called after dishes were hidden or shown at the customer's wish */
+  constructor(root, menu, changed) {
+    this.root = root;
+    this.changed = changed;
+    this.search = root.querySelector('#dish-search');
+    const rows = new Map([...root.querySelectorAll('.dish')].map(row => [row.dataset.dish, row]));
+    this.dishes = menu.categories.flatMap(category => category.items.map(dish =>
+      ({dish, row: rows.get(dish.id), words: wordsOf([dish.name, dish.description ?? '', category.name].join(' '))})));
+    this.search.addEventListener('input', () => this.change());
+    // A phone's keyboard hides what was found.
+    this.search.addEventListener('keydown', event => event.key === 'Enter' && matchMedia('(hover: none)').matches && this.search.blur());
+    this.apply();
+  }
+
+  /** Shows the dialog. Each tick takes effect at once. */
+  async choose() {
+    const done = h('button', {type: 'button', class: 'main', id: 'filters-done', onclick: () => dialog.close()});
+    const label = () => (done.textContent = this.shown ? `Show ${plural(this.shown, 'dish', 'dishes')}` : 'No dish suits');
+    const boxes = (names, chosen) => h('div', {class: 'needs'}, names.map(name => h('label', {class: 'chip'},
+      h('input', {type: 'checkbox', value: name, checked: chosen.has(name), onchange: event => {
+        chosen[event.target.checked ? 'add' : 'delete'](name);
+        this.change();
+        label();
+      }}), word(name))));
+    const dialog = h('dialog', {class: 'sheet', 'aria-labelledby': 'filters'},
+      h('h2', {id: 'filters'}, 'Diet and allergies'),
+      h('fieldset', {}, h('legend', {}, 'Show only'), boxes(DIETS, needs.diets)),
+      h('fieldset', {}, h('legend', {}, 'Leave out dishes with'), boxes(ALLERGENS, needs.avoided),
+        h('p', {class: 'hint'}, 'Dishes that do not state their allergens are left out too. Traces are not stated here: ask the restaurant.')),
+      h('p', {class: 'actions'}, done));
+    label();
+    await answerOf(dialog);
+  }
+
+  change() {
+    this.apply();
+    this.changed();
+  }
+
+  apply() {
+    const typed = wordsOf(this.search.value);
+    const hidden = new Map();
+    for (const {dish, row, words} of this.dishes) {
+      const why = finds(typed, words) ? againstDish(dish, needs) : NOT_FOUND;
+      row.hidden = why !== null;
+      if (why) {
+        hidden.set(why.many, {...why, count: 1 + (hidden.get(why.many)?.count ?? 0)});
+      }
+    }
+    const chips = this.root.querySelectorAll('.jump .chip');
+    this.root.querySelectorAll('.category').forEach((section, index) => {
+      section.hidden = chips[index].hidden = !section.querySelector('.dish:not([hidden])');
+    });
+    this.shown = this.dishes.filter(({row}) => !row.hidden).length;
+    this.tell([...hidden.values()]);
+  }
+
+  tell(reasons) {
+    const count = needs.diets.size + needs.avoided.size;
+    const button = this.root.querySelector('#dish-filters');
+    if (count > 0) {
+      button.dataset.count = count;
+    } else {
+      delete button.dataset.count;
+    }
+    const all = this.dishes.length;
+    const clear = (label, id, undo) => h('button', {type: 'button', class: 'chip', id, onclick: () => {
+      undo();
+      this.change();
+      button.focus({preventScroll: true});
+    }}, label);
+    fill(this.root.querySelector('#shown'), reasons.length > 0 && [
+      h('p', {}, h('strong', {}, `${all - this.shown} of ${plural(all, 'dish', 'dishes')} hidden: `),
+        `${reasons.map(why => `${why.count} ${why.count === 1 ? why.one : why.many}`).join('; ')}.`),
+      // Two buttons, so that nobody loses the filter for an allergy together with a search.
+      this.search.value !== '' && clear('Clear search', 'clear-search', () => (this.search.value = '')),
+      count > 0 && clear('Clear filters', 'clear-filters', () => Object.values(needs).forEach(chosen => chosen.clear())),
+    ]);
+  }
+}

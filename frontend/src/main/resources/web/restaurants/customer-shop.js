@@ -1,0 +1,94 @@
+// The markup of a shop. The server sends the same from the template menu.html and ShopMenu.java, so change them together;
+// ShopPageTest compares them. All that depends on the visitor is added later, by customer-menu.js.
+
+import {allergensOf, factsText} from '../shared/dish-facts.js';
+import {h} from '../shared/dom.js';
+import {money, plural, rating, word} from '../shared/format.js';
+import {momentOf, openingOf} from '../shared/opening.js';
+import {picture, pictureUrl} from '../shared/picture.js';
+import {delivers} from './customer-restaurants.js';
+
+export const dishesOf = menu => menu.categories.flatMap(category => category.items);
+
+export const isSoldOut = dish => !dish.inStock || dish.portionsLeft === 0;
+
+export function shopMarkup({restaurant, profile, menu, shop}) {
+  return h('div', {class: 'shop', 'data-restaurant': restaurant.id},
+    shop.colour && h('shop-colour', {value: shop.colour}),
+    head(restaurant, profile, shop),
+    h('div', {class: 'menu'},
+      h('div', {class: 'menu-list'},
+        menu.categories.length > 0 ? tools(menu) : h('p', {class: 'notice'}, 'There are no dishes on the menu yet.'),
+        warnings(menu, profile),
+        h('div', {id: 'shown', role: 'status'}),
+        menu.categories.map((category, index) => h('section', {class: 'category', 'aria-labelledby': `category-${index}`},
+          h('h2', {id: `category-${index}`, tabindex: -1}, category.name),
+          h('ul', {class: 'plain'}, category.items.map(dish => row(dish, shop.pictures?.[dish.id])))))),
+      h('aside', {class: 'panel basket', 'aria-label': 'Basket'}, h('h2', {}, 'Basket'))));
+}
+
+function head(restaurant, {description}, {cover, logo}) {
+  return h('div', {class: 'shop-head'},
+    cover ? h('picture', {class: 'shop-cover'}, h('source', {media: '(min-width: 45rem)', srcset: pictureUrl(cover, 'large')}), picture(cover, 'medium'))
+      : h('div', {class: 'shop-cover plain'}),
+    logo && h('div', {class: 'shop-logo'}, picture(logo, 'medium')),
+    h('div', {class: 'shop-name'},
+      h('h1', {}, restaurant.name),
+      h('p', {class: 'shop-kind'},
+        h('span', {}, [restaurant.cuisines.map(word).join(', '), restaurant.rating !== null && rating(restaurant.rating, restaurant.reviewCount)].filter(Boolean).join(' · ')),
+        h('button', {type: 'button', 'data-do': 'about'}, 'Hours and info')),
+      description && h('p', {class: 'shop-words'}, description)),
+    h('ul', {class: 'plain', id: 'terms'}, termsOf(restaurant)),
+    !restaurant.openNow && h('p', {class: 'notice warn', id: 'closed'},
+      `${openingOf(restaurant)}.${restaurant.opensAt ? '' : ' You cannot order here at the moment.'}`));
+}
+
+/**
+ * Time, fee and minimum, as items of a list.
+ *
+ * @param postcode where the food goes, if the restaurant is as a search around it found it
+ */
+export function termsOf(restaurant, postcode = '') {
+  const {openNow, etaMinutes, distanceMetres, deliveryFeePence: fee, minimumOrderPence: minimum} = restaurant;
+  const isMeasured = postcode && distanceMetres !== null;
+  const time = !openNow ? ['Closed', 'for now']
+    : [`${etaMinutes.join('–')} min`, !delivers(restaurant) ? 'until it is ready' : isMeasured ? `to ${postcode}` : 'plus travel'];
+  const terms = !delivers(restaurant) ? [time, ['Collection only', 'no delivery']] : [
+    time,
+    postcode ? [fee ? money(fee) : 'Free', 'delivery'] : fee ? [`From ${money(fee)}`, 'delivery'] : ['Free', 'delivery nearby'],
+    [minimum ? money(minimum) : 'No', 'minimum order'],
+  ];
+  return terms.map(([value, label]) => h('li', {}, h('strong', {}, value), h('span', {}, label)));
+}
+
+const tools = menu => h('div', {class: 'menu-tools'},
+  h('div', {class: 'field', 'data-icon': 'search', role: 'search'}, h('label', {for: 'dish-search'}, 'Search the menu'),
+    h('input', {id: 'dish-search', type: 'search', placeholder: 'Search the menu', maxlength: 100, autocomplete: 'off', enterkeyhint: 'search'})),
+  h('button', {type: 'button', class: 'quiet', id: 'dish-filters', 'data-do': 'filter', 'data-icon': 'filter'}, 'Diet, allergies'),
+  h('nav', {class: 'jump chips', 'aria-label': 'Categories'}, menu.categories.map((category, index) =>
+    h('button', {type: 'button', class: 'chip', 'data-do': 'jump', 'data-on': index}, category.name))));
+
+function warnings(menu, {phone}) {
+  const dishes = dishesOf(menu);
+  const unstated = dishes.filter(dish => allergensOf(dish) === null).length;
+  return [
+    menu.demo && h('p', {class: 'menu-warning', 'data-icon': 'info'}, 'Demo menu: dishes, prices and allergens are invented. Do not rely on them if you have an allergy.'),
+    unstated > 0 && h('p', {class: 'menu-warning', 'data-icon': 'info', id: 'unstated'},
+      `Allergens are not stated for ${unstated === dishes.length ? 'these dishes' : plural(unstated, 'dish', 'dishes')}. If you have an allergy, ask the restaurant${phone ? ': ' : '.'}`,
+      phone && h('span', {}, phone)),
+  ];
+}
+
+function row(dish, photo) {
+  const facts = factsText(dish.diet, allergensOf(dish));
+  const stock = isSoldOut(dish) ? `Sold out${dish.backAt ? `, back ${momentOf(dish.backAt)}` : ''}`
+    : dish.portionsLeft > 0 && `${plural(dish.portionsLeft, 'portion')} left`;
+  return h('li', {class: 'dish', 'data-dish': dish.id, 'data-gone': isSoldOut(dish)},
+    h('div', {},
+      h('h3', {}, h('button', {type: 'button', 'data-do': 'open', 'data-on': dish.id}, dish.name)),
+      dish.description && h('p', {class: 'dish-words'}, dish.description),
+      h('p', {class: 'dish-line'}, h('strong', {}, money(dish.pricePence)), stock && h('em', {}, stock), facts ? h('span', {}, facts) : null)),
+    picture(photo, 'small'),
+    !isSoldOut(dish) && h('button', {type: 'button', 'data-do': 'add', 'data-on': dish.id, 'data-icon': 'plus', 'aria-label': `Add: ${dish.name}`},
+      h('span', {class: 'unseen'}, dish.options.length ? 'Choose' : 'Add')));
+}

@@ -1,0 +1,20 @@
+// Tells sizes from other choices, as Sizes.java does for quotes; MenuFiltersTest compares them. What is stated of a dish
+// holds for each of its sizes.
+
+import {wordsOf} from '../shared/search-words.js';
+
+const AMOUNT = new RegExp('(^|[^\\p{L}\\d])('
+  + '(extra |x)?(small|medium|large|regular|standard|single|double|half|full|whole|mini|kids|pint|half pint|glass|bottle|can|mug|cup|bowl|plate|portion|slice)'
+  + '|\\d+([.,]\\d+)?\\s?("|\'\'|in|inch|inches|cm|ml|cl|l|g|kg|oz|pieces|pcs)|s|m|l|xx?l|big|family|size)(?![\\p{L}\\d])', 'gu');
+const SIZE_WORDS = ['size', 'sizes', 'portion', 'portions'];
+const ASKING = ['choose', 'select', 'pick', 'a', 'your', 'of'];
+
+export const isSameFood = (dish, option, choice) => !choice.diet && !choice.allergens?.length && isAmount(choice.name) && isSize(dish, option);
+
+const isAmount = name => /^[\s(),/-]*$/.test(name.toLowerCase().replaceAll('”', '"').replace(AMOUNT, '$1'));
+
+function isSize(dish, option) {
+  const words = wordsOf(option.name);
+  const allowed = [...SIZE_WORDS, ...ASKING, ...wordsOf(dish.name)];
+  return option.min === 1 && option.max === 1 && words.some(word => SIZE_WORDS.includes(word)) && words.every(word => allowed.includes(word));
+}

@@ -1,19 +1,61 @@
 // The customer's page: its views, and the header above them.
 
-import {accountView} from './accounts/account.js';
 import {basketCount, onBasket} from './orders/basket.js';
-import {checkoutView} from './orders/checkout.js';
-import {orderView} from './orders/customer-order.js';
-import {ordersView} from './orders/customer-orders.js';
 import {isOpenOrder} from './orders/placing.js';
 import {startView} from './places/postcode.js';
-import {menuView} from './restaurants/customer-menu.js';
+import {menuView, shopBefore} from './restaurants/customer-menu.js';
 import {favouritesView, restaurantsView} from './restaurants/customer-restaurants.js';
-import {account, onSession} from './shared/api.js';
+import {account, onSession, Problem} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
-import {address, go, place, start} from './shared/router.js';
+import {h} from './shared/dom.js';
+import {address, go, place, showAs, start} from './shared/router.js';
 
 const main = document.getElementById('main');
+
+/** The views that load after the first one is shown, so that a shop works sooner on a slow network. */
+const LATER = {
+  checkout: async () => (await import('./orders/checkout.js')).checkoutView,
+  order: async () => (await import('./orders/customer-order.js')).orderView,
+  orders: async () => (await import('./orders/customer-orders.js')).ordersView,
+  account: async () => (await import('./accounts/account.js')).accountView,
+};
+
+/** They must be here before this front end fails, because scripts come from no other. */
+const loadAll = () => Object.values(LATER).forEach(load => load().catch(() => {}));
+
+const later = name => async context => {
+  const view = await LATER[name]().catch(() => {
+    throw new Problem('NO_ANSWER', 'This page did not load completely. Check your connection, and reload the page.');
+  });
+  return view(context);
+};
+
+/** Puts the way back to the shop above a view. */
+const belowShop = (view, isWanted = () => true) => async context => {
+  const content = await view(context);
+  const shop = isWanted() && shopBefore();
+  return [shop && h('p', {class: 'to-shop'}, h('a', {href: address('menu', shop.id), id: 'to-shop', 'data-icon': 'back'}, shop.name)), content];
+};
+
+/** The shop that the server has sent, if that is the view that is wanted. */
+function servedShop() {
+  const shop = main.querySelector('.shop');
+  const isWanted = shop && !document.documentElement.classList.contains('elsewhere') && !isOpenOrder();
+  if (isWanted) {
+    showAs(location.pathname, address('menu', shop.dataset.restaurant));
+  } else {
+    shop?.remove();
+  }
+  document.documentElement.classList.remove('elsewhere');
+  return isWanted ? shop : null;
+}
+
+/** A shop's address shows that shop and nothing else, so that it can be passed on. */
+function leaveShopAddress() {
+  if (place().name !== 'menu' && location.pathname !== '/') {
+    history.replaceState(null, '', `/${location.hash}`);
+  }
+}
 
 function label() {
   const count = basketCount();
@@ -44,7 +86,8 @@ document.querySelector('.skip').addEventListener('click', event => {
   event.preventDefault();
   main.focus();
 });
-window.addEventListener('hashchange', () => (mark(), label()));
+const served = servedShop();
+window.addEventListener('hashchange', () => (leaveShopAddress(), mark(), label()));
 onBasket(label);
 onSession(label);
 label();
@@ -54,16 +97,21 @@ startBanner(document.getElementById('banner'));
 if (isOpenOrder() && place().name !== 'checkout') {
   history.replaceState(null, '', address('checkout'));
 }
+leaveShopAddress();
+if (!served) {
+  loadAll();
+}
 start(main, {
   '': startView,
   restaurants: restaurantsView,
-  menu: menuView,
-  checkout: checkoutView,
-  order: orderView,
-  orders: ordersView,
+  menu: context => menuView(context).finally(loadAll),
+  // A checkout with dishes has its own way back.
+  checkout: belowShop(later('checkout'), () => basketCount() === 0),
+  order: belowShop(later('order')),
+  orders: belowShop(later('orders')),
   favourites: favouritesView,
-  account: accountView,
-}, 'Grapevine');
+  account: belowShop(later('account')),
+}, 'Grapevine', served);
 
 onSession((me, why) => {
   if (why && ['orders', 'order', 'favourites', 'account'].includes(place().name)) {

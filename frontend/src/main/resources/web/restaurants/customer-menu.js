@@ -18,15 +18,28 @@ import {MenuFilters, needs} from './customer-filters.js';
 import {Headings} from './customer-headings.js';
 import {againstChoice} from './customer-needs.js';
 import {favouriteIds, heart} from './customer-restaurants.js';
-import {dishesOf, isSoldOut, shopMarkup, termsOf} from './customer-shop.js';
+import {dishesOf, isSoldOut, photoOf, shopMarkup, termsOf} from './customer-shop.js';
 import {dishDialog, lineFor} from './dish-dialog.js';
 
 const PATIENCE_MILLIS = 1_000;
+const SHOP_BEFORE = 'grapevine.shop';
 
-let lastShop = null;
+/** The shop that this tab showed last, as {id, name}; null if there was none. It outlasts a reload, and the visit to a payment page. */
+export function shopBefore() {
+  try {
+    return JSON.parse(sessionStorage.getItem(SHOP_BEFORE));
+  } catch {
+    return null;
+  }
+}
 
-/** The restaurant whose shop this page showed last; null if there was none. */
-export const shopBefore = () => lastShop;
+function rememberShop({id, name}) {
+  try {
+    sessionStorage.setItem(SHOP_BEFORE, JSON.stringify({id, name}));
+  } catch {
+    // Storage is not allowed. The browser's own button still leads back.
+  }
+}
 
 export async function menuView({argument: id, query, leaving}) {
   // The postcode may come from a link.
@@ -41,7 +54,7 @@ export async function menuView({argument: id, query, leaving}) {
   if (leaving.aborted) {
     return null;
   }
-  lastShop = restaurant;
+  rememberShop(restaurant);
   limitBy(menu);
   const {root, taps} = takeOver(shopMarkup({restaurant, profile, menu, shop}));
   if (shop.address) {
@@ -147,7 +160,7 @@ class ShopPage {
   }
 
   dialogOf(dish) {
-    return {phone: this.profile.phone, photo: this.shop.pictures?.[dish.id], isSoldOut: isSoldOut(dish),
+    return {phone: this.profile.phone, photo: photoOf(dish, this.shop), isSoldOut: isSoldOut(dish),
       against: (option, choice) => againstChoice(dish, option, choice, needs)?.one};
   }
 

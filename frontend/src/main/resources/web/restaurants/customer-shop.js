@@ -12,6 +12,9 @@ export const dishesOf = menu => menu.categories.flatMap(category => category.ite
 
 export const isSoldOut = dish => !dish.inStock || dish.portionsLeft === 0;
 
+/** Every object has a "constructor", and a dish may have that id. */
+export const photoOf = ({id}, {pictures}) => typeof pictures?.[id] === 'string' ? pictures[id] : null;
+
 export function shopMarkup({restaurant, profile, menu, shop}) {
   return h('div', {class: 'shop', 'data-restaurant': restaurant.id},
     shop.colour && h('shop-colour', {value: shop.colour}),
@@ -23,7 +26,7 @@ export function shopMarkup({restaurant, profile, menu, shop}) {
         h('div', {id: 'shown', role: 'status'}),
         menu.categories.map((category, index) => h('section', {class: 'category', 'aria-labelledby': `category-${index}`},
           h('h2', {id: `category-${index}`, tabindex: -1}, category.name),
-          h('ul', {class: 'plain'}, category.items.map(dish => row(dish, shop.pictures?.[dish.id])))))),
+          h('ul', {class: 'plain'}, category.items.map(dish => row(dish, photoOf(dish, shop))))))),
       h('aside', {class: 'panel basket', 'aria-label': 'Basket'}, h('h2', {}, 'Basket'))));
 }
 

@@ -24,7 +24,7 @@ export async function dishDialog(dish, {phone, photo, isSoldOut = false, against
     quantity.stepUp(by);
     sum();
   }});
-  const dialog = h('dialog', {class: 'sheet', 'aria-labelledby': id}, h('form', {onsubmit: event => {
+  const dialog = h('dialog', {class: photo ? 'sheet pictured' : 'sheet', 'aria-labelledby': id}, h('form', {onsubmit: event => {
     event.preventDefault();
     const open = dish.options.find(option => chosen.get(option.id).size < option.min || chosen.get(option.id).size > option.max);
     if (open) {

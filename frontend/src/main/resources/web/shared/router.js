@@ -1,5 +1,5 @@
 // Chooses the view by the address's fragment: #/name/argument?query. The server never sees it, the back button
-// works, and a reload shows the same view.
+// works, and a reload shows the same view. A view can also stand under a path of its own: see showAs.
 
 import {fill, h} from './dom.js';
 import {failed, loading} from './states.js';
@@ -8,9 +8,19 @@ const LOADING_MILLIS = 1_000;
 
 /** The parts of the current address: {name, argument, query}. */
 export function place() {
-  const [path, query = ''] = location.hash.replace(/^#\/?/, '').split('?');
+  const [path, query = ''] = fragment().replace(/^#\/?/, '').split('?');
   const [name = '', argument = ''] = path.split('/');
   return {name, argument: decode(argument), query: new URLSearchParams(query)};
+}
+
+const fragment = () => location.hash || history.state?.fragment || '';
+
+let shownUrl = location.href;
+
+/** Shows this path in place of the view's fragment. The entry of the history remembers what it stands for. */
+export function showAs(path, standsFor = fragment()) {
+  history.replaceState({fragment: standsFor}, '', path === location.pathname ? path + location.search : path);
+  shownUrl = location.href;
 }
 
 function decode(text) {
@@ -29,7 +39,7 @@ export function address(name, argument = '', query = {}) {
 
 /** Goes to an address; with `replace`, the back button skips the current one. */
 export function go(to, {replace = false} = {}) {
-  if (to === location.hash) {
+  if (to === fragment()) {
     window.dispatchEvent(new HashChangeEvent('hashchange'));
   } else if (replace) {
     history.replaceState(null, '', to);
@@ -43,8 +53,10 @@ export function go(to, {replace = false} = {}) {
  * Shows a view whenever the address changes. A view is async (context) => elements; context is the place and
  * `leaving`, a signal for when something else is shown. Its first heading gets the focus, but not at the
  * first load, and not when only the query has changed.
+ *
+ * @param served the first view as the server has sent it. It stays while that view loads, and for good if the view returns it.
  */
-export function start(main, views, title) {
+export function start(main, views, title, served = null) {
   let leaving = new AbortController();
   let before = null;
   const show = async () => {
@@ -52,11 +64,12 @@ export function start(main, views, title) {
     leaving = new AbortController();
     const mine = leaving;
     const here = place();
+    shownUrl = location.href;
     const isSame = before !== null && before.name === here.name && before.argument === here.argument;
     const isFirst = before === null;
     before = here;
     const view = views[here.name] ?? views[''];
-    const late = setTimeout(() => fill(main, loading()), isSame ? 3 * LOADING_MILLIS : LOADING_MILLIS);
+    const late = setTimeout(() => (isFirst && served) || fill(main, loading()), isSame ? 3 * LOADING_MILLIS : LOADING_MILLIS);
     // A view that the user has left must not show anything any more.
     mine.signal.addEventListener('abort', () => clearTimeout(late), {once: true});
     main.setAttribute('aria-busy', 'true');
@@ -71,6 +84,9 @@ export function start(main, views, title) {
       return;
     }
     main.removeAttribute('aria-busy');
+    if (served && content === served) {
+      return;
+    }
     const focused = main.contains(document.activeElement) ? document.activeElement.id : '';
     fill(main, content);
     if (isSame && focused) {
@@ -84,9 +100,13 @@ export function start(main, views, title) {
       window.scrollTo(0, 0);
     }
   };
-  window.addEventListener('hashchange', show);
+  // Between two paths, only some browsers say that the fragment has changed.
+  window.addEventListener('popstate', () => new URL(shownUrl).pathname !== location.pathname && window.dispatchEvent(new HashChangeEvent('hashchange')));
+  window.addEventListener('hashchange', event => (event.isTrusted && isRepeat(event)) || show());
   show();
 }
+
+const isRepeat = ({oldURL, newURL}) => new URL(oldURL).pathname !== new URL(newURL).pathname;
 
 export const progress = (text = 'Loading …') =>
   h('div', {class: 'progress', role: 'status'}, h('progress', {'aria-label': text}), h('p', {}, text));

@@ -319,6 +319,16 @@ final class Browser implements AutoCloseable {
             "offline", isOffline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
   }
 
+  /** Empties the cache, and gives this tab a phone's slow network: 1.6 Mbit/s and 150 ms. */
+  void slowNetwork() {
+    driver.executeCdpCommand("Network.enable", Map.of());
+    driver.executeCdpCommand("Network.clearBrowserCache", Map.of());
+    driver.executeCdpCommand(
+        "Network.emulateNetworkConditions",
+        Map.of(
+            "offline", false, "latency", 150, "downloadThroughput", 200_000, "uploadThroughput", 94_000));
+  }
+
   /** The page believes to be in this time zone after its next load. */
   void clockOf(String timeZone) {
     driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", timeZone));

@@ -1,0 +1,187 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.client.endtoend.RunningCluster;
+import grapevine.ordering.restaurants.Menu;
+import grapevine.ordering.restaurants.Sizes;
+
+/** The search and the filters of a menu without photos, and the shapes that its markup can take. */
+class MenuFiltersTest {
+  private static final String FILE =
+      """
+      {"dishes":[
+      {"id":"creme","section":"Sweet","name":"Cr\u00e8me br\u00fbl\u00e9e","pricePence":450,"diet":["vegetarian"],"allergens":["eggs","milk"]},
+      {"id":"sorbet","section":"Sweet","name":"Nonna's <b>sorbet</b>","description":"Lemon & mint","pricePence":300,"diet":["vegan"],"allergens":[]},
+      {"id":"soup","section":"Savoury","name":"Soup of the day","pricePence":123450},
+      {"id":"pizza","section":"Savoury","name":"Marinara pizza","pricePence":800,"diet":["vegan"],"allergens":["gluten"],"options":[
+       {"name":"Size","min":1,"max":1,"choices":[{"name":"Small"},{"name":"Large (14 inch)"}]},
+       {"name":"Extras","min":0,"max":3,"choices":[{"name":"Cheese","allergens":["milk"]},{"name":"Pesto"},{"name":"Olives","diet":["vegan"],"allergens":[]}]}]},
+      {"id":"chips","section":"Savoury","name":"Chips","pricePence":250,"diet":["vegan"],"allergens":[],"options":[
+       {"name":"Dip","min":1,"max":1,"choices":[{"name":"Yoghurt","allergens":["milk"]},{"name":"House dip"}]}]}]}""";
+
+  @TempDir static Path folder;
+
+  @RegisterExtension
+  private static final RunningCluster cluster = new RunningCluster(() -> folder, 1, 1);
+
+  private static String[] ann;
+
+  @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
+
+  @BeforeAll
+  static void serve() {
+    Workers.owner(cluster.frontEnd(1), "Ann");
+    ann = Workers.session(cluster.frontEnd(1), "Ann");
+    change("POST", "/menu/import?replace=true", FILE);
+  }
+
+  @BeforeEach
+  void visit() {
+    browser.beforePages(ShopPageTest.WATCH);
+    browser.visit(cluster.frontEnd(1) + "/r/" + Customer.RESTAURANT);
+    browser.find(".shop[data-live]");
+  }
+
+  @Test
+  void the_search_minds_neither_case_nor_accents() {
+    Map.of(
+            " CREME brul", "creme",
+            "nonna\u2019s", "sorbet",
+            "mint and l\u00e9mon", "sorbet",
+            "pizzas", "pizza",
+            "sweet", "creme sorbet",
+            "sushi", "")
+        .forEach(
+            (typed, found) -> {
+              browser.type("#dish-search", typed);
+              assertThat(shown()).as(typed).isEqualTo(found);
+            });
+    browser.type("#dish-search", "soup");
+    browser.awaitText("#shown", "4 of 5 dishes hidden: 4 do not match your search.");
+    assertThat(browser.text(".jump")).isEqualTo("Savoury");
+    browser.click("#clear-search");
+    assertThat(shown()).isEqualTo("creme sorbet soup pizza chips");
+  }
+
+  @Test
+  void what_is_not_stated_never_passes_as_safe() {
+    browser.click("#dish-filters");
+    browser.click("dialog input[value=milk]");
+    browser.picture("filters");
+    Workers.look(browser, "the filters");
+    browser.click("#filters-done");
+
+    assertThat(shown()).isEqualTo("sorbet pizza");
+    browser.awaitText(
+        "#shown",
+        "3 of 5 dishes hidden: 1 contains milk; 1 does not state its allergens;"
+            + " 1 has too few choices that are stated to suit you.");
+    browser.picture("filtered");
+    browser.click("[data-do=add][data-on=pizza]");
+    browser.awaitText("dialog", "it does not state its allergens");
+    assertThat(
+            browser.run(
+                "return [...document.querySelectorAll('dialog .choice :enabled + span')].map(it => it.firstChild.data)"))
+        .isEqualTo(List.of("Small", "Large (14 inch)", "Olives"));
+    browser.picture("filtered-choices");
+  }
+
+  @Test
+  void vegan_dishes_suit_vegetarians() {
+    browser.click("#dish-filters");
+    browser.click("dialog input[value=vegetarian]");
+    browser.click("#filters-done");
+    assertThat(shown()).isEqualTo("creme sorbet pizza");
+    browser.awaitText("#shown", "1 is not marked vegetarian");
+    browser.click("#clear-filters");
+    assertThat(shown()).isEqualTo("creme sorbet soup pizza chips");
+  }
+
+  @Test
+  void the_warning_stands_once_and_in_the_dialog() {
+    assertThat(browser.text("main")).containsOnlyOnce("ask the restaurant").contains("not stated for 1 dish.");
+    browser.click("[data-do=open][data-on=soup]");
+    browser.awaitText("dialog", "Allergens: ask the restaurant");
+  }
+
+  @Test
+  void the_page_and_the_quotes_agree_on_what_a_size_is() throws Exception {
+    List<Menu.Item> dishes = new ArrayList<>();
+    for (String option : List.of("Size", "Choose your pizza size", "Chips size", "Base", "Portions")) {
+      for (String choice :
+          List.of(
+              "Large", "XL", "Extra large", "12\u201d", "Half pint", "S / M", "0,5 l", "6 pcs",
+              "Large with cheese", "Lamb", "Small ham", "Smalls", "Cans")) {
+        for (List<String> allergens : Arrays.asList(null, List.<String>of(), List.of("milk"))) {
+          List<Menu.Choice> choices = List.of(new Menu.Choice("c", choice, 0, null, allergens, null));
+          List<Menu.Option> options = List.of(new Menu.Option("o", option, 1, 1, choices));
+          dishes.add(new Menu.Item("d", "Pizza", 1, List.of(), List.of(), true, options));
+        }
+      }
+    }
+    List<Boolean> byQuotes =
+        dishes.stream()
+            .map(dish -> Sizes.isSameFood(dish, dish.options().get(0).choices().get(0)))
+            .toList();
+    Object byPage =
+        browser.run(
+            "const {isSameFood} = await import('/assets/restaurants/customer-sizes.js');"
+                + " return JSON.parse(arguments[0]).map(dish => isSameFood(dish, dish.options[0], dish.options[0].choices[0]))",
+            Json.mapper().writeValueAsString(dishes));
+    assertThat(byQuotes).contains(true, false).isEqualTo(byPage);
+  }
+
+  @Test
+  void the_server_and_the_script_build_the_same_markup() {
+    assertKept("open");
+    browser.picture("no-photos");
+    browser.visit(cluster.frontEnd(1) + "/r/dh1-3le-mexican");
+    assertKept("a demo");
+    browser.picture("demo");
+    browser.visit(cluster.frontEnd(1) + "/r/" + Customer.RESTAURANT);
+    for (int hours : List.of(1, 24, 72)) {
+      Instant until = Instant.now().plus(Duration.ofHours(hours)).truncatedTo(ChronoUnit.SECONDS);
+      change("PUT", "/pause", "{\"until\":\"" + until + "\"}");
+      assertKept("paused for " + hours + " hours");
+      browser.awaitText("#closed", "Opens ");
+    }
+    browser.picture("closed");
+    change("PUT", "/pause", "{\"until\":null}");
+
+    change("PUT", "/menu/items/creme/stock", "{\"portions\":1}");
+    change("PUT", "/menu/items/sorbet/stock", "{\"portions\":0}");
+    assertKept("with little left");
+    browser.awaitText("[data-dish=creme]", "1 portion left");
+    browser.awaitText("[data-dish=sorbet]", "Sold out");
+
+    change(
+        "PUT",
+        "/profile",
+        """
+        {"name":"Stack & <Yard>","cuisines":["fish-and-chips","burger"],"postcode":"DH1 3LE","phone":"0191 496 0000",
+        "description":"Since 1990","delivery":false,"collection":true}""");
+    assertKept("for collection only");
+    browser.awaitText("#terms", "Collection only");
+    browser.find("#unstated a[href='tel:01914960000']");
+    browser.picture("collection-only");
+  }
+
+  /** The script keeps the server's elements only if it would build equal ones. */
+  private void assertKept(String state) {
+    browser.driver().navigate().refresh();
+    browser.find(".shop[data-live]");
+    assertThat(browser.run("return served.isConnected")).as(state).isEqualTo(true);
+  }
+
+  private String shown() {
+    return (String)
+        browser.run(
+            "return [...document.querySelectorAll('.dish')].filter(it => it.checkVisibility()).map(it => it.dataset.dish).join(' ')");
+  }
+
+  private static void change(String method, String path, String json) {
+    Customer.send(method, cluster.frontEnd(1) + "/v1/restaurants/" + Customer.RESTAURANT + path, json, ann);
+    cluster.awaitConvergence();
+  }
+}

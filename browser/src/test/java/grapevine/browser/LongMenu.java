@@ -113,6 +113,7 @@ final class LongMenu {
         HttpRequest.newBuilder(URI.create(api + "/photos"))
             .headers(owner)
             .header("Content-Type", "image/jpeg")
+            .header("Idempotency-Key", UUID.randomUUID().toString())
             .POST(HttpRequest.BodyPublishers.ofByteArray(photo))
             .build();
     HttpResponse<String> answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());

@@ -86,6 +86,8 @@ document.querySelector('.skip').addEventListener('click', event => {
   event.preventDefault();
   main.focus();
 });
+// A cluster for one restaurant sends its shop as the start page.
+const onlyShop = location.pathname === '/' && main.querySelector('.shop')?.dataset.restaurant;
 const served = servedShop();
 window.addEventListener('hashchange', () => (leaveShopAddress(), mark(), label()));
 onBasket(label);
@@ -102,7 +104,7 @@ if (!served) {
   loadAll();
 }
 start(main, {
-  '': startView,
+  '': onlyShop ? () => go(address('menu', onlyShop), {replace: true}) : startView,
   restaurants: restaurantsView,
   menu: context => menuView(context).finally(loadAll),
   // A checkout with dishes has its own way back.

@@ -326,7 +326,14 @@ final class Browser implements AutoCloseable {
     driver.executeCdpCommand(
         "Network.emulateNetworkConditions",
         Map.of(
-            "offline", false, "latency", 150, "downloadThroughput", 200_000, "uploadThroughput", 94_000));
+            "offline",
+            false,
+            "latency",
+            150,
+            "downloadThroughput",
+            200_000,
+            "uploadThroughput",
+            94_000));
   }
 
   /** The page believes to be in this time zone after its next load. */

@@ -1,11 +1,20 @@
 package grapevine.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Writes down how soon a long menu shows and works on a slow network. It judges no time, because times
- * depend on the machine. Runs only with {@code -Dgrapevine.times=FILE}.
+ * Writes down how soon a long menu shows and works on a slow network. It judges no time, because
+ * times depend on the machine. Runs only with {@code -Dgrapevine.times=FILE}.
  */
 @EnabledIfSystemProperty(named = "grapevine.times", matches = ".+")
 class FirstDishesTest {
@@ -41,9 +50,10 @@ class FirstDishesTest {
         browser.visit(shop);
         browser.awaitTrue("seen.taps > 0 && seen.photos > 0");
         lines.add(
-            (String) browser.run(
-                "return `first dishes ${Math.max(seen.dishes, Math.round(performance.getEntriesByName('first-contentful-paint')[0].startTime))} ms,"
-                    + " their photos ${seen.photos} ms, taps are answered ${seen.taps} ms, layout shifts ${shifts.length}`"));
+            (String)
+                browser.run(
+                    "return `first dishes ${Math.max(seen.dishes, Math.round(performance.getEntriesByName('first-contentful-paint')[0].startTime))} ms,"
+                        + " their photos ${seen.photos} ms, taps are answered ${seen.taps} ms, layout shifts ${shifts.length}`"));
         assertThat(browser.count(".dish")).isEqualTo(LongMenu.DISHES);
       }
     }

@@ -1,13 +1,22 @@
 package grapevine.browser;
 
+import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.Json;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Locale;
 import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 
@@ -17,12 +26,31 @@ final class LongMenu {
 
   private static final List<String> HEADINGS =
       List.of(
-          "Starters", "Pizza", "Calzone", "Pasta", "Risotto", "Gnocchi", "Panini", "Salads", "Sides",
+          "Starters",
+          "Pizza",
+          "Calzone",
+          "Pasta",
+          "Risotto",
+          "Gnocchi",
+          "Panini",
+          "Salads",
+          "Sides",
           "Bakes");
   private static final List<String> KINDS =
       List.of(
-          "Margherita", "Funghi", "Diavola", "Primavera", "Marinara", "Ortolana", "Napoli",
-          "Capricciosa", "Boscaiola", "Tonno", "Calabrese", "Rustica", "Siciliana");
+          "Margherita",
+          "Funghi",
+          "Diavola",
+          "Primavera",
+          "Marinara",
+          "Ortolana",
+          "Napoli",
+          "Capricciosa",
+          "Boscaiola",
+          "Tonno",
+          "Calabrese",
+          "Rustica",
+          "Siciliana");
   private static final List<String> FACTS =
       List.of(
           ",\"diet\":[\"vegetarian\"],\"allergens\":[\"gluten\",\"milk\"]",
@@ -51,7 +79,10 @@ final class LongMenu {
     for (int i = 0; i < DISHES; i++) {
       String picture = upload(api, photo(i, 256, 256), ann);
       Customer.send(
-          "PUT", api + "/dishes/dish-" + i + "/photo", "{\"picture\":\"" + picture + "\"}", ann);
+          "PUT",
+          api + "/menu/items/dish-" + i + "/photo",
+          "{\"picture\":\"" + picture + "\"}",
+          ann);
     }
     String shop =
         "{\"address\":\"stack-yard-durham\",\"colour\":\"#1f6f4a\",\"cover\":\"%s\",\"logo\":\"%s\"}"

@@ -3,8 +3,23 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
+import grapevine.common.Json;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.Sizes;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The search and the filters of a menu without photos, and the shapes that its markup can take. */
 class MenuFiltersTest {
@@ -100,7 +115,9 @@ class MenuFiltersTest {
 
   @Test
   void the_warning_stands_once_and_in_the_dialog() {
-    assertThat(browser.text("main")).containsOnlyOnce("ask the restaurant").contains("not stated for 1 dish.");
+    assertThat(browser.text("main"))
+        .containsOnlyOnce("ask the restaurant")
+        .contains("not stated for 1 dish.");
     browser.click("[data-do=open][data-on=soup]");
     browser.awaitText("dialog", "Allergens: ask the restaurant");
   }
@@ -108,13 +125,26 @@ class MenuFiltersTest {
   @Test
   void the_page_and_the_quotes_agree_on_what_a_size_is() throws Exception {
     List<Menu.Item> dishes = new ArrayList<>();
-    for (String option : List.of("Size", "Choose your pizza size", "Chips size", "Base", "Portions")) {
+    for (String option :
+        List.of("Size", "Choose your pizza size", "Chips size", "Base", "Portions")) {
       for (String choice :
           List.of(
-              "Large", "XL", "Extra large", "12\u201d", "Half pint", "S / M", "0,5 l", "6 pcs",
-              "Large with cheese", "Lamb", "Small ham", "Smalls", "Cans")) {
+              "Large",
+              "XL",
+              "Extra large",
+              "12\u201d",
+              "Half pint",
+              "S / M",
+              "0,5 l",
+              "6 pcs",
+              "Large with cheese",
+              "Lamb",
+              "Small ham",
+              "Smalls",
+              "Cans")) {
         for (List<String> allergens : Arrays.asList(null, List.<String>of(), List.of("milk"))) {
-          List<Menu.Choice> choices = List.of(new Menu.Choice("c", choice, 0, null, allergens, null));
+          List<Menu.Choice> choices =
+              List.of(new Menu.Choice("c", choice, 0, null, allergens, null));
           List<Menu.Option> options = List.of(new Menu.Option("o", option, 1, 1, choices));
           dishes.add(new Menu.Item("d", "Pizza", 1, List.of(), List.of(), true, options));
         }
@@ -181,7 +211,8 @@ class MenuFiltersTest {
   }
 
   private static void change(String method, String path, String json) {
-    Customer.send(method, cluster.frontEnd(1) + "/v1/restaurants/" + Customer.RESTAURANT + path, json, ann);
+    Customer.send(
+        method, cluster.frontEnd(1) + "/v1/restaurants/" + Customer.RESTAURANT + path, json, ann);
     cluster.awaitConvergence();
   }
 }

@@ -3,6 +3,13 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Dimension;
 
 /** A shop with a long menu, as the server sends it and as the scripts take it over. */
@@ -56,7 +63,9 @@ class ShopPageTest {
     assertThat(number("document.documentElement.scrollHeight")).isLessThan(15_000);
     String blocking =
         "performance.getEntriesByType('resource').filter(it => it.renderBlockingStatus === 'blocking')";
-    assertThat(browser.run("return " + blocking + ".map(it => it.name.split('/').pop()).sort().join()"))
+    assertThat(
+            browser.run(
+                "return " + blocking + ".map(it => it.name.split('/').pop()).sort().join()"))
         .isEqualTo("customer-first.js,customer.css,grapevine.css,menu.css");
     // The network carries 200,000 bytes a second.
     assertThat(
@@ -74,7 +83,8 @@ class ShopPageTest {
     browser.find(LIVE);
     browser.awaitTrue(photo.formatted(0) + " > 0");
 
-    String small = "performance.getEntriesByType('resource').filter(it => it.name.endsWith('/small'))";
+    String small =
+        "performance.getEntriesByType('resource').filter(it => it.name.endsWith('/small'))";
     assertThat(number(small + "[0].encodedBodySize")).as("like a real photo").isGreaterThan(8_000);
     assertThat(browser.count(".dish img[loading=lazy][src$='/small']")).isEqualTo(LongMenu.DISHES);
     assertThat(number(photo.formatted(LongMenu.DISHES - 1))).isZero();
@@ -130,12 +140,14 @@ class ShopPageTest {
     browser.visit(shop);
     browser.click(".jump [data-on='2']");
     browser.awaitText(".jump [aria-current]", "Calzone");
-    assertThat(number("document.querySelector('.menu-tools').getBoundingClientRect().top")).isZero();
+    assertThat(number("document.querySelector('.menu-tools').getBoundingClientRect().top"))
+        .isZero();
     assertThat(browser.focused().getText()).isEqualTo("Calzone");
 
     browser.run("document.querySelector('[data-dish=dish-110]').scrollIntoView()");
     browser.awaitText(".jump [aria-current]", "Sides");
-    assertThat(number("document.querySelector('.jump [aria-current]').getBoundingClientRect().right"))
+    assertThat(
+            number("document.querySelector('.jump [aria-current]').getBoundingClientRect().right"))
         .isBetween(0, Browser.PHONE.width);
     browser.picture("shop-scrolled");
   }
@@ -209,9 +221,12 @@ class ShopPageTest {
     browser.await("#reviews");
     browser.awaitTrue(
         "[...document.images].every(it => it.complete || it.getBoundingClientRect().top > innerHeight)");
-    browser.run("await new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+    browser.run(
+        "await new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
     assertThat(browser.run("shifted(watcher.takeRecords()); return shifts")).isEqualTo(List.of());
-    assertThat(browser.run("return served.isConnected")).as("the server's markup is kept").isEqualTo(true);
+    assertThat(browser.run("return served.isConnected"))
+        .as("the server's markup is kept")
+        .isEqualTo(true);
   }
 
   private int number(String expression) {

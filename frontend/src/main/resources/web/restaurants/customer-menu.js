@@ -8,7 +8,6 @@ import {get, withQuery} from '../shared/api.js';
 import {call} from '../shared/dish-facts.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {plural, tidyPostcode} from '../shared/format.js';
-import {isBelowLevel} from '../shared/frontends.js';
 import {dateOf} from '../shared/opening.js';
 import {address, showAs} from '../shared/router.js';
 import {read} from '../shared/store.js';
@@ -71,8 +70,8 @@ export async function menuView({argument: id, query, leaving}) {
   return root;
 }
 
-/** A menu is shown without pictures if they do not arrive, and before an upgrade has ended. */
-const shopOf = path => isBelowLevel(6) ? {} : get(`${path}/shop`, {patience: PATIENCE_MILLIS}).catch(() => ({}));
+/** A menu is shown without pictures if they do not arrive. */
+const shopOf = path => get(`${path}/shop`, {patience: PATIENCE_MILLIS}).catch(() => ({}));
 
 async function takesOrdersForLater(restaurant, postcode, leaving) {
   const to = restaurant.services?.includes('COLLECTION') ? '' : postcode;

@@ -1,5 +1,5 @@
-// The markup of a shop. The server sends the same from the template menu.html and ShopMenu.java, so change them together;
-// ShopPageTest compares them. All that depends on the visitor is added later, by customer-menu.js.
+// The markup of a shop. The server sends the same from the template menu.html and MenuView.java, so change them together;
+// MenuFiltersTest compares them. All that depends on the visitor is added later, by customer-menu.js.
 
 import {allergensOf, factsText} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';

@@ -28,7 +28,7 @@ class WebPagesTest {
   private static final List<String> PAGES =
       List.of("/", "/kitchen", "/courier", "/cluster", "/join", "/office", "/receipt");
   private static final Pattern LINKED = Pattern.compile("(?:href|src)=\"(/assets/[^\"]+)\"");
-  private static final Pattern IMPORTED = Pattern.compile("from '(\\.[^']+)'");
+  private static final Pattern IMPORTED = Pattern.compile("(?:from |import\\()'(\\.[^']+)'");
 
   /**
    * The folders, and the others that each may import. All may import {@code shared}. The pages'

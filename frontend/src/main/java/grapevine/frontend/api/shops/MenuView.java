@@ -1,26 +1,178 @@
 package grapevine.frontend.api.shops;
 
+import grapevine.ordering.Service;
 import grapevine.ordering.restaurants.Menu;
-import java.math.BigDecimal;
+import grapevine.ordering.restaurants.RestaurantProfile;
+import grapevine.ordering.restaurants.RestaurantSummary;
+import grapevine.ordering.shops.Photo;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
-/** What the template web/restaurants/menu.html shows. */
-record MenuView(String restaurantId, String name, List<Heading> headings) {
-  record Heading(String name, List<Dish> dishes) {}
+/**
+ * What the template web/restaurants/menu.html shows. What is not stated is null. The script
+ * customer-shop.js makes the same words, and {@code MenuFiltersTest} compares them.
+ *
+ * @param closed what a restaurant says that takes no orders now
+ * @param unstated the dishes whose allergens are not stated, as in "3 dishes"
+ */
+record MenuView(
+    String id,
+    String name,
+    String kind,
+    String description,
+    String phone,
+    String colour,
+    Picture cover,
+    Picture logo,
+    List<Term> terms,
+    String closed,
+    boolean isDemo,
+    String unstated,
+    List<Category> categories) {
 
-  record Dish(String name, String description, String price) {}
+  record Term(String value, String label) {}
 
-  static MenuView of(ShopContent content) {
-    return new MenuView(
-        content.shop().restaurantId(),
-        content.restaurant().name(),
-        content.menu().categories().stream()
-            .map(it -> new Heading(it.name(), it.items().stream().map(MenuView::dish).toList()))
-            .toList());
+  record Category(int index, String name, List<Dish> dishes) {}
+
+  record Dish(
+      String id,
+      String name,
+      String description,
+      String price,
+      String stock,
+      String facts,
+      Picture photo,
+      boolean isSoldOut,
+      String action) {}
+
+  /** A picture's paths by size. A drawing has only one. */
+  record Picture(String small, String medium, String large) {
+    static Picture of(String path) {
+      if (path == null) {
+        return null;
+      }
+      return Photo.hashIn(path).isPresent()
+          ? new Picture(path + "/small", path + "/medium", path + "/large")
+          : new Picture(path, path, path);
+    }
   }
 
-  private static Dish dish(Menu.Item item) {
+  static MenuView of(ShopContent content) {
+    RestaurantSummary restaurant = content.restaurant();
+    return new MenuView(
+        restaurant.id(),
+        restaurant.name(),
+        kind(restaurant),
+        stated(content.profile().map(RestaurantProfile::description).orElse(null)),
+        stated(content.profile().map(RestaurantProfile::phone).orElse(null)),
+        content.shop().colour(),
+        Picture.of(content.shop().cover()),
+        Picture.of(content.shop().logo()),
+        terms(restaurant),
+        restaurant.openNow() ? null : closed(restaurant.opensAt(), content.nowMillis()),
+        content.menu().demo(),
+        unstated(content.menu()),
+        categories(content));
+  }
+
+  boolean hasDishes() {
+    return !categories.isEmpty();
+  }
+
+  private static String kind(RestaurantSummary restaurant) {
+    String rating =
+        restaurant.rating() == null
+            ? ""
+            : PageWords.rating(restaurant.rating(), restaurant.reviewCount());
+    return PageWords.dotted(PageWords.words(restaurant.cuisines()), rating);
+  }
+
+  /** The server knows no postcode, so the way may add minutes and pence. */
+  private static List<Term> terms(RestaurantSummary restaurant) {
+    boolean delivers =
+        restaurant.services() == null || restaurant.services().contains(Service.DELIVERY);
+    String minutes =
+        restaurant.etaMinutes().get(0) + "\u2013" + restaurant.etaMinutes().get(1) + " min";
+    Term time =
+        restaurant.openNow()
+            ? new Term(minutes, delivers ? "plus travel" : "until it is ready")
+            : new Term("Closed", "for now");
+    if (!delivers) {
+      return List.of(time, new Term("Collection only", "no delivery"));
+    }
+    long fee = restaurant.deliveryFeePence();
+    long minimum = restaurant.minimumOrderPence();
+    return List.of(
+        time,
+        fee > 0
+            ? new Term("From " + PageWords.money(fee), "delivery")
+            : new Term("Free", "delivery nearby"),
+        new Term(minimum > 0 ? PageWords.money(minimum) : "No", "minimum order"));
+  }
+
+  private static String closed(String opensAt, long nowMillis) {
+    return opensAt == null
+        ? "Closed now. You cannot order here at the moment."
+        : "Opens " + PageWords.moment(opensAt, nowMillis) + ".";
+  }
+
+  private static String unstated(Menu menu) {
+    List<Menu.Item> all = menu.categories().stream().flatMap(it -> it.items().stream()).toList();
+    long count = all.stream().filter(item -> !statesAllergens(item)).count();
+    if (count == 0) {
+      return null;
+    }
+    return count == all.size() ? "these dishes" : count + (count == 1 ? " dish" : " dishes");
+  }
+
+  private static boolean statesAllergens(Menu.Item item) {
+    return Objects.requireNonNullElse(item.allergensStated(), !item.allergens().isEmpty());
+  }
+
+  private static List<Category> categories(ShopContent content) {
+    List<Category> categories = new ArrayList<>();
+    for (Menu.Category category : content.menu().categories()) {
+      List<Dish> dishes = category.items().stream().map(item -> dish(item, content)).toList();
+      categories.add(new Category(categories.size(), category.name(), dishes));
+    }
+    return categories;
+  }
+
+  private static Dish dish(Menu.Item item, ShopContent content) {
+    boolean isSoldOut = !item.inStock() || Objects.equals(item.portionsLeft(), 0);
     return new Dish(
-        item.name(), item.description(), "£" + BigDecimal.valueOf(item.pricePence(), 2));
+        item.id(),
+        item.name(),
+        stated(item.description()),
+        PageWords.money(item.pricePence()),
+        isSoldOut ? soldOut(item.backAt(), content.nowMillis()) : left(item.portionsLeft()),
+        stated(PageWords.dotted(PageWords.words(item.diet()), allergens(item))),
+        Picture.of(content.shop().pictures().get(item.id())),
+        isSoldOut,
+        item.options().isEmpty() ? "Add" : "Choose");
+  }
+
+  private static String soldOut(String backAt, long nowMillis) {
+    return backAt == null ? "Sold out" : "Sold out, back " + PageWords.moment(backAt, nowMillis);
+  }
+
+  private static String left(Integer portions) {
+    return portions == null
+        ? null
+        : portions + (portions == 1 ? " portion" : " portions") + " left";
+  }
+
+  private static String allergens(Menu.Item item) {
+    if (!statesAllergens(item)) {
+      return "";
+    }
+    return item.allergens().isEmpty()
+        ? "None of the 14 allergens"
+        : "Contains " + String.join(", ", item.allergens());
+  }
+
+  private static String stated(String text) {
+    return text == null || text.isEmpty() ? null : text;
   }
 }

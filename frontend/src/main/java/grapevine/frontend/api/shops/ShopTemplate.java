@@ -8,6 +8,7 @@ import grapevine.frontend.api.WebPages;
 import java.io.Reader;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -18,6 +19,8 @@ final class ShopTemplate {
   /** Roughly: a page, its compressed form, and the content that it was made from. */
   private static final int BYTES_MAX = 24 << 20;
 
+  private static final List<String> MODULES = ImportedModules.of("customer.js");
+
   private final Template page = compile("index");
   private final Template missing = compile("shops/missing");
   private final WebFile plain = WebFile.html(page.execute(new Model(null, null, null)));
@@ -25,7 +28,11 @@ final class ShopTemplate {
       new LastUsed.Weighed<>(BYTES_MAX, it -> 3 * it.file.length());
 
   /** All are null on the page that shows no shop. */
-  private record Model(ShopHead head, MenuView menu, String searchData) {}
+  private record Model(ShopHead head, MenuView menu, String searchData) {
+    List<String> modules() {
+      return MODULES;
+    }
+  }
 
   private record Made(ShopContent content, WebFile file) {}
 

@@ -42,7 +42,9 @@ function servedShop() {
   const shop = main.querySelector('.shop');
   const isWanted = shop && !document.documentElement.classList.contains('elsewhere') && !isOpenOrder();
   if (isWanted) {
-    showAs(location.pathname, address('menu', shop.dataset.restaurant));
+    // After a reload, the history still knows the postcode of the list that led here.
+    const id = shop.dataset.restaurant;
+    showAs(location.pathname, address('menu', id, {postcode: place().argument === id && place().query.get('postcode')}));
   } else {
     shop?.remove();
   }

@@ -133,7 +133,7 @@ class CustomerLeavesTest {
     Customer.fillBasket(browser, home);
     browser.visit(home + "/#/menu/dh1-3le-mexican?postcode=DH1+3LE");
     browser.awaitText("h1", "Tin Taco");
-    browser.click("//li[@class='dish']//button");
+    browser.click(".dish > button");
     browser.awaitText("dialog", "Your basket has dishes from Stack Yard");
     browser.run("location.hash = '#/account'");
     browser.awaitText("h1", "Log in or sign up");

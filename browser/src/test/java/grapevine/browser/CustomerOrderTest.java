@@ -179,7 +179,7 @@ class CustomerOrderTest {
   }
 
   private void addTheFirst() {
-    browser.click("//li[@class='dish']//button");
+    browser.click(".dish > button");
   }
 
   /** Uses only Tab, Enter and letters. */

@@ -80,7 +80,7 @@ final class LongMenu {
       String picture = upload(api, photo(i, 256, 256), ann);
       Customer.send(
           "PUT",
-          api + "/menu/items/dish-" + i + "/photo",
+          api + "/menu/items/" + Slug.of(name(i)) + "/photo",
           "{\"picture\":\"" + picture + "\"}",
           ann);
     }
@@ -95,19 +95,21 @@ final class LongMenu {
   }
 
   private static String dish(int number) {
-    String heading = HEADINGS.get(number / KINDS.size());
     return """
-    {"id":"dish-%d","section":"%s","name":"%s %s","pricePence":%d,
+    {"section":"%s","name":"%s","pricePence":%d,
     "description":"Made to order with tomatoes, basil and olive oil, from recipe %d of our book"%s%s}"""
         .formatted(
-            number,
-            heading,
-            KINDS.get(number % KINDS.size()),
-            heading.toLowerCase(Locale.ROOT),
+            HEADINGS.get(number / KINDS.size()),
+            name(number),
             495 + number % 17 * 50,
             number + 1,
             FACTS.get(number % FACTS.size()),
             number % 3 == 1 ? SIZES : "");
+  }
+
+  private static String name(int number) {
+    String heading = HEADINGS.get(number / KINDS.size());
+    return KINDS.get(number % KINDS.size()) + " " + heading.toLowerCase(Locale.ROOT);
   }
 
   /** A plate with so many crumbs that it compresses as badly as a photo. */

@@ -26,13 +26,13 @@ class MenuFiltersTest {
   private static final String FILE =
       """
       {"dishes":[
-      {"id":"creme","section":"Sweet","name":"Cr\u00e8me br\u00fbl\u00e9e","pricePence":450,"diet":["vegetarian"],"allergens":["eggs","milk"]},
-      {"id":"sorbet","section":"Sweet","name":"Nonna's <b>sorbet</b>","description":"Lemon & mint","pricePence":300,"diet":["vegan"],"allergens":[]},
-      {"id":"soup","section":"Savoury","name":"Soup of the day","pricePence":123450},
-      {"id":"pizza","section":"Savoury","name":"Marinara pizza","pricePence":800,"diet":["vegan"],"allergens":["gluten"],"options":[
+      {"section":"Sweet","name":"Cr\u00e8me br\u00fbl\u00e9e","pricePence":450,"diet":["vegetarian"],"allergens":["eggs","milk"]},
+      {"section":"Sweet","name":"Sorbet","description":"Nonna's lemon & mint <b>","pricePence":300,"diet":["vegan"],"allergens":[]},
+      {"section":"Savoury","name":"Soup","pricePence":123450},
+      {"section":"Savoury","name":"Pizza","pricePence":800,"diet":["vegan"],"allergens":["gluten"],"options":[
        {"name":"Size","min":1,"max":1,"choices":[{"name":"Small"},{"name":"Large (14 inch)"}]},
        {"name":"Extras","min":0,"max":3,"choices":[{"name":"Cheese","allergens":["milk"]},{"name":"Pesto"},{"name":"Olives","diet":["vegan"],"allergens":[]}]}]},
-      {"id":"chips","section":"Savoury","name":"Chips","pricePence":250,"diet":["vegan"],"allergens":[],"options":[
+      {"section":"Savoury","name":"Chips","pricePence":250,"diet":["vegan"],"allergens":[],"options":[
        {"name":"Dip","min":1,"max":1,"choices":[{"name":"Yoghurt","allergens":["milk"]},{"name":"House dip"}]}]}]}""";
 
   @TempDir static Path folder;
@@ -61,11 +61,11 @@ class MenuFiltersTest {
   @Test
   void the_search_minds_neither_case_nor_accents() {
     Map.of(
-            " CREME brul", "creme",
+            " CREME brul", "creme-brulee",
             "nonna\u2019s", "sorbet",
             "mint and l\u00e9mon", "sorbet",
             "pizzas", "pizza",
-            "sweet", "creme sorbet",
+            "sweet", "creme-brulee sorbet",
             "sushi", "")
         .forEach(
             (typed, found) -> {
@@ -76,7 +76,7 @@ class MenuFiltersTest {
     browser.awaitText("#shown", "4 of 5 dishes hidden: 4 do not match your search.");
     assertThat(browser.text(".jump")).isEqualTo("Savoury");
     browser.click("#clear-search");
-    assertThat(shown()).isEqualTo("creme sorbet soup pizza chips");
+    assertThat(shown()).isEqualTo("creme-brulee sorbet soup pizza chips");
   }
 
   @Test
@@ -107,10 +107,10 @@ class MenuFiltersTest {
     browser.click("#dish-filters");
     browser.click("dialog input[value=vegetarian]");
     browser.click("#filters-done");
-    assertThat(shown()).isEqualTo("creme sorbet pizza");
+    assertThat(shown()).isEqualTo("creme-brulee sorbet pizza");
     browser.awaitText("#shown", "1 is not marked vegetarian");
     browser.click("#clear-filters");
-    assertThat(shown()).isEqualTo("creme sorbet soup pizza chips");
+    assertThat(shown()).isEqualTo("creme-brulee sorbet soup pizza chips");
   }
 
   @Test
@@ -179,10 +179,10 @@ class MenuFiltersTest {
     browser.picture("closed");
     change("PUT", "/pause", "{\"until\":null}");
 
-    change("PUT", "/menu/items/creme/stock", "{\"portions\":1}");
+    change("PUT", "/menu/items/creme-brulee/stock", "{\"portions\":1}");
     change("PUT", "/menu/items/sorbet/stock", "{\"portions\":0}");
     assertKept("with little left");
-    browser.awaitText("[data-dish=creme]", "1 portion left");
+    browser.awaitText("[data-dish=creme-brulee]", "1 portion left");
     browser.awaitText("[data-dish=sorbet]", "Sold out");
 
     change(
@@ -201,7 +201,8 @@ class MenuFiltersTest {
   private void assertKept(String state) {
     browser.driver().navigate().refresh();
     browser.find(".shop[data-live]");
-    assertThat(browser.run("return served.isConnected")).as(state).isEqualTo(true);
+    Object both = browser.run("return [served, document.querySelector('.shop')].map(it => it.outerHTML).join('\\n')");
+    assertThat(browser.run("return served.isConnected")).as("%s:%n%s", state, both).isEqualTo(true);
   }
 
   private String shown() {

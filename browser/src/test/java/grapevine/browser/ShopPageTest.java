@@ -123,14 +123,14 @@ class ShopPageTest {
     browser.beforePages(HOLD_API);
     browser.visit(shop);
     browser.run(
-        "['[data-do=add][data-on=dish-0]', '[data-do=open][data-on=dish-1]']"
+        "['[data-do=add][data-on=margherita-starters]', '[data-do=open][data-on=funghi-starters]']"
             + ".forEach(css => document.querySelector(css).click())");
-    browser.find("[data-on=dish-0][aria-busy]");
+    browser.find("[data-on=margherita-starters][aria-busy]");
     browser.run("release()");
 
     browser.awaitText("dialog h2", "Funghi starters");
     browser.awaitTrue("document.querySelector('dialog .picture[src$=medium]').naturalWidth > 0");
-    browser.await("[data-on=dish-0][data-count='1']");
+    browser.await("[data-on=margherita-starters][data-count='1']");
     browser.picture("dish-dialog");
     Workers.look(browser, "a dish");
   }
@@ -144,7 +144,7 @@ class ShopPageTest {
         .isZero();
     assertThat(browser.focused().getText()).isEqualTo("Calzone");
 
-    browser.run("document.querySelector('[data-dish=dish-110]').scrollIntoView()");
+    browser.run("document.querySelector('[data-dish=ortolana-sides]').scrollIntoView()");
     browser.awaitText(".jump [aria-current]", "Sides");
     assertThat(
             number("document.querySelector('.jump [aria-current]').getBoundingClientRect().right"))
@@ -206,7 +206,7 @@ class ShopPageTest {
   @Test
   void a_shop_in_its_own_colour_is_accessible() {
     browser.visit(shop);
-    browser.click("[data-do=add][data-on=dish-0]");
+    browser.click("[data-do=add][data-on=margherita-starters]");
     // The other dishes are alike, and checking them all takes long.
     browser.type("#dish-search", "starters");
     browser.awaitText("#shown", "117 of 130 dishes hidden");

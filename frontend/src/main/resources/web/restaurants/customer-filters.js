@@ -40,7 +40,7 @@ export class MenuFilters {
       h('h2', {id: 'filters'}, 'Diet and allergies'),
       h('fieldset', {}, h('legend', {}, 'Show only'), boxes(DIETS, needs.diets)),
       h('fieldset', {}, h('legend', {}, 'Leave out dishes with'), boxes(ALLERGENS, needs.avoided),
-        h('p', {class: 'hint'}, 'Dishes that do not state their allergens are left out too. Traces are not stated here: ask the restaurant.')),
+        h('p', {class: 'hint'}, 'Dishes that do not state their allergens are left out too. Ask the restaurant about traces.')),
       h('p', {class: 'actions'}, done));
     label();
     await answerOf(dialog);

@@ -3,7 +3,7 @@
 // The content policy forbids styles in the markup, so an element carries the shop's colour.
 customElements.define('shop-colour', class extends HTMLElement {
   connectedCallback() {
-    const colour = this.getAttribute('value');
+    const colour = this.dataset.colour;
     const parts = colour.match(/[0-9a-f]{2}/gi).map(hex => parseInt(hex, 16));
     // Relative luminance, as WCAG defines it. At 0.179, black and white both have a contrast of 4.58.
     const [red, green, blue] = parts.map(part => part <= 10 ? part / 3294.6 : ((part / 255 + 0.055) / 1.055) ** 2.4);

@@ -17,7 +17,7 @@ export const photoOf = ({id}, {pictures}) => typeof pictures?.[id] === 'string' 
 
 export function shopMarkup({restaurant, profile, menu, shop}) {
   return h('div', {class: 'shop', 'data-restaurant': restaurant.id},
-    shop.colour && h('shop-colour', {value: shop.colour}),
+    shop.colour && h('shop-colour', {'data-colour': shop.colour}),
     head(restaurant, profile, shop),
     h('div', {class: 'menu'},
       h('div', {class: 'menu-list'},

@@ -2,6 +2,7 @@ package grapevine.browser;
 
 import grapevine.client.endtoend.RunningCluster;
 import grapevine.common.Json;
+import grapevine.ordering.restaurants.Slug;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;

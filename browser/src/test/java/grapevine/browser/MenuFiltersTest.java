@@ -201,7 +201,9 @@ class MenuFiltersTest {
   private void assertKept(String state) {
     browser.driver().navigate().refresh();
     browser.find(".shop[data-live]");
-    Object both = browser.run("return [served, document.querySelector('.shop')].map(it => it.outerHTML).join('\\n')");
+    Object both =
+        browser.run(
+            "return [served, document.querySelector('.shop')].map(it => it.outerHTML).join('\\n')");
     assertThat(browser.run("return served.isConnected")).as("%s:%n%s", state, both).isEqualTo(true);
   }
 

@@ -83,6 +83,7 @@ function warnings(menu, {phone}) {
 }
 
 function row(dish, photo) {
+  const action = dish.options.length ? 'Choose' : 'Add';
   const facts = factsText(dish.diet, allergensOf(dish));
   const stock = isSoldOut(dish) ? `Sold out${dish.backAt ? `, back ${momentOf(dish.backAt)}` : ''}`
     : dish.portionsLeft > 0 && `${plural(dish.portionsLeft, 'portion')} left`;
@@ -92,6 +93,6 @@ function row(dish, photo) {
       dish.description && h('p', {class: 'dish-words'}, dish.description),
       h('p', {class: 'dish-line'}, h('strong', {}, money(dish.pricePence)), stock && h('em', {}, stock), facts ? h('span', {}, facts) : null)),
     picture(photo, 'small'),
-    !isSoldOut(dish) && h('button', {type: 'button', 'data-do': 'add', 'data-on': dish.id, 'data-icon': 'plus', 'aria-label': `Add: ${dish.name}`},
-      h('span', {class: 'unseen'}, dish.options.length ? 'Choose' : 'Add')));
+    !isSoldOut(dish) && h('button', {type: 'button', 'data-do': 'add', 'data-on': dish.id, 'data-icon': 'plus', 'aria-label': `${action}: ${dish.name}`},
+      h('span', {class: 'unseen'}, action)));
 }

@@ -1507,7 +1507,7 @@ paths:
       x-roles: [account]
       security: [{session: []}]
       description: It replaces a saved address with the same lines and postcode. An account can keep 10.
-      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
         content:
@@ -1520,7 +1520,7 @@ paths:
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/SavedAddresses'}}}
-        '400': {$ref: '#/components/responses/BadPut'}
+        '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoAccount'}
         '409': {$ref: '#/components/responses/AddressesFull'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -1579,7 +1579,7 @@ paths:
         The endpoint must be public and use https, unless an operator has named an exception. The same endpoint, purpose and restaurant
         replace a subscription. A person has at most 10, and a new one replaces the oldest. An account's subscription ends with the
         session that made it. A customer is also told of orders that are open already, but not of their earlier steps.
-      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
         content:
@@ -1599,7 +1599,7 @@ paths:
           headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
             Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/PushSubscription'}}}
-        '400': {$ref: '#/components/responses/BadPut'}
+        '400': {$ref: '#/components/responses/BadWrite'}
         '401': {$ref: '#/components/responses/NoAccount'}
         '403': {$ref: '#/components/responses/NotAllowed'}
         '404': {$ref: '#/components/responses/NoSuchRestaurant'}

@@ -122,3 +122,6 @@ onSession((me, why) => {
     go(why === 'expired' ? address('account') : location.hash);
   }
 });
+
+// Not before the first view, which must not wait for its scripts. The page works without it.
+import('./orders/order-again.js').then(({startOrderAgain}) => startOrderAgain(), () => {});

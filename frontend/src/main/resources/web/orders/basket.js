@@ -12,8 +12,8 @@ let lastMenu = null;
 let stored = 'basket';
 
 /**
- * {restaurantId, restaurantName, services, etaMinutes, demo, isAgain, lines}, or null. A line is {itemId, name, heading, choices, choiceNames,
- * unitPence, quantity, note}.
+ * {restaurantId, restaurantName, services, etaMinutes, demo, isAgain, before, lines}, or null. A line is {itemId, name, heading, choices,
+ * choiceNames, unitPence, quantity, note}.
  */
 export const basketNow = () => read(stored);
 

@@ -1,7 +1,9 @@
 // The form for name, address and notes. Its content is kept for a reload and the next order.
 
+import {addressChoice} from '../contacts/addresses.js';
 import {get} from '../shared/api.js';
 import {field, h} from '../shared/dom.js';
+import {tidyPostcode} from '../shared/format.js';
 import {isBelowLevel} from '../shared/frontends.js';
 import {read, write} from '../shared/store.js';
 
@@ -25,8 +27,22 @@ export function offerDetails({service, postcode, deliverTo: to, note, doorNote})
   }
 }
 
-/** Has element, postcode(), correct(postcode), service(kind), and read(): {deliverTo, note, doorNote}, or null if something is missing. */
-export function deliveryForm(service, moved) {
+/** On a new device, the form begins with the last address in the postcode that the customer has searched for. */
+function offerSaved(saved) {
+  const postcode = tidyPostcode(read('postcode', ''));
+  const last = !read('details', {}).line1 && saved.find(each => !postcode || each.postcode === postcode);
+  if (last) {
+    offerDetails({service: 'DELIVERY', postcode: last.postcode, deliverTo: last, doorNote: last.doorNote});
+  }
+}
+
+/**
+ * Has element, postcode(), correct(postcode), service(kind), and read(): {deliverTo, note, doorNote}, or null if something is missing.
+ *
+ * @param saved the account's addresses; null if none are kept
+ */
+export function deliveryForm(service, moved, saved = null) {
+  offerSaved(saved ?? []);
   const kept = read('details', {});
   const addresses = h('datalist', {id: 'addresses'});
   const text = (label, key, attributes) => field(label, {id: `deliver-${key}`, value: kept[key] ?? '', ...attributes});
@@ -49,9 +65,10 @@ export function deliveryForm(service, moved) {
     addresses.replaceChildren(...found.addresses.map(value => h('option', {value})));
     credit.textContent = (found.attributions ?? []).join(' · ');
   }, moved);
+  const choice = saved && savedChoice(saved, {...inputs, postcode, doorNote}, keep);
   let isDelivery = true;
   const form = {
-    element: h('fieldset', {class: 'panel'}, legend, h('div', {class: 'fields recipient'}, name, phone, where, addresses), credit, note, doorNote),
+    element: h('fieldset', {class: 'panel'}, legend, choice, h('div', {class: 'fields recipient'}, name, phone, where, addresses), credit, note, doorNote),
     postcode: () => postcode.input.value.trim(),
     correct: meant => {
       postcode.input.value = meant;
@@ -60,7 +77,7 @@ export function deliveryForm(service, moved) {
     service: kind => {
       isDelivery = kind === 'DELIVERY';
       legend.textContent = isDelivery ? 'Where to' : 'Who collects it';
-      [...where, credit, doorNote].forEach(each => (each.hidden = !isDelivery));
+      [...where, credit, doorNote, choice].filter(Boolean).forEach(each => (each.hidden = !isDelivery));
       // Disabled, because required fields would block the form even while hidden.
       where.forEach(each => (each.input.disabled = !isDelivery));
     },
@@ -76,6 +93,21 @@ export function deliveryForm(service, moved) {
   };
   form.service(service);
   return form;
+}
+
+function savedChoice(saved, fields, keep) {
+  const value = key => fields[key].input.value.trim();
+  const mark = () => choice.mark(each =>
+    each.line1 === value('line1') && (each.line2 ?? '') === value('line2') && each.postcode === tidyPostcode(value('postcode')));
+  const choice = addressChoice(saved, chosen => {
+    Object.entries(fields).forEach(([key, each]) => (each.input.value = chosen[key] ?? ''));
+    Object.values(fields).forEach(each => each.input.dispatchEvent(new Event('input')));
+    write('postcode', chosen.postcode);
+    keep();
+  });
+  Object.values(fields).forEach(each => each.input.addEventListener('input', mark));
+  mark();
+  return choice;
 }
 
 function noteField(key, label, placeholder) {

@@ -1,5 +1,6 @@
 // The checkout: address, price, and the button that places the order.
 
+import {saveAddressOf, savedAddresses} from '../contacts/addresses.js';
 import {wayChoice} from '../payments/ways.js';
 import {suggested} from '../places/postcode.js';
 import {penceOf, pounds} from '../shared/amounts.js';
@@ -22,13 +23,13 @@ export async function checkoutView({leaving, again}) {
   if (isOpenOrder()) {
     return openOrder(leaving, again);
   }
-  const unpaid = await unpaidNotice(leaving);
+  const [unpaid, addresses] = await Promise.all([unpaidNotice(leaving), savedAddresses(leaving)]);
   if (!basketNow()) {
     return [h('h1', {}, 'Basket'), unpaid, empty('basket', 'It is empty', 'The dishes that you choose appear here.',
       h('a', {href: '#/', class: 'button main'}, 'Find something to eat'))];
   }
   placing();
-  const [title, ...rest] = new Checkout(leaving, again).view();
+  const [title, ...rest] = new Checkout(leaving, again, addresses).view();
   return [title, unpaid, rest];
 }
 
@@ -45,7 +46,7 @@ async function unpaidNotice(signal) {
 }
 
 class Checkout {
-  constructor(leaving, again) {
+  constructor(leaving, again, addresses) {
     this.leaving = leaving;
     this.again = again;
     this.restaurantId = basketNow().restaurantId;
@@ -61,7 +62,7 @@ class Checkout {
     this.details = deliveryForm(this.choice.service, () => {
       this.refresh();
       this.time.refresh();
-    });
+    }, addresses);
     this.time = timeForm(this.restaurantId, this.choice.wantedAt ?? null,
       {postcode: () => this.postcode(), lacksPostcode: () => this.choice.service === 'DELIVERY' && !this.postcode(), mayBeNow: () => this.mayBeNow(),
         shown: () => this.showTime()},
@@ -94,6 +95,7 @@ class Checkout {
       basketNow().demo && notice('warn', h('p', {}, 'Demo menu: the allergens are invented.')),
       basketNow().isAgain && notice('info', h('p', {id: 'again'}, 'Filled in from your earlier order. Check your details and the notes.')),
       this.missing.length > 0 && notice('warn', h('p', {}, `No longer available, so not in the basket: ${this.missing.join(', ')}.`)),
+      basketNow().before?.repriced.length > 0 && notice('warn', h('p', {id: 'repriced'}, basketNow().before.repriced.join(' '))),
       h('form', {class: 'checkout', onsubmit: event => {
         event.preventDefault();
         this.place();
@@ -214,6 +216,7 @@ class Checkout {
     fill(this.price, h('h2', {}, 'Price'),
       isPriced && before && hasPrice(before) && before.totalPence !== quote.totalPence && h('p', {class: 'small'}, `Was ${money(before.totalPence)}.`),
       priceChanges(quote).map(text => notice('warn', h('p', {}, text))),
+      isPriced && this.choice.service === 'DELIVERY' && feeChange(quote),
       // Nobody has made a mistake by not having typed yet.
       quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
         ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, named(issue, read('checkout', {}).voucher)))),
@@ -244,7 +247,7 @@ class Checkout {
     try {
       const body = {...this.request(), ...details, paymentMethod: this.way.method(), expectedTotalPence: this.quote.totalPence};
       const order = await placeOnce(body, problem => this.open(problem), this.leaving);
-      go(address('order', order.id));
+      showPlaced(order);
     } catch (problem) {
       if (!this.leaving.aborted) {
         this.refused(problem);
@@ -267,6 +270,11 @@ class Checkout {
     this.time.refresh();
     fill(this.said, refusal(problem));
   }
+}
+
+function showPlaced(order) {
+  saveAddressOf(order);
+  go(address('order', order.id));
 }
 
 /** The fee for a delivery depends on where it goes. */
@@ -304,6 +312,12 @@ function priceChanges(quote) {
   });
 }
 
+/** For an order that is placed again. */
+function feeChange({deliveryFeePence}) {
+  const was = basketNow()?.before?.deliveryFeePence ?? deliveryFeePence;
+  return was !== deliveryFeePence && notice('warn', h('p', {}, `Delivery is ${money(deliveryFeePence)} now (last time ${money(was)}).`));
+}
+
 /** The parts of the price, for a quote or an order. */
 export function sums(priced) {
   const row = (label, pence, sign = '') => [h('dt', {}, label), h('dd', {}, sign + money(pence))];
@@ -323,7 +337,7 @@ function openOrder(leaving, again) {
     go(address('orders'));
   }, {class: 'quiet'});
   placeOnce(null, problem => fill(said, notYetKnown(problem)), leaving).then(
-    order => go(address('order', order.id)),
+    showPlaced,
     problem => {
       if (!leaving.aborted) {
         fill(said, refusal(problem), h('p', {}, button('Back to the checkout', again)));

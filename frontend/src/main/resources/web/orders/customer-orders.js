@@ -63,14 +63,24 @@ export async function reorder(orderId, said, leaving) {
       throw new Error(`${restaurant.name} no longer has any of these dishes.`);
     }
     keep({restaurantId: restaurant.id, restaurantName: restaurant.name, services: restaurant.services, etaMinutes: restaurant.etaMinutes,
-      demo: menu.demo, lines, isAgain: true});
+      demo: menu.demo, lines, isAgain: true,
+      before: {repriced: repriced(order, lines), deliveryFeePence: order.service === 'DELIVERY' ? order.deliveryFeePence : null}});
     offerDetails(order);
-    write('missing', today.missing.map(gone => gone.choice ? `${gone.name} (${gone.choice})` : gone.name));
+    // The menu can be newer than the basket.
+    const gone = [...order.lines.filter(line => !dishes.has(line.itemId)), ...today.missing];
+    write('missing', [...new Set(gone.map(({name, choice}) => choice ? `${name} (${choice})` : name))]);
     write('checkout', {service: today.request.service, voucher: '', tipPence: 0});
     go(address('checkout'));
   } catch (problem) {
     fill(said, notice('bad', h('p', {}, problem.message)));
   }
+}
+
+/** A sentence for each dish whose price has changed. The lines that are left are in the order's sequence. */
+function repriced(order, lines) {
+  const earlier = order.lines.filter(old => lines.some(line => line.itemId === old.itemId));
+  return lines.flatMap((line, index) => line.unitPence === earlier[index].unitPricePence ? []
+    : [`${dishName(line)} is ${money(line.unitPence)} now (last time ${money(earlier[index].unitPricePence)}).`]);
 }
 
 function lineOf({itemId, quantity, choices, note}, dish, menu) {

@@ -37,7 +37,7 @@ class WebPagesTest {
   private static final Map<String, Set<String>> MAY_IMPORT =
       Map.ofEntries(
           Map.entry("shared", Set.of()),
-          Map.entry("accounts", Set.of()),
+          Map.entry("accounts", Set.of("contacts")),
           Map.entry("contacts", Set.of()),
           Map.entry("places", Set.of()),
           Map.entry("photos", Set.of()),

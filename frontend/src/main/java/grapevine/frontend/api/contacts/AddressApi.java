@@ -25,7 +25,7 @@ public record AddressApi(CallHandler calls) {
   public void addTo(Router router) {
     router
         .get(ALL, calls.endpoint(call -> saved(call).thenApply(AddressApi::reply)))
-        .post(ALL, calls.repeatableWrite(AddressApi::save))
+        .post(ALL, calls.write(AddressApi::save))
         .delete(ALL + "/{addressId}", calls.repeatableWrite(AddressApi::remove));
   }
 

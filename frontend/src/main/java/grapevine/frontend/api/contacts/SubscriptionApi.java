@@ -30,7 +30,7 @@ public record SubscriptionApi(CallHandler calls, DeliveryApi deliveries) {
   public void addTo(Router router) {
     router
         .get(ALL, calls.endpoint(call -> own(call).thenApply(SubscriptionApi::reply)))
-        .post(ALL, calls.firstRepeatableWrite(this::subscribe))
+        .post(ALL, calls.firstWrite(this::subscribe))
         .delete(ALL + "/{subscriptionId}", calls.firstRepeatableWrite(SubscriptionApi::remove));
   }
 

@@ -1,0 +1,66 @@
+// The delivery addresses that are kept with an account. A guest's last address stays in the browser.
+
+import {account, get, post, remove} from '../shared/api.js';
+import {button, fill, h, notice, parts} from '../shared/dom.js';
+import {addressLines} from '../shared/format.js';
+import {isBelowLevel} from '../shared/frontends.js';
+import {forget, read} from '../shared/store.js';
+
+const PATH = '/v1/addresses';
+const LEVEL = 6;
+const SAVED_MAX = 10;
+const PATIENCE_MILLIS = 1_000;
+
+const areKept = () => Boolean(account()) && !isBelowLevel(LEVEL);
+
+const inWords = saved => [...addressLines(saved), saved.postcode].filter(Boolean);
+
+/** The last used first. Null if none are kept, or they did not arrive: the checkout works without them. */
+export const savedAddresses = async signal =>
+  areKept() ? get(PATH, {signal, patience: PATIENCE_MILLIS}).then(({items}) => items, () => null) : null;
+
+/** Keeps the address of an order that was just placed. The order stands, whatever becomes of this. */
+export function saveAddressOf({service, deliverTo, postcode, doorNote}) {
+  if (areKept() && service === 'DELIVERY' && deliverTo) {
+    post(PATH, {...deliverTo, postcode, doorNote: doorNote || null}).catch(() => {});
+  }
+}
+
+/** The choice at the checkout. `mark(isChosen)` shows which one the form has. */
+export function addressChoice(addresses, take) {
+  const chips = addresses.map(saved => button(parts(...inWords(saved)), () => take(saved), {class: 'chip'}));
+  const element = h('div', {id: 'saved-addresses'},
+    chips.length > 0 && h('div', {class: 'chips', role: 'group', 'aria-label': 'Saved addresses'}, chips),
+    h('p', {class: 'soft small'}, addresses.length < SAVED_MAX ? 'A new address is kept with your account.'
+      : `Your account keeps ${SAVED_MAX} addresses. To keep a new one, remove one on your account’s page.`));
+  element.mark = isChosen => chips.forEach((chip, index) => chip.setAttribute('aria-pressed', isChosen(addresses[index])));
+  return element;
+}
+
+/** The list on the account's page. It fills itself, because logging out must work without a connection. */
+export function addressList(signal) {
+  const title = h('h2', {tabindex: -1}, 'Your addresses');
+  const list = h('div');
+  const said = h('div', {'aria-live': 'assertive'});
+  const fail = problem => signal.aborted || fill(said, notice('bad', h('p', {}, problem.message)));
+  const drop = saved => remove(`${PATH}/${encodeURIComponent(saved.id)}`).then(left => {
+    // Otherwise the next checkout would offer it again.
+    if (read('details', {}).line1 === saved.line1) {
+      forget('details');
+    }
+    show(left);
+    title.focus();
+  }, fail);
+  const item = saved => h('li', {class: 'row'}, h('span', {'data-icon': 'pin'}, h('span', {}, parts(...inWords(saved)))),
+    button('Remove', () => drop(saved), {class: 'quiet', 'aria-label': `Remove ${inWords(saved).join(', ')}`}));
+  const show = ({items}) => {
+    fill(said);
+    fill(list, items.length > 0 ? h('ul', {class: 'plain'}, items.map(item))
+      : h('p', {class: 'soft'}, 'None yet. The address of each delivery is kept here, for all your devices.'));
+  };
+  if (!areKept()) {
+    return null;
+  }
+  get(PATH, {signal}).then(show, fail);
+  return h('section', {class: 'panel', id: 'addresses-kept'}, title, list, said);
+}

@@ -74,6 +74,7 @@ tags:
   - {name: talk, description: 'Messages, notices and reviews'}
   - {name: accounts, description: 'Accounts, sessions, staff and links'}
   - {name: webhooks, description: 'Telling tills and fleets what happens to orders'}
+  - {name: mail, description: 'E-mail addresses, and the links in mails'}
   - {name: office, description: 'What operators look for in the whole cluster'}
   - {name: operation, description: 'For operators, scripts and load balancers'}
 paths:
@@ -3436,6 +3437,282 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/email:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [mail]
+      summary: Your e-mail address, and whether mail gets there
+      x-roles: [anybody]
+      description: >-
+        An account has its own, which a guest id never opens.
+      responses:
+        '200':
+          description: Your address.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    put:
+      tags: [mail]
+      summary: Give your e-mail address
+      x-roles: [anybody]
+      description: >-
+        It gets the mails about your open and later orders. These have the link that confirms it.
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EmailEdit'}
+            example: {email: ann@example.org}
+      responses:
+        '200':
+          description: Your address.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
+        '400': {$ref: '#/components/responses/BadPut'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    delete:
+      tags: [mail]
+      summary: Remove your e-mail address
+      x-roles: [anybody]
+      parameters: [{$ref: '#/components/parameters/OptionalKey'}]
+      responses:
+        '200':
+          description: You have no address.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
+        '400': {$ref: '#/components/responses/BadDelete'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/email/confirmation:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [mail]
+      summary: Give your e-mail address, and have the link mailed that confirms it
+      x-roles: [anybody]
+      description: >-
+        If a limit keeps the mail back, the answer has `keptBack`.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EmailEdit'}
+            example: {email: ann@example.org}
+      responses:
+        '200':
+          description: Your address.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Email'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '409': {$ref: '#/components/responses/MailOff'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/mail-links/order:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [mail]
+      summary: The order that a mail links to
+      x-roles: [anybody]
+      description: >-
+        Writes nothing. It works for 90 days, and shows nothing that the customer has written.
+      security: [{}, {guest: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MailSecret'}
+            example: {secret: a.b}
+      responses:
+        '200':
+          description: How the order is doing.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OrderNews'}}}
+        '400': {$ref: '#/components/responses/BadBody'}
+        '410': {$ref: '#/components/responses/LinkGone'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/mail-links/confirm:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [mail]
+      summary: Confirm an address by the link in a mail
+      x-roles: [anybody]
+      description: >-
+        An account's address needs its password. A wrong one counts as a failed login.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MailConfirmation'}
+            example: {secret: a.b}
+      responses:
+        '200':
+          description: The address is confirmed.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmailConfirmed'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '410': {$ref: '#/components/responses/LinkGone'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyAttempts'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/mail-links/stop:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [mail]
+      summary: Stop mails by the link in one, or allow them again
+      x-roles: [anybody]
+      description: >-
+        Resets of a password are still sent.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MailStop'}
+            example: {secret: a.b, stopped: true}
+      responses:
+        '200':
+          description: Whether mails are stopped.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MailStopped'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '410': {$ref: '#/components/responses/LinkGone'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/password-resets:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [mail]
+      summary: Have a link mailed that resets a password
+      x-roles: [anybody]
+      description: >-
+        It goes only to a confirmed address, never to an operator, and works for an hour. An account gets three, and then one an hour.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ResetRequest'}
+            example: {name: Ann Lee}
+      responses:
+        '200':
+          description: The same answer, whether or not a mail is sent.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ResetAsked'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '409': {$ref: '#/components/responses/MailOff'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/mails:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [mail]
+      summary: How the last 100 mails went (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      responses:
+        '200':
+          description: The newest first.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Mails'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/mails/test:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [mail]
+      summary: Send a test mail (operators)
+      x-roles: [OPERATOR]
+      description: >-
+        The address becomes your own. The mail is tried once.
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EmailEdit'}
+            example: {email: ann@example.org}
+      responses:
+        '200':
+          description: The last mails, with the new one.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Mails'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '409': {$ref: '#/components/responses/MailOff'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/settings:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
@@ -3857,6 +4134,7 @@ paths:
   /kitchen: {$ref: '#/components/pathItems/Page'}
   /courier: {$ref: '#/components/pathItems/Page'}
   /receipt: {$ref: '#/components/pathItems/Page'}
+  /mail: {$ref: '#/components/pathItems/Page'}
   /join: {$ref: '#/components/pathItems/Page'}
   /office: {$ref: '#/components/pathItems/Page'}
   /cluster: {$ref: '#/components/pathItems/Page'}
@@ -4183,6 +4461,12 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [WEBHOOK_OFF]}}}]}}}
+    MailOff:
+      description: The operator has not switched mail on.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [MAIL_OFF]}}}]}}}
     StaffFull:
       description: The restaurant has 200 people, or the person 50 jobs.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -6535,6 +6819,102 @@ components:
         path: {type: string, pattern: '^/join#[0-9a-f]{32}$', description: 'Put the address of a front end before it'}
         secret: {type: string, pattern: '^[0-9a-f]{32}$'}
         expiresAt: {$ref: '#/components/schemas/Time'}
+    Email:
+      type: object
+      additionalProperties: false
+      required: [mailIsOn, confirmed]
+      properties:
+        mailIsOn: {type: boolean}
+        email: {type: string}
+        confirmed: {type: boolean}
+        keptBack: {$ref: '#/components/schemas/MailKeptBack'}
+    MailKeptBack:
+      type: object
+      additionalProperties: false
+      required: [cause, detail, at]
+      properties:
+        cause: {type: string, enum: [STOPPED, MAILBOX_LIMIT, SENDER_LIMIT, CLUSTER_LIMIT, NO_MAILBOX, NOT_DELIVERED]}
+        detail: {type: string, description: 'Why the last mail was not sent, for people'}
+        at: {type: string, format: date-time}
+    EmailEdit:
+      type: object
+      additionalProperties: false
+      required: [email]
+      properties:
+        email: {type: string, minLength: 1, description: 'As people type it, also with a name or mailto:'}
+    MailSecret:
+      type: object
+      additionalProperties: false
+      required: [secret]
+      properties:
+        secret: {type: string, minLength: 1, maxLength: 200, description: 'The last part of the link'}
+    MailConfirmation:
+      type: object
+      additionalProperties: false
+      required: [secret]
+      properties:
+        secret: {type: string, minLength: 1, maxLength: 200, description: 'The last part of the link'}
+        password: {type: [string, 'null'], maxLength: 500}
+    EmailConfirmed:
+      type: object
+      additionalProperties: false
+      required: [confirmed]
+      properties:
+        confirmed: {const: true}
+    MailStop:
+      type: object
+      additionalProperties: false
+      required: [secret, stopped]
+      properties:
+        secret: {type: string, minLength: 1, maxLength: 200, description: 'The last part of the link'}
+        stopped: {type: boolean}
+    MailStopped:
+      type: object
+      additionalProperties: false
+      required: [stopped]
+      properties:
+        stopped: {type: boolean}
+    ResetRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100, description: 'The name of the account'}
+    ResetAsked:
+      type: object
+      additionalProperties: false
+      required: [asked]
+      properties:
+        asked: {const: true}
+    OrderNews:
+      type: object
+      additionalProperties: false
+      required: [restaurantId, restaurantName, money, receipt]
+      properties:
+        restaurantId: {type: string}
+        restaurantName: {type: string}
+        expected: {type: string, description: 'When the food comes, as a sentence'}
+        reason: {type: string, description: 'Why the restaurant or an operator has ended the order'}
+        money: {type: string, description: 'What is paid or comes back, in sentences'}
+        receipt: {$ref: '#/components/schemas/Receipt'}
+    Mails:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/SentMail'}}
+    SentMail:
+      type: object
+      additionalProperties: false
+      required: [id, kind, state, at]
+      properties:
+        id: {type: string, description: 'Its Message-ID begins with this'}
+        kind: {type: string, description: 'CONFIRM, RESET, TEST, or what happened to the order'}
+        orderId: {type: string}
+        state: {type: string, enum: [WANTED, TAKEN, DONE, GIVEN_UP]}
+        at: {type: string, format: date-time}
+        nextAt: {type: string, format: date-time}
+        note: {type: string, description: 'How the last try went'}
     LinkSecret:
       type: object
       additionalProperties: false
@@ -6583,6 +6963,7 @@ components:
         postcodeLookups: {type: boolean, description: 'Whether postcodes are sent to an outside provider'}
         onlinePayments: {type: boolean, description: 'Whether customers can pay online. Off until an operator chooses, except on a playground'}
         publicUrl: {type: string, description: 'Where customers reach the cluster. Links in mails, previews and QR codes begin with it. Absent until an operator sets it'}
+        mailFrom: {type: string, description: 'The address from which mails come. Absent while mail is off'}
         playground: {const: true, description: 'Present if this front end was started with --playground'}
         demo: {type: boolean, description: 'Whether the cluster has the invented restaurants'}
         needsSetUp: {type: boolean, description: 'Whether the cluster is new and has no operator yet'}
@@ -6595,6 +6976,7 @@ components:
         openToCouriers: {type: [boolean, 'null']}
         onlinePayments: {type: [boolean, 'null']}
         publicUrl: {type: [string, 'null'], description: 'Such as https://order.example.org, or only the host. An empty text removes it'}
+        mailFrom: {type: [string, 'null'], description: 'An e-mail address switches mail on, and needs publicUrl. An empty text switches it off'}
         postcodeLookups: {type: [boolean, 'null']}
     Cluster:
       type: object
@@ -6874,4 +7256,4 @@ components:
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
         NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,
         WEBHOOK_UNKNOWN, WEBHOOKS_FULL, WEBHOOK_OFF,
-        NOT_APPROVED, STAFF_FULL, LINK_GONE]
+        NOT_APPROVED, MAIL_OFF, STAFF_FULL, LINK_GONE]

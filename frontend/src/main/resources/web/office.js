@@ -4,6 +4,7 @@ import {loginForm, whoIsIn} from './accounts/login.js';
 import {couriers, couriersView} from './office/accounts.js';
 import {findView, searchBox} from './office/find.js';
 import {inviteView} from './office/invite.js';
+import {mailView} from './office/mail.js';
 import {moneyNotices, moneyView} from './office/money.js';
 import {stuckOrders} from './office/orders.js';
 import {setUpView, unfinished} from './office/set-up.js';
@@ -20,7 +21,7 @@ import {officeWebhooksView} from './webhooks/office-webhooks.js';
 
 const main = document.getElementById('main');
 const TABS = [['', 'Today'], ['find', 'Find'], ['money', 'Money'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['vouchers', 'Vouchers'],
-  ['webhooks', 'Webhooks'], ['settings', 'Settings']];
+  ['webhooks', 'Webhooks'], ['mail', 'E-mail'], ['settings', 'Settings']];
 
 const isOperator = () => account()?.role === 'OPERATOR';
 
@@ -61,6 +62,7 @@ const VIEWS = {
   invite: inviteView,
   vouchers: vouchersView,
   webhooks: officeWebhooksView,
+  mail: mailView,
   settings: settingsView,
   'set-up': setUpView,
   dish: dishView,

@@ -3,71 +3,17 @@
 import {get} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {button, h} from './shared/dom.js';
-import {dishName, money, statusText, typed} from './shared/format.js';
 import {start} from './shared/router.js';
 import {empty} from './shared/states.js';
-import {WAYS} from './takings/ways.js';
-
-const TITLES = {ORDER_SUMMARY: 'Order summary', RECEIPT: 'Receipt', VAT_RECEIPT: 'VAT receipt'};
-const REFUNDS = {DONE: 'Refunded', BY_HAND: 'Refunded by the restaurant itself', FAILED: 'Refund failed, still owed'};
-const DATE = new Intl.DateTimeFormat('en-GB', {dateStyle: 'long', timeStyle: 'short', timeZone: 'Europe/London'});
-/** With more rows than this, the print is smaller. */
-const ROWS_IN_LARGE_PRINT = 18;
-
-const date = instant => DATE.format(new Date(instant));
-const rate = percent => percent === undefined ? 'Not stated' : `${percent}%`;
-const figure = (text, tag = 'td') => h(tag, {class: 'figure'}, text);
-const sum = (label, pence, attributes) => h('tr', attributes, h('th', {scope: 'row'}, label), figure(money(pence)));
+import {receiptPaper} from './takings/receipt-paper.js';
 
 async function receiptView({name: id, leaving}) {
   if (!id) {
     return [h('h1', {}, 'Receipt'), empty('receipt', 'No order is chosen', 'Open an order, and follow its link to the receipt.')];
   }
   const receipt = await get(`/v1/orders/${encodeURIComponent(id)}/receipt`, {signal: leaving});
-  document.documentElement.classList.toggle('long', receipt.lines.length + receipt.refunds.length > ROWS_IN_LARGE_PRINT);
-  return h('article', {class: 'receipt'},
-    h('h1', {}, TITLES[receipt.kind]), head(receipt), goods(receipt),
-    h('div', {class: 'closing'}, sums(receipt), h('div', {}, vat(receipt), paid(receipt))),
-    h('div', {id: 'notes', class: 'small'}, receipt.notes.map(note => h('p', {}, note))),
-    h('p', {class: 'actions'}, button('Print', () => window.print(), {class: 'main', id: 'print'})));
+  return receiptPaper(receipt);
 }
-
-const head = ({seller, number, orderId, placedAt, suppliedAt, status}) => h('div', {class: 'head'},
-  h('div', {id: 'seller'}, h('p', {}, h('strong', {}, h('bdi', {}, seller.name))),
-    seller.address && h('p', {class: 'typed'}, seller.address),
-    seller.vatNumber && h('p', {}, `VAT number ${seller.vatNumber}`)),
-  h('div', {}, h('p', {}, `Order ${number}`), h('p', {class: 'soft small'}, orderId), h('p', {}, `Placed ${date(placedAt)}`),
-    h('p', {}, suppliedAt ? `Supplied ${date(suppliedAt)}` : statusText(status))));
-
-function goods({lines, seller}) {
-  const hasVat = Boolean(seller.vatNumber);
-  return h('table', {id: 'goods'},
-    h('thead', {}, h('tr', {}, h('th', {}, 'Dish'), hasVat && figure('VAT rate', 'th'), figure('Price', 'th'))),
-    h('tbody', {}, lines.map(line => h('tr', {},
-      h('td', {}, `${line.quantity} × ${dishName(line)}`, line.choices.length > 0 && ` (${line.choices.map(typed).join(', ')})`),
-      hasVat && figure(rate(line.vatPercent)), figure(money(line.linePence))))));
-}
-
-const sums = receipt => h('table', {id: 'sums'}, h('tbody', {},
-  sum('Dishes', receipt.subtotalPence),
-  [['Discount', -receipt.discountPence], ['Delivery', receipt.deliveryFeePence], ['Service fee', receipt.serviceFeePence], ['Tip', receipt.tipPence]]
-    .filter(([, pence]) => pence !== 0).map(([label, pence]) => sum(label, pence)),
-  sum('Total', receipt.totalPence, {class: 'total'})));
-
-/** The API has one share for all that has no rate. The service fee and the tip are named, so that they do not look forgotten. */
-const shares = ({vat: all, serviceFeePence, tipPence}) => all.flatMap(share => share.percent !== undefined ? [share] : [
-  {grossPence: share.grossPence - serviceFeePence - tipPence}, {name: 'Service fee', grossPence: serviceFeePence}, {name: 'Tip', grossPence: tipPence},
-]).filter(share => share.grossPence > 0);
-
-const vat = receipt => receipt.vat.length > 0 && h('table', {id: 'vat'},
-  h('thead', {}, h('tr', {}, h('th', {}, 'VAT rate'), ['Net', 'VAT', 'Gross'].map(title => figure(title, 'th')))),
-  h('tbody', {}, shares(receipt).map(({name, percent, grossPence, vatPence}) => h('tr', {}, h('th', {scope: 'row'}, name ?? rate(percent)),
-    (percent === undefined ? ['', ''] : [money(grossPence - vatPence), money(vatPence)]).map(text => figure(text)),
-    figure(money(grossPence))))));
-
-const paid = receipt => receipt.paid.length + receipt.refunds.length > 0 && h('table', {id: 'paid'}, h('tbody', {},
-  receipt.paid.map(({way, pence}) => sum(WAYS[way], pence)),
-  receipt.refunds.map(({state, at, pence}) => sum(`${REFUNDS[state] ?? 'Refund on its way'}, ${date(at)}`, -pence))));
 
 startBanner(document.getElementById('banner'));
 start(document.getElementById('main'), {'': receiptView}, 'Grapevine');

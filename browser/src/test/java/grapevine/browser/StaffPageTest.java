@@ -199,7 +199,7 @@ class StaffPageTest {
     Workers.employ(home, "Pat", "COOK");
     Workers.logIn(browser, home + "/kitchen", "Pat");
     browser.click("#change-password");
-    browser.awaitText("dialog", "Forgotten your password?");
+    browser.awaitText("dialog", "Forgot your password?");
     browser.type("#old-password", "not this one");
     browser.type("#new-password", "seven green kettles", Keys.ENTER);
     browser.awaitText("#old-password-wrong", "The old password is wrong");

@@ -67,6 +67,7 @@ final class GeneratedRecords {
     if (universe.chance(0.2)) {
       records.add(next(WebhookKinds.registered(), true, WebhookKinds.FIRST));
       records.add(next(WebhookKinds.tested(), true, Samples.callId("tested")));
+      records.add(next(MailKinds.confirmed(), true, Samples.callId("confirmed")));
     }
     for (int i = 0; i < count; i++) {
       records.add(next(universe.pick(USUAL)));

@@ -76,6 +76,7 @@ final class Looks {
     all.add(new Settings.GetSettings());
     all.addAll(ContactKinds.looks());
     all.addAll(WebhookKinds.looks());
+    all.addAll(MailKinds.looks());
     all.add(new OfficeQuery.SeekAccounts("", null, null));
     all.add(new OfficeQuery.SeekRestaurants("", Universe.RESTAURANTS.get(0)));
     all.add(new OfficeQuery.SeekStuck(Stuck.UNANSWERED, Universe.NOW, null));

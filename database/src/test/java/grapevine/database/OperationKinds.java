@@ -165,6 +165,7 @@ final class OperationKinds {
     PaymentKinds.addTo(all);
     WebhookKinds.addTo(all);
     ContactKinds.addTo(all);
+    MailKinds.addTo(all);
     ProviderKinds.addTo(all);
     return all;
   }

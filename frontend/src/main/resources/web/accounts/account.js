@@ -1,6 +1,7 @@
 // The view for logging in, and for the account.
 
 import {addressList} from '../contacts/addresses.js';
+import {emailPanel} from '../contacts/email.js';
 import {account} from '../shared/api.js';
 import {h} from '../shared/dom.js';
 import {kitchens, recheckRights} from '../shared/rights.js';
@@ -25,5 +26,5 @@ export async function accountView({again, leaving}) {
     [[address('orders'), 'Your orders', 'receipt'], [address('favourites'), 'Your favourites', 'heart'], WORK[me.role]].filter(Boolean).map(item));
   // Not awaited, because logging out must work without a connection.
   recheckRights().then(() => me.role !== 'RESTAURANT' && kitchens().length > 0 && links.append(item(WORK.RESTAURANT)));
-  return h('div', {class: 'account'}, h('h1', {}, 'Your account'), whoIsIn(again), links, addressList(leaving));
+  return h('div', {class: 'account'}, h('h1', {}, 'Your account'), whoIsIn(again), links, emailPanel(me, leaving), addressList(leaving));
 }

@@ -2,7 +2,8 @@
 
 import {account, logIn, logOut, signUp} from '../shared/api.js';
 import {button, field, h, notice} from '../shared/dom.js';
-import {changePassword, forgotten} from './password.js';
+import {forgotten} from './forgotten.js';
+import {changePassword} from './password.js';
 
 /**
  * A form to log in or sign up.
@@ -41,7 +42,7 @@ export function loginForm({role = null, canSignUp = true, done}) {
   const form = h('form', {class: 'panel login', onsubmit: event => {
     event.preventDefault();
     work(logIn);
-  }}, name, password, said, h('p', {class: 'actions'}, buttons), forgotten());
+  }}, name, password, said, h('p', {class: 'actions'}, buttons), forgotten(() => name.input.value));
   return form;
 }
 

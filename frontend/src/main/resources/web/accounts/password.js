@@ -2,10 +2,7 @@
 
 import {account, put} from '../shared/api.js';
 import {answerOf, button, field, fill, h, notice} from '../shared/dom.js';
-
-/** Grapevine has nobody's email address, so a person has to help. */
-export const forgotten = () => h('p', {class: 'hint forgotten'},
-  'Forgotten your password? Ask the operator of this site for a link with which you choose a new one.');
+import {forgotten} from './forgotten.js';
 
 export function changePassword() {
   const old = field('Your password now', {id: 'old-password', type: 'password', required: true, autocomplete: 'current-password'});
@@ -40,7 +37,7 @@ export function changePassword() {
   }},
   // Tells a password manager which of its entries changes.
   h('input', {hidden: true, autocomplete: 'username', value: account()?.name}),
-  old, next, shown, said, h('p', {class: 'actions'}, press, close('Cancel')), forgotten());
+  old, next, shown, said, h('p', {class: 'actions'}, press, close('Cancel')), forgotten(() => account()?.name));
   const dialog = h('dialog', {'aria-labelledby': 'password-title'}, h('h2', {id: 'password-title'}, 'Change your password'), form);
   return answerOf(dialog);
 }

@@ -1,6 +1,7 @@
 // The checkout: address, price, and the button that places the order.
 
 import {saveAddressOf, savedAddresses} from '../contacts/addresses.js';
+import {emailField} from '../contacts/email.js';
 import {wayChoice} from '../payments/ways.js';
 import {suggested} from '../places/postcode.js';
 import {penceOf, pounds} from '../shared/amounts.js';
@@ -71,6 +72,7 @@ class Checkout {
       this.keep({paymentMethod});
       this.showButton();
     });
+    this.email = emailField(leaving);
     this.eta = h('span', {id: 'eta', class: 'small'});
     onBasket(() => this.changed(), leaving);
     // Another tab may choose too, and both show what would be ordered.
@@ -103,7 +105,7 @@ class Checkout {
       h('div', {},
         h('section', {class: 'panel'}, this.lines),
         h('fieldset', {class: 'panel how'}, h('legend', {}, 'How'), service('DELIVERY', 'Deliver it'), service('COLLECTION', 'I collect it'), this.time.element),
-        this.details.element),
+        this.details.element, this.email),
       h('div', {}, this.price, this.extras(), this.way, this.said), h('div', {class: 'pay'},
         h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
     ];
@@ -246,6 +248,10 @@ class Checkout {
     fill(this.said);
     try {
       const body = {...this.request(), ...details, paymentMethod: this.way.method(), expectedTotalPence: this.quote.totalPence};
+      if (!await this.email.save()) {
+        this.showButton();
+        return;
+      }
       const order = await placeOnce(body, problem => this.open(problem), this.leaving);
       showPlaced(order);
     } catch (problem) {

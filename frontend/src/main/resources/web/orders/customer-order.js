@@ -1,6 +1,7 @@
 // One order, followed live, with its commands and messages.
 
 import {customerPush} from '../contacts/push.js';
+import {mailTrouble} from '../contacts/email.js';
 import {customerTalk} from '../messages/talk.js';
 import {awaitingPanel} from '../payments/awaiting.js';
 import {standing} from '../payments/standing.js';
@@ -109,7 +110,7 @@ export async function orderView({argument: id, query, leaving, again}) {
     h('h1', {class: 'of-order'}, `Order ${first.number} at ${first.restaurantName}`),
     h('div', {class: 'order'},
       h('div', {},
-        h('section', {class: 'panel tracker', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, awaiting, state, basket, push,
+        h('section', {class: 'panel tracker', 'aria-label': 'Progress'}, h('h2', {class: 'unseen'}, 'Progress'), status, awaiting, state, basket, push, mailTrouble(first, leaving),
           phone && h('p', {class: 'small', id: 'contact'}, 'Call the restaurant: ', call(phone)), history, live, actions),
         review, talk),
       what),

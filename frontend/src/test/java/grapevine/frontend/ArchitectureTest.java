@@ -27,6 +27,7 @@ class ArchitectureTest {
           Map.entry("contacts", List.of("deliveries", "places")),
           Map.entry("deliveries", List.of("orders", "places")),
           Map.entry("events", List.of("deliveries", "orders")),
+          Map.entry("mail", List.of("accounts", "contacts")),
           Map.entry("messages", List.of()),
           Map.entry("office", List.of("accounts", "orders")),
           Map.entry("orders", List.of("places")),

@@ -14,6 +14,7 @@ import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
+import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.payments.PaymentMethod;
 import java.io.IOException;
@@ -60,6 +61,7 @@ class EveryOperationTest {
     talk();
     beSomebody();
     tellTills();
+    mail();
     operate();
 
     TreeSet<String> never = new TreeSet<>();
@@ -133,6 +135,7 @@ class EveryOperationTest {
           "/courier",
           "/join",
           "/receipt",
+          "/mail",
           "/office",
           "/cluster",
           "/r/vine",
@@ -373,6 +376,34 @@ class EveryOperationTest {
     post(webhook + "/deliveries/" + delivery + "/resend", "", OPERATOR);
     done(frontEnd.get(webhook + "/deliveries", OPERATOR));
     delete(webhook, OPERATOR);
+  }
+
+  private void mail() {
+    put(
+        "/v1/settings",
+        "{\"publicUrl\":\"shop.example\",\"mailFrom\":\"a@shop.example\"}",
+        OPERATOR);
+    String[] eve = {"Authorization", frontEnd.bearer("eve", Role.CUSTOMER)};
+    String address = "{\"email\":\"eve@example.org\"}";
+    put("/v1/email", address, eve);
+    done(frontEnd.get("/v1/email", eve));
+    post("/v1/email/confirmation", address, eve);
+    MailKeys mail = new MailKeys(RunningFrontEnd.KEY);
+    String order = post("/v1/orders", Basket.order(), eve).text("id");
+    done(
+        frontEnd.post(
+            "/v1/mail-links/order", "{\"secret\":\"%s\"}".formatted(mail.orderSecret(order))));
+    post(
+        "/v1/mail-links/confirm",
+        "{\"secret\":\"%s\",\"password\":\"%s\"}"
+            .formatted(mail.confirmSecret("eve", "eve@example.org"), FakeCluster.PASSWORD));
+    post(
+        "/v1/mail-links/stop",
+        "{\"secret\":\"%s\",\"stopped\":true}".formatted(mail.stopSecret("m")));
+    post("/v1/password-resets", "{\"name\":\"eve\"}");
+    delete("/v1/email", eve);
+    post("/v1/mails/test", address, OPERATOR);
+    done(frontEnd.get("/v1/mails", OPERATOR));
   }
 
   private void beSomebody() {

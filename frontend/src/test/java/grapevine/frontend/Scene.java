@@ -23,6 +23,8 @@ import grapevine.ordering.accounts.Session;
 import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.SetJob;
 import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderMove;
@@ -101,7 +103,11 @@ final class Scene {
   /** Creates the accounts that take part in all scenes. */
   static void signUp(RunningFrontEnd frontEnd) {
     frontEnd.cluster().raiseLevel();
-    frontEnd.cluster().force(new ChangeSettings(null, null, false, null, true));
+    frontEnd
+        .cluster()
+        .force(
+            new ChangeSettings(
+                null, null, false, null, true, "https://shop.example", "a@shop.example"));
     ACCOUNTS.keySet().forEach(account -> signUp(frontEnd, account, account));
     frontEnd.cluster().give(FakeCluster.RESTAURANT, OWNER);
     frontEnd.cluster().give("another", OTHER_OWNER);
@@ -146,6 +152,9 @@ final class Scene {
       Link link = new Link(Link.Purpose.OWNER, null, null, null, null, null, expiry);
       frontEnd.cluster().force(new IssueLink(Link.idOf("secret" + number), link));
     }
+    if (path.startsWith("/v1/mail-links/") && !names.containsKey("secret")) {
+      names.put("secret", mailedSecret(path));
+    }
     if (path.contains("{webhookId}")) {
       registerWebhook(sample.operation().method().equals("DELETE") ? "own" + number : "shared");
     }
@@ -180,6 +189,15 @@ final class Scene {
               new RefundOrder(
                   orderId, FakeCluster.RESTAURANT, "r", 1, 1, Actor.OPERATOR, "Cold", 1));
     }
+  }
+
+  private String mailedSecret(String path) {
+    MailKeys keys = new MailKeys(RunningFrontEnd.KEY);
+    if (path.endsWith("/confirm")) {
+      frontEnd.cluster().make(new SetEmail("reader" + number, "ann@example.org", null, 1));
+      return keys.confirmSecret("reader" + number, "ann@example.org");
+    }
+    return path.endsWith("/order") ? keys.orderSecret(place(false)) : keys.stopSecret("m");
   }
 
   /** A restaurant can have few webhooks, so scenes share one by repeating its key. */

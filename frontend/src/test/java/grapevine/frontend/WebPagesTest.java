@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class WebPagesTest {
   private static final String[] BROWSER = {"Accept", "text/html,application/xhtml+xml,*/*;q=0.8"};
   private static final List<String> PAGES =
-      List.of("/", "/kitchen", "/courier", "/cluster", "/join", "/office", "/receipt");
+      List.of("/", "/kitchen", "/courier", "/cluster", "/join", "/office", "/receipt", "/mail");
   private static final Pattern LINKED = Pattern.compile("(?:href|src)=\"(/assets/[^\"]+)\"");
   private static final Pattern IMPORTED = Pattern.compile("(?:from |import\\()'(\\.[^']+)'");
 
@@ -50,7 +50,7 @@ class WebPagesTest {
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("webhooks", Set.of("restaurants")),
           Map.entry("takings", Set.of("orders", "payments")),
-          Map.entry("office", Set.of("orders", "restaurants", "payments")),
+          Map.entry("office", Set.of("contacts", "orders", "restaurants", "payments")),
           Map.entry("diagram", Set.of()),
           Map.entry("cluster", Set.of("diagram")));
 

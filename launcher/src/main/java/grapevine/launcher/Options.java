@@ -92,6 +92,9 @@ final class Options {
       case "--stripe-key-file" -> set("stripe_key_file", secretFile(option));
       case "--stripe-webhook-secret-file" -> set("stripe_webhook_secret_file", secretFile(option));
       case "--stripe-url" -> set("stripe_url", line(option));
+      case "--mail-server" -> set("mail_server", mailServer(option));
+      case "--mail-user" -> set("mail_user", line(option));
+      case "--mail-password-file" -> set("mail_password_file", passwordFile(option));
       default -> throw wrong("unknown option " + option);
     }
   }
@@ -174,6 +177,24 @@ final class Options {
     String file = file(option);
     if (file.matches(".*([srp]k_(test|live)|whsec)_.*") && !Files.exists(Path.of(file))) {
       throw wrong(option + " takes the name of a file, not the secret: save the secret in a file");
+    }
+    return file;
+  }
+
+  private String mailServer(String option) {
+    String url = line(option);
+    if (url.contains("@")) {
+      throw wrong(option + " takes no login: give --mail-user and --mail-password-file");
+    }
+    return url;
+  }
+
+  /** The message does not quote the name, because it may be the password itself. */
+  private String passwordFile(String option) {
+    String file = file(option);
+    if (!file.equals("none") && !Files.exists(Path.of(file))) {
+      throw wrong(
+          option + ": there is no such file. Save the password in a file, and give its name");
     }
     return file;
   }

@@ -54,10 +54,15 @@ final class Settings {
       stripe_webhook_secret_file=
       stripe_url=
       stripe_stand_in=
+      mail_server=
+      mail_user=
+      mail_password_file=
       """;
 
-  /** Settings that begin with this are written only if they are set. */
+  /** Settings that begin with one of these are written only if they are set. */
   private static final String STRIPE = "stripe_";
+
+  private static final String MAIL = "mail_";
 
   private final Map<String, String> values = new LinkedHashMap<>();
 
@@ -98,7 +103,24 @@ final class Settings {
     if (!next.hasStripeKey() && !next.values.get("stripe_url").isEmpty()) {
       throw Options.wrong("--stripe-url needs --stripe-key-file");
     }
+    next.checkMail(given, values.get("mail_server"));
     return next;
+  }
+
+  private void checkMail(Map<String, String> given, String serverBefore) {
+    if (!values.get("mail_server").equals(serverBefore)) {
+      // Otherwise one server would get the password for another.
+      Stream.of("mail_user", "mail_password_file")
+          .filter(name -> !given.containsKey(name))
+          .forEach(name -> values.put(name, ""));
+    }
+    boolean hasUser = !values.get("mail_user").isEmpty();
+    if (hasUser == values.get("mail_password_file").isEmpty()) {
+      throw Options.wrong("--mail-user and --mail-password-file come together");
+    }
+    if (hasUser && values.get("mail_server").isEmpty()) {
+      throw Options.wrong("--mail-user and --mail-password-file need --mail-server");
+    }
   }
 
   /**
@@ -130,7 +152,7 @@ final class Settings {
     StringBuilder text = new StringBuilder("# Written by launch.sh.\n");
     values.forEach(
         (name, value) -> {
-          if (!value.isEmpty() || !name.startsWith(STRIPE)) {
+          if (!value.isEmpty() || !(name.startsWith(STRIPE) || name.startsWith(MAIL))) {
             text.append(name + "=" + value + "\n");
           }
         });
@@ -261,6 +283,9 @@ final class Settings {
       words.addAll(number("chaos") == 0 ? List.of() : List.of("--chaos"));
       option.accept("--stripe-key-file", stripe("key_file", data.resolve(STAND_IN_KEY)));
       option.accept("--stripe-url", stripe("url", url(STAND_IN)));
+      option.accept("--mail-server", values.get("mail_server"));
+      option.accept("--mail-user", values.get("mail_user"));
+      option.accept("--mail-password-file", values.get("mail_password_file"));
     } else {
       option.accept("--replicas", addresses(replicas()));
       option.accept("--url", publicUrl(name));
@@ -325,6 +350,7 @@ final class Settings {
     return switch (name) {
       case "tls_certificate", "tls_key", "trusted_proxy" -> ".*";
       case "stripe_key_file", "stripe_webhook_secret_file", "stripe_url" -> ".*";
+      case "mail_server", "mail_user", "mail_password_file" -> ".*";
       case "added", "retired", "frontend_gaps" -> "( *[0-9]{1,2}\\b)* *";
       default -> "[0-9]{1,5}";
     };

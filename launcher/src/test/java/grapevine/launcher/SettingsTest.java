@@ -92,6 +92,19 @@ class SettingsTest {
   }
 
   @Test
+  void only_replica_managers_get_the_mail_server_and_another_server_does_not_get_its_password() {
+    Map<String, String> given =
+        Map.of("mail_server", "smtp://a", "mail_user", "u", "mail_password_file", "/p");
+    Settings mailing = new Settings(new Settings("").with(given).text());
+
+    assertThat(mailing.arguments("rm1", Path.of("/data")))
+        .endsWith("--mail-server", "smtp://a", "--mail-user", "u", "--mail-password-file", "/p");
+    assertThat(mailing.arguments("fe1", Path.of("/data"))).doesNotContain("/p");
+    assertThat(mailing.with(Map.of("mail_server", "smtp://b")).text()).doesNotContain("/p");
+    assertThat(mailing.with(Map.of("mail_server", "none")).text()).doesNotContain("mail");
+  }
+
+  @Test
   void a_released_playground_gets_its_stand_in_only_while_nothing_runs() {
     changed.chooseStandIn(true);
     assertThat(changed.processesAndStandIn()).doesNotContain("standin");

@@ -8,6 +8,7 @@ import grapevine.ordering.accounts.AccountOperations;
 import grapevine.ordering.cluster.ClusterOperations;
 import grapevine.ordering.contacts.ContactOperations;
 import grapevine.ordering.deliveries.DeliveryOperations;
+import grapevine.ordering.mail.MailOperations;
 import grapevine.ordering.messages.MessageOperations;
 import grapevine.ordering.orders.OrderOperations;
 import grapevine.ordering.outbox.OutboxOperations;
@@ -47,6 +48,7 @@ public final class OperationTypes extends TypeIdResolverBase {
               OrderOperations.TYPES,
               DeliveryOperations.TYPES,
               List.of(Tell.TYPE),
+              MailOperations.TYPES,
               MessageOperations.TYPES,
               List.of(WriteReview.TYPE, AnswerReview.TYPE),
               ClusterOperations.TYPES,

@@ -6,6 +6,7 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.orders.OrderQuery;
@@ -43,6 +44,7 @@ import grapevine.ordering.webhooks.WebhookQuery;
   ListVouchers.class,
   GetTakings.class,
   GetReceipt.class,
+  MailQuery.class,
   Settings.class,
   WebhookQuery.class,
   GetContacts.class,

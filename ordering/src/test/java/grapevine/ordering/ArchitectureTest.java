@@ -31,7 +31,8 @@ class ArchitectureTest {
           List.of("contacts", "payments", "reviews", "vouchers", "webhooks"),
           List.of("restaurants"),
           List.of("orders", "shops"),
-          List.of("deliveries", "messages", "office", "takings", "telling"));
+          List.of("deliveries", "messages", "office", "takings", "telling"),
+          List.of("mail"));
 
   @Test
   void a_feature_uses_only_the_features_that_it_is_built_on() {

@@ -23,6 +23,15 @@ import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.mail.Addressee;
+import grapevine.ordering.mail.AdmitMail;
+import grapevine.ordering.mail.ConfirmAddress;
+import grapevine.ordering.mail.Hindrance;
+import grapevine.ordering.mail.MailKeys;
+import grapevine.ordering.mail.NoteKeptBack;
+import grapevine.ordering.mail.RequestMail;
+import grapevine.ordering.mail.RequestReset;
+import grapevine.ordering.mail.StopMail;
 import grapevine.ordering.office.OfficeQuery;
 import grapevine.ordering.office.Stuck;
 import grapevine.ordering.orders.Actor;
@@ -572,6 +581,32 @@ class VocabularyJsonTest {
       assertThat(Json.read(Json.bytes(answer), Answer.class)).isEqualTo(answer);
       assertThat(Json.text(answer)).startsWith("{\"a\":\"");
     }
+  }
+
+  @Test
+  void the_operations_of_mail_hold_hashes_and_no_address() {
+    MailKeys.Hashes hashes = new MailKeys.Hashes("a", "m");
+    Addressee to = new Addressee("p", hashes, "n");
+    String hashed = "'hashes':{'address':'a','mailbox':'m'}";
+    String addressee = "'to':{'personId':'p'," + hashed + ",'network':'n'}";
+    String call = "'call':'" + HASH + "'";
+    Map.<Operation, String>of(
+            new AdmitMail("t", "o", "PLACED", to, 5),
+                "{'op':'admit-mail','taskId':'t','orderId':'o','occasion':'PLACED',"
+                    + addressee
+                    + ",'atMillis':5}",
+            new NoteKeptBack("p", "a", Hindrance.STOPPED, 5),
+                "{'op':'note-kept-back','personId':'p','address':'a','hindrance':'STOPPED','atMillis':5}",
+            new RequestMail(HASH, to, true, 5),
+                "{'op':'request-mail'," + call + "," + addressee + ",'test':true,'atMillis':5}",
+            new RequestReset(HASH, "c", "l", 5),
+                "{'op':'request-reset'," + call + ",'accountId':'c','linkId':'l','atMillis':5}",
+            new ConfirmAddress("p", hashes, 5),
+                "{'op':'confirm-address','personId':'p'," + hashed + ",'atMillis':5}",
+            new StopMail("m", true), "{'op':'stop-mail','mailbox':'m','stopped':true}")
+        .forEach(
+            (operation, json) ->
+                assertReadsBack(operation, Operation.class, json.replace('\'', '"')));
   }
 
   private static <T> void assertReadsBack(T value, Class<T> type, String json) {

@@ -10,6 +10,7 @@ import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
+import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.replica.forced.ForcedLogFactory;
 import grapevine.replica.input.InputQueue;
@@ -71,6 +72,7 @@ public final class Replica implements AutoCloseable {
   private final Duration callWaitMax;
   private final long startedNanos;
   private Optional<PaymentProvider> payments = Optional.empty();
+  private MailSender mail = MailSender.NONE;
   private GuardedClient outside = GuardedClient.ofSystem();
   private volatile ReplicaDatabase database;
   private volatile ReplicaParts parts;
@@ -178,6 +180,11 @@ public final class Replica implements AutoCloseable {
     payments = Optional.of(provider);
   }
 
+  /** Lets this replica manager send e-mail. Call this before {@link #start}. */
+  public void mailThrough(MailSender sender) {
+    mail = sender;
+  }
+
   /** Replaces the client that sends webhooks. Call this before {@link #start}. */
   public void callThrough(GuardedClient client) {
     outside = client;
@@ -211,7 +218,7 @@ public final class Replica implements AutoCloseable {
             advertised(),
             forcedLogs,
             providers,
-            LivePerformers.of(payments, configuration.clusterKey(), outside),
+            LivePerformers.of(payments, mail, configuration, outside),
             scheduler,
             callWaitMax,
             peerTargets,

@@ -7,6 +7,9 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.DiskRoom;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.replica.link.PeerTargets;
+import grapevine.replica.mail.MailOptions;
+import grapevine.replica.mail.MailServer;
+import grapevine.replica.mail.SmtpSender;
 import grapevine.replica.opendata.ProviderOptions;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaConfiguration;
@@ -176,6 +179,7 @@ public final class ReplicaMain implements Callable<Integer> {
   private String catalogue = "demo";
 
   @Mixin private ProviderOptions providers;
+  @Mixin private MailOptions mail;
 
   @Option(
       names = "--stripe-key-file",
@@ -256,6 +260,7 @@ public final class ReplicaMain implements Callable<Integer> {
       ReplicaConfiguration.Membership membership,
       ProviderSettings settings) {
     Optional<StripeAccess> stripe = stripeAccess();
+    Optional<MailServer> mailServer = mailServer();
     ReplicaConfiguration configuration =
         new ReplicaConfiguration(
             name,
@@ -272,6 +277,7 @@ public final class ReplicaMain implements Callable<Integer> {
             isChaosAllowed ? Optional.of(ReplicaMain::halt) : Optional.empty(),
             showsDemo());
     stripe.ifPresent(access -> LOG.info("{} takes online payments through {}", name, access));
+    mailServer.ifPresent(server -> LOG.info("{} sends mail through {}", name, server));
     Optional<PaymentProvider> payments =
         stripe.map(access -> new StripeProvider(access, configuration.clusterKey().clusterId()));
     AtomicReference<Replica> running = new AtomicReference<>();
@@ -280,6 +286,7 @@ public final class ReplicaMain implements Callable<Integer> {
       Replica replica = Replica.listen(configuration);
       running.set(replica);
       payments.ifPresent(replica::payThrough);
+      mailServer.map(SmtpSender::new).ifPresent(replica::mailThrough);
       replica.start(targets);
       LOG.info("{} ready at {} in {} ms", name, replica.url(), millisSinceProcessStart());
       ReplicaFailure failure = replica.failure().join();
@@ -330,6 +337,14 @@ public final class ReplicaMain implements Callable<Integer> {
     }
     try {
       return Optional.ofNullable(stripeKeyFile).map(file -> StripeAccess.read(file, stripeUrl));
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  private Optional<MailServer> mailServer() {
+    try {
+      return mail.server();
     } catch (IllegalArgumentException e) {
       throw wrong(e.getMessage());
     }

@@ -210,8 +210,15 @@ final class RestoreMain implements Callable<Integer> {
     String demo = settings.getProperty("demo", "").equals("0") ? " --no-demo" : "";
     StringBuilder options = new StringBuilder(port.matches("[0-9]{1,5}") ? " --port " + port : "");
     options.append(demo);
-    // Without these, nobody would take or release the money that is held.
-    for (String name : List.of("stripe_key_file", "stripe_webhook_secret_file", "stripe_url")) {
+    // Without these, nobody would take or release the money that is held, or send mail.
+    for (String name :
+        List.of(
+            "stripe_key_file",
+            "stripe_webhook_secret_file",
+            "stripe_url",
+            "mail_server",
+            "mail_user",
+            "mail_password_file")) {
       String value = settings.getProperty(name, "");
       options.append(value.isEmpty() ? "" : " --" + name.replace('_', '-') + " " + quoted(value));
     }

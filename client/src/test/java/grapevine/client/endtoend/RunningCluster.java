@@ -13,6 +13,7 @@ import grapevine.common.time.ThreadScheduler;
 import grapevine.frontend.FrontEndProcess;
 import grapevine.frontend.cluster.LinkedReplicas;
 import grapevine.frontend.http.Access;
+import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.protocol.FrontEndSettings;
 import grapevine.protocol.MemberId;
@@ -88,6 +89,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   private final Map<String, RatisForcedLog> forcedLogs = new ConcurrentHashMap<>();
   private volatile Duration frontEndsLead = Duration.ZERO;
   private Optional<PaymentProvider> payments = Optional.empty();
+  private Function<String, MailSender> mail = member -> MailSender.NONE;
   private StandIn stripe;
   private boolean ownsStripe;
   private SocketFactory outside;
@@ -200,6 +202,12 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
   /** The same with a stand-in that outlives this cluster, as Stripe outlives a restore. */
   public RunningCluster withStripe(StandIn running) {
     stripe = running;
+    return this;
+  }
+
+  /** Gives each replica manager, by its name, a sender. Call it before the cluster starts. */
+  public RunningCluster withMail(Function<String, MailSender> senders) {
+    mail = senders;
     return this;
   }
 
@@ -402,6 +410,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
             new ThreadScheduler(configuration.name()),
             Patient.CALL_MAX);
     payments.ifPresent(replica::payThrough);
+    replica.mailThrough(mail.apply(configuration.name()));
     if (outside != null) {
       replica.callThrough(
           new GuardedClient(

@@ -197,6 +197,12 @@ public final class ClusterKey {
     return new MacKey(linkDigest.getBytes(StandardCharsets.UTF_8)).mac(purpose);
   }
 
+  /** For the links in mails, and the hashes of addresses. Derived as {@link #webhookKey} is. */
+  public MacKey mailKey() {
+    return new MacKey(
+        new MacKey(linkDigest.getBytes(StandardCharsets.UTF_8)).mac("grapevine/mail/1"));
+  }
+
   /** The credential that a process sends to open a link. */
   public String linkCredential() {
     return requireWhole().linkCredential;

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A file with Stripe's secrets, as editors and shells save it. No message quotes what it holds. */
+/** A file with secrets, as editors and shells save it. No message quotes what it holds. */
 public final class SecretFile {
   private static final int BYTES_MAX = 16_384;
   private static final Pattern SECRET_AS_NAME = Pattern.compile("(?:[srp]k_(?:test|live)|whsec)_");
@@ -30,12 +30,17 @@ public final class SecretFile {
       throw new IllegalArgumentException(
           flag + " takes the name of a file, not the secret itself: save the secret in a file");
     }
-    byte[] bytes = read(file, flag);
-    return new String(bytes, charset(bytes))
+    return text(file, flag)
         .lines()
         .map(line -> PADDING.matcher(line).replaceAll(""))
         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
         .toList();
+  }
+
+  /** All that the file holds. Throws as {@link #lines} does. */
+  public static String text(Path file, String flag) {
+    byte[] bytes = read(file, flag);
+    return new String(bytes, charset(bytes)).replaceFirst("^\\uFEFF", "");
   }
 
   /** What a line is, for a message that says why it is the wrong thing. */

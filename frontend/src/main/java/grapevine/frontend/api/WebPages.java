@@ -29,6 +29,8 @@ public final class WebPages {
           "join.html",
           "/receipt",
           "receipt.html",
+          "/mail",
+          "mail.html",
           "/office",
           "office.html");
 

@@ -30,6 +30,10 @@ final class CallerFilter extends Handler.Wrapper {
           List.of("v1", "names"),
           List.of("v1", "notices"),
           List.of("v1", "links"),
+          List.of("v1", "email", "confirmation"),
+          List.of("v1", "mail-links", "confirm"),
+          List.of("v1", "mail-links", "stop"),
+          List.of("v1", "password-resets"),
           List.of("v1", "links", "use"));
 
   /**

@@ -134,6 +134,7 @@ public enum ProblemCode {
       404, "No such webhook or delivery", "List them again, and take the id from there."),
   WEBHOOKS_FULL(409, "No more webhooks can be added", "There are 10 already. Remove one first."),
   WEBHOOK_OFF(409, "The webhook is not on", "Switch it on, or register a new one."),
+  MAIL_OFF(409, "This site sends no e-mail", "Its operator can switch mail on in the office."),
   STAFF_FULL(
       409,
       "No more staff can be added",

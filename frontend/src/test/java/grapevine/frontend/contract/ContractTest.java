@@ -124,6 +124,7 @@ class ContractTest {
             "/v1/stripe/events",
             "/v1/sessions",
             "/v1/links/look",
+            "/v1/mail-links/order",
             "/v1/restaurants/{restaurantId}/photos",
             "/v1/restaurants/{restaurantId}/menu/import");
   }
@@ -143,7 +144,8 @@ class ContractTest {
                       "/v1/telephone-orders/quotes",
                       "/v1/hours/reading",
                       "/v1/sessions",
-                      "/v1/links/look")
+                      "/v1/links/look",
+                      "/v1/mail-links/order")
                   .contains(operation.path());
       boolean isLogOut = operation.toString().equals("DELETE /v1/sessions");
       assertThat(operation.statuses().contains("504"))

@@ -69,7 +69,7 @@ public record Link(
   }
 
   /** The link, unless it is unknown, used or expired, or its reason has gone. */
-  static <E extends Exception> Optional<Link> usable(
+  public static <E extends Exception> Optional<Link> usable(
       String id, long atMillis, AccountFacts.Source<E> facts) throws E {
     Optional<Link> link =
         facts

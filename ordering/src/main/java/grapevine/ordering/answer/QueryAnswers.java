@@ -15,6 +15,8 @@ import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.deliveries.AreaAnswers;
 import grapevine.ordering.deliveries.DeliveryAnswers;
 import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.mail.MailQuery;
+import grapevine.ordering.mail.MailReader;
 import grapevine.ordering.messages.MessageAnswers;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.office.OfficeAnswers;
@@ -152,6 +154,11 @@ record QueryAnswers(
     }
     if (query instanceof GetReceipt asked) {
       return new ReceiptReader(committed, orders, kitchens, catalogue.catalogue()).answer(asked);
+    }
+    if (query instanceof MailQuery<?> asked) {
+      return new MailReader(
+              facts, new ReceiptReader(committed, orders, kitchens, catalogue.catalogue()))
+          .answer(asked);
     }
     GetTakings get = (GetTakings) query;
     return facts.permits(get.viewer(), Permission.MANAGE, get.restaurantId())

@@ -11,6 +11,7 @@ import grapevine.ordering.OperationType;
  * Forced: changes some of the {@link Settings}. Those that are null stay as they are.
  *
  * @param publicUrl empty to have none
+ * @param mailFrom empty to switch mail off
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ChangeSettings(
@@ -19,18 +20,19 @@ public record ChangeSettings(
     Boolean openToCouriers,
     Boolean postcodeLookups,
     Boolean onlinePayments,
-    String publicUrl)
+    String publicUrl,
+    String mailFrom)
     implements ForcedOperation {
   static final OperationType TYPE = new OperationType("change-settings", ChangeSettings.class);
 
-  /** Leaves the public address as it is. */
+  /** Leaves the public address and mail as they are. */
   public ChangeSettings(
       Settings.Business business,
       ServiceFee serviceFee,
       Boolean openToCouriers,
       Boolean postcodeLookups,
       Boolean onlinePayments) {
-    this(business, serviceFee, openToCouriers, postcodeLookups, onlinePayments, null);
+    this(business, serviceFee, openToCouriers, postcodeLookups, onlinePayments, null, null);
   }
 
   /** Leaves online payments as they are, too. */
@@ -58,7 +60,8 @@ public record ChangeSettings(
             openToCouriers == null ? old.openToCouriers : openToCouriers,
             postcodeLookups == null ? old.postcodeLookups : postcodeLookups,
             onlinePayments == null ? old.onlinePayments : onlinePayments,
-            publicUrl == null ? old.publicUrl : publicUrl);
+            publicUrl == null ? old.publicUrl : publicUrl,
+            mailFrom == null ? old.mailFrom : mailFrom);
     state.keep(SettingsFact.KEY, new SettingsFact(all, before.beganEmpty(), before.hasOperator()));
     return ForcedResult.DONE;
   }

@@ -15,6 +15,7 @@ import java.util.Objects;
  *     operator has chosen
  * @param publicUrl where customers reach the cluster, such as https://order.example.org, without a
  *     slash at the end; null, and then not written, if no operator has said so
+ * @param mailFrom the address from which mails come; null, and then not written, while mail is off
  */
 public record Settings(
     Business business,
@@ -24,7 +25,8 @@ public record Settings(
     boolean demo,
     boolean needsSetUp,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String publicUrl) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String publicUrl,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String mailFrom) {
 
   public enum Business {
     ONE_RESTAURANT,
@@ -39,6 +41,7 @@ public record Settings(
   public static Settings of(SettingsFact fact, boolean isDemo) {
     ChangeSettings chosen = fact.chosen();
     ServiceFee usual = fact.beganEmpty() && !isDemo ? ServiceFee.NONE : ServiceFee.FIRST;
+    String publicUrl = "".equals(chosen.publicUrl()) ? null : chosen.publicUrl();
     return new Settings(
         Objects.requireNonNullElse(chosen.business(), Business.MARKETPLACE),
         Objects.requireNonNullElse(chosen.serviceFee(), usual),
@@ -47,7 +50,13 @@ public record Settings(
         isDemo,
         fact.beganEmpty() && !fact.hasOperator(),
         chosen.onlinePayments(),
-        "".equals(chosen.publicUrl()) ? null : chosen.publicUrl());
+        publicUrl,
+        // Every mail has links.
+        publicUrl == null || "".equals(chosen.mailFrom()) ? null : chosen.mailFrom());
+  }
+
+  public boolean sendsMail() {
+    return mailFrom != null;
   }
 
   /** On a playground, online payments are on unless an operator has chosen. */
@@ -60,6 +69,7 @@ public record Settings(
         demo,
         needsSetUp,
         Objects.requireNonNullElse(onlinePayments, isPlayground),
-        publicUrl);
+        publicUrl,
+        mailFrom);
   }
 }

@@ -64,11 +64,16 @@ public record Action(
     return state == State.WANTED || state == State.TAKEN;
   }
 
-  /** A webhook's row is indexed under its receiver, so that the last ones can be listed. */
+  /**
+   * The row of a webhook or a mail is indexed under its receiver, so that the last ones can be
+   * listed.
+   */
   @JsonProperty
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public String audience() {
-    return task.kind() == Task.Kind.WEBHOOK ? task.receiver() : null;
+    return task.kind() == Task.Kind.WEBHOOK || task.kind() == Task.Kind.MAIL
+        ? task.receiver()
+        : null;
   }
 
   @Override

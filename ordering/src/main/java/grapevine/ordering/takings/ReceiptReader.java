@@ -27,7 +27,11 @@ public record ReceiptReader(
       return new Answer.Invalid(
           "NOT_ALLOWED", "", "A receipt is for the customer and the restaurant.");
     }
-    Order order = part.get().view().show(part.get().found().order());
+    return new GetReceipt.FoundReceipt(of(part.get().view().show(part.get().found().order())));
+  }
+
+  /** For a caller who has checked who may see it. */
+  public Receipt of(Order order) throws CommittedState.Outdated {
     PlaceOrder placed =
         committed
             .operation(CanonicalHash.callIdOf(order.id()).orElseThrow())
@@ -39,7 +43,7 @@ public record ReceiptReader(
             .flatMap(catalogue::voucher)
             .filter(Voucher::freesDelivery)
             .isPresent();
-    return new GetReceipt.FoundReceipt(Receipt.of(order, seller(order, vat), vat, isFreeDelivery));
+    return Receipt.of(order, seller(order, vat), vat, isFreeDelivery);
   }
 
   /** An order without VAT has kept no address, so it gets today's. */

@@ -17,7 +17,7 @@ public record Telling(
   private static final String PREFIX = "tell_";
 
   /** All mail goes to one server. */
-  private static final String MAIL_SERVER = "mail";
+  public static final String MAIL_SERVER = "mail";
 
   public Telling {
     Bounds.required("person", person, Bounds.ID_CHARS);

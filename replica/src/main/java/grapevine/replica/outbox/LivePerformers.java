@@ -2,14 +2,19 @@ package grapevine.replica.outbox;
 
 import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.VapidKey;
+import grapevine.ordering.mail.MailKeys;
+import grapevine.ordering.mail.MailPerformer;
+import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.outbox.Performer;
 import grapevine.ordering.outbox.Performers;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.PaymentPerformer;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.ordering.payments.Reconciler;
+import grapevine.ordering.telling.WhenKnown;
 import grapevine.ordering.webhooks.WebhookSecrets;
 import grapevine.replica.outside.GuardedClient;
+import grapevine.replica.process.ReplicaConfiguration;
 import grapevine.replica.push.PushPerformer;
 import grapevine.replica.webhook.WebhookPerformer;
 import java.util.EnumMap;
@@ -27,7 +32,11 @@ public final class LivePerformers {
    * @param payments empty if this replica manager has no key. Those that have one take its turns
    */
   public static Performers of(
-      Optional<PaymentProvider> payments, ClusterKey key, GuardedClient client) {
+      Optional<PaymentProvider> payments,
+      MailSender mail,
+      ReplicaConfiguration configuration,
+      GuardedClient client) {
+    ClusterKey key = configuration.clusterKey();
     Map<Task.Kind, Performer> all = new EnumMap<>(Task.Kind.class);
     payments.ifPresent(
         provider -> {
@@ -36,6 +45,9 @@ public final class LivePerformers {
         });
     all.put(Task.Kind.WEBHOOK, new WebhookPerformer(new WebhookSecrets(key), client));
     all.put(Task.Kind.PUSH, new PushPerformer(new VapidKey(key), client));
+    all.put(
+        Task.Kind.MAIL,
+        new WhenKnown(new MailPerformer(mail, new MailKeys(key), configuration.showsDemo())));
     return new Performers(all);
   }
 }

@@ -244,7 +244,15 @@ public final class OfficeModel implements Probe {
         });
     Settings settings =
         new Settings(
-            Settings.Business.MARKETPLACE, fee, isOpenToCouriers, false, true, false, null, null);
+            Settings.Business.MARKETPLACE,
+            fee,
+            isOpenToCouriers,
+            false,
+            true,
+            false,
+            null,
+            null,
+            null);
     now.put(new Settings.GetSettings(), new Settings.FoundSettings(settings));
     List<ListVouchers.Item> newestFirst = new ArrayList<>(vouchers.values());
     Collections.reverse(newestFirst);

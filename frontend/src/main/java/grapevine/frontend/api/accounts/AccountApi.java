@@ -182,7 +182,7 @@ public record AccountApi(CallHandler calls, OperatorRights operators, Passwords 
   }
 
   /** The account with this name, even if it is deleted. */
-  static CompletableFuture<Optional<Account>> find(ClusterCall call, String name) {
+  public static CompletableFuture<Optional<Account>> find(ClusterCall call, String name) {
     return UniqueName.parse(name).isEmpty()
         ? CompletableFuture.completedFuture(Optional.empty())
         : call.ask(new AccountQuery.FindAccount(name))

@@ -10,7 +10,8 @@ import grapevine.ordering.accounts.SessionSigner;
 public final class AccountRoutes {
   private AccountRoutes() {}
 
-  public static void addTo(
+  /** Returns the check of passwords, which counts wrong ones together with the logins. */
+  public static PasswordCheck addTo(
       Router router, CallHandler calls, OperatorRights operators, SessionSigner signer) {
     Passwords passwords = new Passwords(Argon2id::fastest, calls.clock());
     new NameApi(calls).addTo(router);
@@ -21,5 +22,6 @@ public final class AccountRoutes {
     new StaffApi(calls).addTo(router);
     new LinkApi(calls, operators, signer).addTo(router);
     new JoinApi(calls, passwords, attempts).addTo(router);
+    return new PasswordCheck(passwords, attempts);
   }
 }

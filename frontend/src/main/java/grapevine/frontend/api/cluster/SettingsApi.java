@@ -14,6 +14,7 @@ import grapevine.frontend.http.Router;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.ServiceFee;
 import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.text.TypedEmail;
 import grapevine.ordering.text.TypedOrigin;
 import java.util.concurrent.CompletableFuture;
 
@@ -34,7 +35,8 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
       Boolean openToCouriers,
       Boolean postcodeLookups,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String publicUrl) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) String publicUrl,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String mailFrom) {}
 
   /**
    * @param playground true if this front end is for teaching; else null, and not written
@@ -58,16 +60,17 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
   private CompletableFuture<Reply> change(ClusterCall call) {
     operators.require(call);
     Changes body = call.body(Changes.class);
-    return ForcedCall.decide(
-            call,
-            body,
-            new ChangeSettings(
-                body.business(),
-                body.serviceFee(),
-                body.openToCouriers(),
-                body.postcodeLookups(),
-                body.onlinePayments(),
-                publicUrl(body.publicUrl())))
+    ChangeSettings changes =
+        new ChangeSettings(
+            body.business(),
+            body.serviceFee(),
+            body.openToCouriers(),
+            body.postcodeLookups(),
+            body.onlinePayments(),
+            publicUrl(body.publicUrl()),
+            mailFrom(body.mailFrom()));
+    return requireUrlForMail(call, changes)
+        .thenCompose(checked -> ForcedCall.decide(call, body, changes))
         .thenCompose(done -> call.readBack(new Settings.GetSettings()))
         .thenApply(seen -> Reply.json(200, Shown.of(seen.answer(), calls.isPlayground())));
   }
@@ -84,5 +87,40 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
                         "Give the address of your site, such as https://order.example.org, with nothing behind the host's name.")
                     .with("pointer", "/publicUrl")
                     .refused());
+  }
+
+  private static String mailFrom(String typed) {
+    if (typed == null || typed.isBlank()) {
+      return typed == null ? null : "";
+    }
+    try {
+      return TypedEmail.parse(typed);
+    } catch (IllegalArgumentException e) {
+      throw ProblemCode.FIELD_INVALID.refusedAt("/mailFrom", e.getMessage());
+    }
+  }
+
+  /** Otherwise mail would be off, and the operator would not know. */
+  private static CompletableFuture<Void> requireUrlForMail(
+      ClusterCall call, ChangeSettings changes) {
+    if (changes.mailFrom() == null && changes.publicUrl() == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.ask(new Settings.GetSettings()))
+        .thenAccept(
+            seen -> {
+              Settings old = seen.answer().settings();
+              if (isSet(changes.mailFrom(), old.mailFrom())
+                  && !isSet(changes.publicUrl(), old.publicUrl())) {
+                throw ProblemCode.FIELD_INVALID.refusedAt(
+                    changes.mailFrom() == null ? "/publicUrl" : "/mailFrom",
+                    "Mails have links, so they need the site's public address. Give it in the settings, or leave mail off.");
+              }
+            });
+  }
+
+  private static boolean isSet(String change, String old) {
+    return change == null ? old != null : !change.isEmpty();
   }
 }

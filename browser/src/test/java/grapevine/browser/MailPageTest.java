@@ -1,0 +1,133 @@
+package grapevine.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import grapevine.client.endtoend.RunningCluster;
+import grapevine.ordering.mail.Mail;
+import grapevine.ordering.mail.MailSender;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An operator switches mail on, and customers follow the links in theirs. */
+class MailPageTest {
+  @TempDir static Path folder;
+
+  private static final List<Mail> mails = new CopyOnWriteArrayList<>();
+
+  @RegisterExtension
+  private static final RunningCluster cluster =
+      new RunningCluster(() -> folder, 1, 1)
+          .withMail(
+              member ->
+                  mail -> {
+                    mails.add(mail);
+                    return MailSender.Outcome.TAKEN;
+                  });
+
+  private final String home = cluster.frontEnd(1);
+  @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
+
+  @Test
+  void mail_is_switched_on_and_its_links_show_an_order_stop_mails_and_reset_a_password() {
+    browser.visit(home + "/#/account");
+    browser.click("[data-do=forgotten]");
+    browser.awaitText("dialog", "Ask the operator");
+    switchOn();
+    orderAsGuest();
+    confirmAndReset();
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private void switchOn() {
+    Workers.account(home, "Boss", "OPERATOR");
+    Workers.putAsOperator(home + "/v1/settings", "{\"publicUrl\":\"" + home + "\"}");
+    Workers.logIn(browser, home + "/office", "Boss");
+    browser.visit(home + "/office#/mail");
+    browser.type("#mail-from", "Orders@shop.example");
+    browser.click("#save-mail");
+    browser.awaitText("#mail-said", "Mail is on.");
+    browser.type("#test-to", "boss@example.org");
+    browser.click("#save-test");
+    browser.awaitText("#test-said", "The mail server has taken it.");
+    Workers.look(browser, "the office's mail");
+    browser.picture("mail-office");
+    toAnotherDevice();
+  }
+
+  private void orderAsGuest() {
+    Customer.fillBasket(browser, home);
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    browser.type("#email", "Ada <ADA@example.org>");
+    browser.click("#place");
+    Customer.placed(browser);
+    toAnotherDevice();
+
+    browser.visit(link("ada@example.org", "/mail#/order/"));
+    browser.awaitText("#news", "at the door");
+    assertThat(browser.text("main")).contains("Total").doesNotContain("North Road");
+    Workers.look(browser, "the order behind a mail's link");
+    browser.picture("mail-order");
+
+    browser.visit(link("ada@example.org", "/mail#/stop/"));
+    browser.click("#stop");
+    browser.awaitText("#said", "Our mails are stopped.");
+  }
+
+  private void confirmAndReset() {
+    Workers.account(home, "Ann", "CUSTOMER");
+    Workers.logIn(browser, home + "/#/account", "Ann");
+    browser.visit(home + "/#/account");
+    browser.type("#email", "ada@example.org");
+    browser.click("#save-email");
+    browser.awaitText("#kept-back", "has stopped our mails");
+    browser.type("#email", "ann@example.org");
+    browser.click("#save-email");
+    browser.awaitText("#email-panel", "A link is on its way");
+    Workers.look(browser, "the account's address");
+    browser.picture("mail-account");
+    toAnotherDevice();
+
+    browser.visit(link("ann@example.org", "/mail#/confirm-account/"));
+    browser.type("#password", Workers.PASSWORD);
+    Workers.look(browser, "the confirmation of an address");
+    browser.click("#confirm");
+    browser.awaitText("main", "Your address is confirmed.");
+
+    browser.visit(home + "/#/account");
+    browser.click("[data-do=forgotten]");
+    browser.type("#forgotten-name", "ann");
+    browser.click("#mail-link");
+    browser.awaitText("dialog", "a link is on its way");
+    browser.visit(link("ann@example.org", "/join#"));
+    browser.awaitText("main", "Ann");
+  }
+
+  private void toAnotherDevice() {
+    browser.visit(home + "/mail");
+    browser.run("localStorage.clear(); sessionStorage.clear()");
+    browser.driver().manage().deleteAllCookies();
+  }
+
+  private String link(String to, String path) {
+    return await()
+        .atMost(Duration.ofSeconds(20))
+        .until(
+            () ->
+                mails.stream()
+                    .filter(mail -> mail.to().equals(to))
+                    .flatMap(mail -> mail.text().lines())
+                    .filter(line -> line.startsWith(home + path))
+                    .findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
+  }
+}

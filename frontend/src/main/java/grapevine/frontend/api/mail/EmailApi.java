@@ -1,0 +1,155 @@
+package grapevine.frontend.api.mail;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.FieldRefused;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.contacts.OwnOrders;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.contacts.GetContacts;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.mail.Addressee;
+import grapevine.ordering.mail.Hindrance;
+import grapevine.ordering.mail.MailKeys;
+import grapevine.ordering.mail.MailQuery;
+import grapevine.ordering.mail.Recipient;
+import grapevine.ordering.mail.RequestMail;
+import grapevine.ordering.text.TypedEmail;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code /v1/email}: the caller's own address, and whether mail gets there. */
+record EmailApi(CallHandler calls, MailKeys keys) {
+
+  void addTo(Router router) {
+    router
+        .get("/v1/email", calls.endpoint(call -> own(call).thenApply(this::shown)))
+        .put("/v1/email", calls.firstRepeatableWrite(this::set))
+        .delete("/v1/email", calls.firstRepeatableWrite(this::remove))
+        .post("/v1/email/confirmation", calls.firstWrite(this::askToConfirm));
+  }
+
+  record Given(String email) {
+    Given {
+      Bounds.present("email", email);
+      try {
+        email = TypedEmail.parse(email);
+      } catch (IllegalArgumentException e) {
+        throw new FieldRefused("email", e.getMessage());
+      }
+    }
+
+    @Override
+    public String toString() {
+      return "an e-mail address";
+    }
+  }
+
+  /**
+   * @param keptBack null unless the last mail to this address has not gone
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Shown(boolean mailIsOn, String email, boolean confirmed, KeptBack keptBack) {}
+
+  private record KeptBack(Hindrance cause, String detail, String at) {}
+
+  static CompletableFuture<MailQuery.FoundRecipient> find(ClusterCall call, String person) {
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.ask(new MailQuery.GetRecipient(person)))
+        .thenApply(ClusterCall.Seen::answer);
+  }
+
+  static MailQuery.FoundRecipient requireOn(MailQuery.FoundRecipient found) {
+    if (!found.mailIsOn()) {
+      throw ProblemCode.MAIL_OFF.refused();
+    }
+    return found;
+  }
+
+  /** Makes the body's address the caller's own, and asks for a mail to it. */
+  CompletableFuture<Void> mail(ClusterCall call, boolean isTest) {
+    String email = call.body(Given.class).email();
+    Addressee to = new Addressee(person(call), keys.hashes(email), network(call));
+    return own(call)
+        .thenApply(EmailApi::requireOn)
+        .thenCompose(before -> write(call, before, email))
+        .thenCompose(
+            written ->
+                ForcedCall.decide(
+                    call,
+                    to.hashes(),
+                    new RequestMail(call.callId(), to, isTest, call.nowMillis())));
+  }
+
+  private CompletableFuture<Reply> set(ClusterCall call) {
+    String email = call.body(Given.class).email();
+    return own(call)
+        .thenCompose(before -> write(call, before, email))
+        .thenCompose(written -> OwnOrders.tell(call))
+        .thenCompose(told -> readBack(call));
+  }
+
+  private CompletableFuture<Reply> remove(ClusterCall call) {
+    return own(call)
+        .thenCompose(before -> write(call, before, null))
+        .thenCompose(written -> readBack(call));
+  }
+
+  private CompletableFuture<Reply> askToConfirm(ClusterCall call) {
+    return mail(call, false).thenCompose(done -> readBack(call));
+  }
+
+  /** The request's hash is kept for ever, so it is made from the keyed hash of the address. */
+  private CompletableFuture<?> write(
+      ClusterCall call, MailQuery.FoundRecipient before, String email) {
+    SetEmail old = before.recipient().email();
+    if (Objects.equals(old == null ? null : old.email(), email)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return call.update(
+        call.callIdOfStep("email"),
+        call.requestHash(email == null ? "" : keys.hashes(email)),
+        new SetEmail(person(call), email, email == null ? null : network(call), call.nowMillis()));
+  }
+
+  private CompletableFuture<Reply> readBack(ClusterCall call) {
+    return call.readBack(new MailQuery.GetRecipient(person(call)))
+        .thenApply(seen -> shown(seen.answer()));
+  }
+
+  private Reply shown(MailQuery.FoundRecipient found) {
+    Recipient own = found.recipient();
+    return Reply.json(
+        200,
+        new Shown(
+            found.mailIsOn(),
+            own.email() == null ? null : own.email().email(),
+            own.isConfirmed(keys),
+            own.lastKeptBack(keys)
+                .map(
+                    last ->
+                        new KeptBack(
+                            last.hindrance(),
+                            last.hindrance().words(),
+                            Rfc3339.ofMillis(last.atMillis())))
+                .orElse(null)));
+  }
+
+  private String network(ClusterCall call) {
+    return keys.network(call.request().remoteAddress());
+  }
+
+  static CompletableFuture<MailQuery.FoundRecipient> own(ClusterCall call) {
+    return find(call, person(call));
+  }
+
+  private static String person(ClusterCall call) {
+    return GetContacts.of(call.viewer()).person();
+  }
+}

@@ -1,0 +1,151 @@
+package grapevine.frontend.api.mail;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.accounts.PasswordCheck;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.mail.ConfirmAddress;
+import grapevine.ordering.mail.MailKeys;
+import grapevine.ordering.mail.MailQuery;
+import grapevine.ordering.mail.OrderNews;
+import grapevine.ordering.mail.Recipient;
+import grapevine.ordering.mail.StopMail;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * {@code /v1/mail-links}: what the links in mails do. They work on any device, whoever is logged in
+ * there. Each is a POST, so that no log has the secret and no scanner of links sets one off.
+ */
+record MailLinkApi(CallHandler calls, PasswordCheck passwords, MailKeys keys) {
+  private static final int SECRET_CHARS_MAX = 2 * Bounds.ID_CHARS;
+
+  /** A mailbox can pass to somebody else. */
+  private static final long ORDER_LINK_MILLIS = TimeUnit.DAYS.toMillis(90);
+
+  void addTo(Router router) {
+    router
+        .post("/v1/mail-links/order", request -> calls.answerGuest(request, this::order))
+        .post("/v1/mail-links/confirm", calls.firstWrite(this::confirm))
+        .post("/v1/mail-links/stop", calls.firstWrite(this::stop));
+  }
+
+  record Look(String secret) {
+    Look {
+      Bounds.required("secret", secret, SECRET_CHARS_MAX);
+    }
+
+    @Override
+    public String toString() {
+      return "look at an order";
+    }
+  }
+
+  /**
+   * @param password that of the account, if the address is an account's
+   */
+  record Confirm(String secret, String password) {
+    Confirm {
+      Bounds.required("secret", secret, SECRET_CHARS_MAX);
+      Bounds.optional("password", password, Bounds.NOTE_CHARS);
+    }
+
+    @Override
+    public String toString() {
+      return "confirmation of an address";
+    }
+  }
+
+  record Stop(String secret, @JsonProperty(required = true) boolean stopped) {
+    Stop {
+      Bounds.required("secret", secret, SECRET_CHARS_MAX);
+    }
+
+    @Override
+    public String toString() {
+      return "stop of mails";
+    }
+  }
+
+  private CompletableFuture<Reply> order(ClusterCall call) {
+    String secret = call.body(Look.class).secret();
+    String orderId = subjectOf(secret);
+    require(MailKeys.isSame(keys.orderSecret(orderId), secret));
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.askIfKnown(new MailQuery.GetOrderNews(orderId)))
+        .thenApply(
+            seen -> {
+              require(seen.isPresent());
+              OrderNews news = seen.get().answer().news();
+              require(
+                  call.nowMillis() - Rfc3339.toMillis(news.receipt().placedAt())
+                      < ORDER_LINK_MILLIS);
+              return Reply.json(200, news);
+            });
+  }
+
+  private CompletableFuture<Reply> confirm(ClusterCall call) {
+    Confirm body = call.body(Confirm.class);
+    String person = subjectOf(body.secret());
+    return EmailApi.find(call, person)
+        .thenApply(MailQuery.FoundRecipient::recipient)
+        .thenCompose(
+            to -> {
+              require(
+                  to.email() != null
+                      && MailKeys.isSame(
+                          keys.confirmSecret(person, to.email().email()), body.secret()));
+              MailKeys.Hashes hashes = keys.hashes(to.email().email());
+              return checkPassword(call, to, body.password())
+                  .thenCompose(
+                      right ->
+                          ForcedCall.decide(
+                              call, hashes, new ConfirmAddress(person, hashes, call.nowMillis())));
+            })
+        .thenApply(done -> Reply.json(200, Map.of("confirmed", true)));
+  }
+
+  /**
+   * A confirmed address can reset the password. So neither the thief of a session nor the stranger
+   * at a mistyped address may confirm one.
+   */
+  private CompletableFuture<Void> checkPassword(ClusterCall call, Recipient to, String password) {
+    if (to.accountName() == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    if (password == null) {
+      throw ProblemCode.FIELD_INVALID.refusedAt("/password", "Enter the password of your account.");
+    }
+    return passwords.require(call, to.accountName(), password);
+  }
+
+  private CompletableFuture<Reply> stop(ClusterCall call) {
+    Stop body = call.body(Stop.class);
+    String mailbox = subjectOf(body.secret());
+    require(MailKeys.isSame(keys.stopSecret(mailbox), body.secret()));
+    StopMail operation = new StopMail(mailbox, body.stopped());
+    return ForcedCall.decide(call, operation, operation)
+        .thenApply(done -> Reply.json(200, Map.of("stopped", body.stopped())));
+  }
+
+  private static String subjectOf(String secret) {
+    String subject = MailKeys.subjectOf(secret);
+    require(!subject.isBlank() && subject.length() <= Bounds.ID_CHARS);
+    return subject;
+  }
+
+  private static void require(boolean isValid) {
+    if (!isValid) {
+      throw ProblemCode.LINK_GONE.refused(
+          "This link is out of date, or not complete. Open the newest mail, and use the whole link.");
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package grapevine.frontend.api.mail;
+
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.accounts.PasswordCheck;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.mail.MailKeys;
+
+/** Adds the routes of e-mail. */
+public final class MailRoutes {
+  private MailRoutes() {}
+
+  public static void addTo(
+      Router router,
+      CallHandler calls,
+      OperatorRights operators,
+      PasswordCheck passwords,
+      MailKeys keys) {
+    EmailApi email = new EmailApi(calls, keys);
+    email.addTo(router);
+    new MailLinkApi(calls, passwords, keys).addTo(router);
+    new ResetApi(calls, keys).addTo(router);
+    new SentMailApi(calls, operators, email).addTo(router);
+  }
+}

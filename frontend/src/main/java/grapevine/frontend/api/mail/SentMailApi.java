@@ -1,0 +1,74 @@
+package grapevine.frontend.api.mail;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.mail.AccountMail;
+import grapevine.ordering.mail.MailQuery;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.telling.Telling;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code /v1/mails}: operators see how the last mails went, and send one as a test. */
+record SentMailApi(CallHandler calls, OperatorRights operators, EmailApi email) {
+
+  void addTo(Router router) {
+    router
+        .get("/v1/mails", calls.endpoint(this::list))
+        .post("/v1/mails/test", calls.firstWrite(this::test));
+  }
+
+  /**
+   * @param orderId null for a mail that is about no order
+   * @param nextAt null unless it waits for another try
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Shown(
+      String id,
+      String kind,
+      String orderId,
+      Action.State state,
+      String at,
+      String nextAt,
+      String note) {
+    static Shown of(Action action) {
+      Optional<AccountMail> kind = AccountMail.in(action.task());
+      return new Shown(
+          action.task().id(),
+          kind.map(Enum::name).orElseGet(() -> Telling.in(action.task()).occasion().name()),
+          kind.isPresent() ? null : action.task().subject(),
+          action.state(),
+          Rfc3339.ofMillis(action.wantedAtMillis()),
+          action.state() == Action.State.WANTED && action.failures() > 0
+              ? Rfc3339.ofMillis(action.dueAtMillis())
+              : null,
+          action.note());
+    }
+  }
+
+  private CompletableFuture<Reply> list(ClusterCall call) {
+    operators.require(call);
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.ask(new MailQuery.ListMails()))
+        .thenApply(SentMailApi::page);
+  }
+
+  private CompletableFuture<Reply> test(ClusterCall call) {
+    operators.require(call);
+    return email
+        .mail(call, true)
+        .thenCompose(done -> call.readBack(new MailQuery.ListMails()))
+        .thenApply(SentMailApi::page);
+  }
+
+  private static Reply page(ClusterCall.Seen<MailQuery.FoundMails> seen) {
+    return Reply.json(200, Map.of("items", seen.answer().mails().stream().map(Shown::of).toList()));
+  }
+}

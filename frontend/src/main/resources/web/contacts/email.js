@@ -1,0 +1,108 @@
+// A customer's e-mail address: at the checkout, on the page of an order, and in the account.
+
+import {get, post, put, remove, wait} from '../shared/api.js';
+import {button, field, fill, h, notice} from '../shared/dom.js';
+import {when} from '../shared/format.js';
+import {read, write} from '../shared/store.js';
+
+const PATH = '/v1/email';
+/** The outbox decides about a mail within seconds, and a mail server may take half a minute. */
+const LOOK_AFTER_MILLIS = [3_000, 30_000];
+
+/** Not type="email", because browsers then refuse "Ann <ann@example.org>", which the server can read. */
+export const ADDRESS = {inputmode: 'email', autocomplete: 'email', autocapitalize: 'none', spellcheck: 'false', maxlength: 500};
+
+/** Null if the cluster sends no mail, or does not answer. Then the page does not ask for an address. */
+async function own(signal) {
+  const found = await get(PATH, {signal}).catch(() => null);
+  return found?.mailIsOn ? remembered(found) : null;
+}
+
+function remembered(found) {
+  write('hasEmail', Boolean(found.email));
+  return found;
+}
+
+const keptBack = ({email, keptBack: last}) => last && notice('warn',
+  h('p', {id: 'kept-back'}, `Our last mail to ${email} was not sent (${when(last.at)}). ${last.detail}`));
+
+/** The checkout's optional field. Its save() says whether the order can go ahead. */
+export function emailField(leaving) {
+  const email = field('E-mail (optional)', {id: 'email', ...ADDRESS}, 'We send your confirmation there, and write if the order is refused or late.');
+  const element = h('div', {class: 'panel', hidden: true}, email);
+  let saved = '';
+  own(leaving).then(found => {
+    element.hidden = !found;
+    email.input.value = saved = found?.email ?? '';
+  });
+  element.save = async () => {
+    const typed = email.input.value.trim();
+    email.say('');
+    try {
+      if (typed !== saved) {
+        const found = remembered(await (typed ? put(PATH, {email: typed}) : remove(PATH)));
+        email.input.value = saved = found.email ?? '';
+      }
+      return true;
+    } catch (problem) {
+      email.say(problem.message);
+      email.input.focus();
+      return false;
+    }
+  };
+  return element;
+}
+
+/** Says so if a mail about this order was not sent. */
+export function mailTrouble(order, leaving) {
+  const element = h('div');
+  const look = async () => {
+    for (const millis of LOOK_AFTER_MILLIS) {
+      await wait(millis, leaving);
+      const found = !leaving.aborted && await own(leaving);
+      fill(element, found && Date.parse(found.keptBack?.at) >= Date.parse(order.placedAt) && keptBack(found));
+    }
+  };
+  if (read('hasEmail')) {
+    look();
+  }
+  return element;
+}
+
+/** The address of the account. It shows nothing while mail is off and there is no address to remove. */
+export function emailPanel(me, leaving) {
+  const element = h('section', {class: 'panel', id: 'email-panel', 'aria-labelledby': 'email-title', hidden: true});
+  const show = (found, news = '') => {
+    const email = field('E-mail address', {id: 'email', ...ADDRESS, required: true, value: found.email ?? ''}, standing(found, me));
+    const act = async (work, done) => {
+      try {
+        const after = remembered(await work());
+        show(after, after.keptBack ? '' : done(after));
+        element.querySelector('h2').focus();
+      } catch (problem) {
+        email.say(problem.message);
+        email.input.focus();
+      }
+    };
+    const send = button(found.email && !found.confirmed ? 'Send the link' : 'Save', () => form.reportValidity() && act(
+      () => found.confirmed && email.input.value.trim() === found.email ? found : post(`${PATH}/confirmation`, {email: email.input.value}),
+      after => after.confirmed ? 'Saved.' : `A link is on its way to ${after.email}. Open it to confirm the address.`), {class: 'main', id: 'save-email'});
+    const form = h('form', {onsubmit: event => {
+      event.preventDefault();
+      send.click();
+    }}, email, h('p', {class: 'actions'}, found.mailIsOn && send,
+      found.email && button('Remove', () => act(() => remove(PATH), () => 'Your address is removed.'), {class: 'quiet', id: 'remove-email'})));
+    element.hidden = !found.mailIsOn && !found.email && !news;
+    fill(element, h('h2', {id: 'email-title', tabindex: -1}, 'E-mail'), news && notice('good', h('p', {}, news)), keptBack(found), form);
+  };
+  get(PATH, {signal: leaving}).then(found => show(remembered(found)), () => {});
+  return element;
+}
+
+function standing({email, confirmed, mailIsOn}, {role}) {
+  if (!mailIsOn) {
+    return 'This site sends no mail at the moment.';
+  }
+  const uses = role === 'OPERATOR' ? 'news of your orders' : 'news of your orders, and a link if you forget your password';
+  return confirmed ? `Confirmed. It gets ${uses}.` : `${email ? 'Not confirmed yet. ' : ''}Once you have confirmed it, it gets ${uses}.`;
+}

@@ -1,0 +1,98 @@
+// What the links in mails lead to: /mail#/order/SECRET, and the same for confirm and stop. None needs a login.
+
+import {ask, post, wait} from './shared/api.js';
+import {startBanner} from './shared/banner.js';
+import {button, field, fill, h, notice} from './shared/dom.js';
+import {isOver, statusText} from './shared/format.js';
+import {start} from './shared/router.js';
+import {receiptPaper} from './takings/receipt-paper.js';
+
+const REFRESH_MILLIS = 20_000;
+
+async function orderView({argument: secret, leaving}) {
+  const look = () => ask('/v1/mail-links/order', {secret}, {signal: leaving});
+  const news = h('div', {id: 'news', role: 'status'});
+  const live = h('p', {class: 'soft small'});
+  const paper = h('div');
+  let now = await look();
+  let shown = '';
+  const show = () => {
+    live.textContent = isOver(now.receipt.status) ? '' : 'This page updates by itself.';
+    if (shown !== JSON.stringify(now)) {
+      shown = JSON.stringify(now);
+      fill(news, h('p', {}, h('strong', {}, statusText(now.receipt.status))), now.reason && h('p', {}, 'The reason given: ', h('bdi', {}, now.reason)),
+        now.expected && h('p', {}, now.expected), h('p', {}, now.money));
+      fill(paper, receiptPaper(now.receipt, 'h2'));
+    }
+  };
+  const follow = async () => {
+    while (!isOver(now.receipt.status) && !leaving.aborted) {
+      await wait(REFRESH_MILLIS, leaving);
+      try {
+        now = await look();
+        show();
+      } catch {
+        live.textContent = 'No updates at the moment: trying again …';
+      }
+    }
+  };
+  show();
+  follow();
+  return [
+    h('h1', {}, `Order ${now.receipt.number} at `, h('bdi', {}, now.restaurantName)), news, live,
+    h('p', {class: 'hint'}, 'To cancel or to write to the restaurant, open ', h('a', {href: '/#/orders'}, 'your orders'), ' on the device that you ordered with, or log in.'),
+    paper,
+  ];
+}
+
+function confirmView({argument: secret}, isOfAccount) {
+  const password = isOfAccount && field('Your password', {id: 'password', type: 'password', required: true, autocomplete: 'current-password'},
+    'This address can then reset your password, so we check that the account is yours.');
+  const said = h('div', {'aria-live': 'assertive'});
+  const press = button('Confirm my address', async () => {
+    try {
+      if (form.reportValidity()) {
+        await post('/v1/mail-links/confirm', {secret, ...(password && {password: password.input.value})});
+        fill(form, notice('good', h('p', {}, 'Your address is confirmed.')), h('p', {}, h('a', {href: '/', class: 'button'}, 'Order food')));
+      }
+    } catch (problem) {
+      fill(said, refusal(problem));
+    }
+  }, {class: 'main', id: 'confirm'});
+  const form = h('form', {onsubmit: event => {
+    event.preventDefault();
+    press.click();
+  }}, h('p', {}, 'Confirm it only if you have given it here yourself.'), password, said, h('p', {class: 'actions'}, press));
+  return [h('h1', {}, 'Confirm your e-mail address'), form];
+}
+
+function stopView({argument: secret}) {
+  const said = h('div', {id: 'said', 'aria-live': 'polite'});
+  const choice = (label, stopped, done, attributes) => button(label, async () => {
+    try {
+      await post('/v1/mail-links/stop', {secret, stopped});
+      fill(said, notice('good', h('p', {}, done)));
+    } catch (problem) {
+      fill(said, refusal(problem));
+    }
+  }, attributes);
+  return [
+    h('h1', {}, 'Stop our mails'),
+    h('p', {}, 'Your address then gets no mail about any order, whoever gives it. If you have confirmed it for an account, it still gets links for a new password.'),
+    h('p', {class: 'actions'},
+      choice('Stop the mails', true, 'Our mails are stopped. Keep this link: with it you can allow them again.', {class: 'main', id: 'stop'}),
+      choice('Allow them again', false, 'Our mails are allowed.', {class: 'quiet', id: 'allow'})),
+    said,
+  ];
+}
+
+const refusal = problem => notice('bad', h('p', {}, problem.message));
+
+startBanner(document.getElementById('banner'));
+start(document.getElementById('main'), {
+  '': () => [h('h1', {}, 'Your link'), notice('info', h('p', {}, 'This link is not complete. Open the mail again, and use the whole link.'))],
+  order: orderView,
+  confirm: context => confirmView(context, false),
+  'confirm-account': context => confirmView(context, true),
+  stop: stopView,
+}, 'Grapevine');

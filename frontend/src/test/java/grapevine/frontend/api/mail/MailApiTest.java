@@ -1,0 +1,397 @@
+package grapevine.frontend.api.mail;
+
+import static grapevine.frontend.fake.Shop.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.frontend.fake.FakeCluster;
+import grapevine.frontend.fake.FakeOutbox;
+import grapevine.frontend.fake.HttpAnswer;
+import grapevine.frontend.fake.Person;
+import grapevine.frontend.fake.RunningFrontEnd;
+import grapevine.frontend.fake.Takeaway;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.mail.Addressee;
+import grapevine.ordering.mail.AdmitMail;
+import grapevine.ordering.mail.Mail;
+import grapevine.ordering.mail.MailKeys;
+import grapevine.ordering.mail.MailPerformer;
+import grapevine.ordering.mail.MailSender;
+import grapevine.ordering.mail.MailSender.Ending;
+import grapevine.ordering.mail.MailSender.Outcome;
+import grapevine.ordering.orders.OrderNumber;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.telling.WhenKnown;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Who gets which mail, and what its links do. The sender has its tests in the module replica. */
+@Timeout(120)
+class MailApiTest {
+  private static final String ANN = "ann@example.org";
+  private static final String EMAIL = "/v1/email";
+  private static final MailKeys KEYS = new MailKeys(RunningFrontEnd.KEY);
+
+  @RegisterExtension final RunningFrontEnd frontEnd = new RunningFrontEnd();
+
+  private final List<Mail> tried = new ArrayList<>();
+  private Outcome answer = Outcome.TAKEN;
+  private Takeaway takeaway;
+  private FakeOutbox outbox;
+
+  @BeforeEach
+  void open() {
+    takeaway = new Takeaway(frontEnd);
+    MailSender sender =
+        mail -> {
+          tried.add(mail);
+          return answer;
+        };
+    outbox =
+        frontEnd
+            .cluster()
+            .outbox(Map.of(Task.Kind.MAIL, new WhenKnown(new MailPerformer(sender, KEYS, false))));
+    done(settings("{'publicUrl':'https://shop.example','mailFrom':' Orders@Shop.example'}"));
+  }
+
+  @Test
+  void a_guests_first_order_gets_its_confirmation_and_its_refusal_without_anybodys_words() {
+    String order = takeaway.place(guest("Ann <Ann@Example.org>"));
+    Mail placed = next();
+    reject(order);
+    Mail refused = next();
+
+    assertThat(placed.to()).isEqualTo(ANN);
+    assertThat(placed.from()).isEqualTo("orders@shop.example");
+    assertThat(placed.subject()).isEqualTo("Your order " + OrderNumber.of(order) + " is placed");
+    assertThat(placed.text()).contains("Dishes: \u00a320.00", "Tip: \u00a31.50", "at the door");
+    assertThat(refused.text()).contains("was refused", "there is nothing to pay");
+    for (Mail mail : List.of(placed, refused)) {
+      assertThat(mail.fromName() + mail.text())
+          .contains(mail.stopUrl())
+          .doesNotContain(
+              restaurantName(), "Leek pie", "No leeks", "Well done", "No flour", Takeaway.STREET);
+    }
+  }
+
+  @Test
+  void a_confirmed_address_gets_the_dishes_each_delay_and_the_reason_in_the_restaurants_name() {
+    Person ann = guest(ANN);
+    done(confirm(link(ann, ANN), null));
+    String first = takeaway.place(ann);
+    Mail placed = next();
+    reject(first);
+
+    assertThat(placed.fromName()).isEqualTo(restaurantName());
+    assertThat(placed.text()).contains("1 \u00d7 Leek pie: \u00a320.00").doesNotContain("/confirm");
+    assertThat(next().text()).contains("The reason given: No flour");
+    String second = takeaway.place(ann);
+    takeaway.owner().work(second, "accept");
+    next();
+    for (int hours = 1; hours <= 2; hours++) {
+      delay(second, hours);
+      assertThat(next().text()).contains("is delayed", "It should arrive on");
+    }
+  }
+
+  @Test
+  void the_operators_own_restaurant_is_named_to_an_unconfirmed_address() {
+    takeaway.operator();
+    frontEnd.cluster().give(takeaway.id(), "boss");
+    takeaway.place(guest(ANN));
+
+    assertThat(next().text()).contains(restaurantName(), "Leek pie").doesNotContain("No leeks");
+  }
+
+  @Test
+  void the_link_shows_its_order_to_anybody_for_90_days_and_nothing_that_the_customer_wrote() {
+    Person ann = Person.account(frontEnd, "ann", Role.CUSTOMER);
+    done(ann.put(EMAIL, body(ANN)));
+    String order = takeaway.place(ann);
+    String secret = secretIn(next(), "order");
+    String other = takeaway.place(ann);
+    reject(order);
+
+    JsonNode news = done(look(secret));
+
+    assertThat(news.at("/receipt/status").asText()).isEqualTo("REJECTED");
+    assertThat(news.toString())
+        .contains("Leek pie", "No flour")
+        .doesNotContain(Takeaway.STREET, Takeaway.PHONE, "Ada", "No leeks", "Gate 4711");
+    assertThat(look(secret.replace(order, other)).refusal()).isEqualTo("410 LINK_GONE");
+    assertThat(look("nothing").refusal()).isEqualTo("410 LINK_GONE");
+    assertThat(stop(secret, true).refusal()).isEqualTo("410 LINK_GONE");
+    frontEnd.skipMillis(Duration.ofDays(91).toMillis());
+    assertThat(look(secret).refusal()).isEqualTo("410 LINK_GONE");
+  }
+
+  @Test
+  void a_mailbox_is_written_to_three_times_whoever_asks_and_the_next_one_is_told() {
+    String first = takeaway.place(guest(ANN));
+    next();
+    link(Person.guest(frontEnd), "ann+2@example.org");
+    link(Person.guest(frontEnd), "ann+3@example.org");
+    Person fourth = guest(ANN);
+    takeaway.place(fourth);
+
+    assertThat(sent()).isEmpty();
+    assertThat(keptBack(fourth)).isEqualTo("MAILBOX_LIMIT");
+    reject(first);
+    assertThat(next().subject()).endsWith("was refused");
+    frontEnd.skipMillis(Duration.ofDays(2).toMillis());
+    link(fourth, ANN);
+    assertThat(keptBack(fourth)).isEmpty();
+  }
+
+  @Test
+  void an_unconfirmed_address_gets_one_mail_however_often_the_order_is_delayed() {
+    String order = takeaway.place(guest(ANN));
+    takeaway.owner().work(order, "accept");
+    next();
+    delay(order, 1);
+    next();
+    delay(order, 2);
+
+    assertThat(sent()).isEmpty();
+  }
+
+  @Test
+  void a_person_reaches_five_strangers_and_new_guests_of_one_network_twenty() {
+    Person one = Person.guest(frontEnd);
+    IntStream.range(0, 6).forEach(i -> done(ask(one, i + "@example.org")));
+    assertThat(keptBack(one)).isEqualTo("SENDER_LIMIT");
+    sent();
+
+    int reached = 0;
+    for (int i = 10; i < 30; i++) {
+      done(ask(Person.guest(frontEnd), i + "@example.org"));
+      reached += sent().size();
+    }
+    assertThat(reached).isEqualTo(15);
+  }
+
+  @Test
+  void many_networks_reach_two_hundred_strangers_and_confirmed_addresses_still_get_their_mail() {
+    Person ann = guest(ANN);
+    done(confirm(link(ann, ANN), null));
+    for (int i = 1; i < 200; i++) {
+      Addressee to = new Addressee("g" + i, KEYS.hashes(i + "@example.org"), "n" + i);
+      frontEnd.cluster().force(new AdmitMail("t", "o" + i, "PLACED", to, frontEnd.nowMillis()));
+    }
+
+    assertThat(done(ask(Person.guest(frontEnd), "bob@example.org")).at("/keptBack/cause").asText())
+        .isEqualTo("CLUSTER_LIMIT");
+    takeaway.place(ann);
+    assertThat(next().to()).isEqualTo(ANN);
+  }
+
+  @Test
+  void the_stop_link_ends_all_mail_to_the_mailbox_until_it_is_allowed_again() {
+    String order = takeaway.place(guest(ANN));
+    String secret = secretIn(next(), "stop");
+    done(stop(secret, true));
+    reject(order);
+    Person other = Person.guest(frontEnd);
+    done(ask(other, "ann+x@example.org"));
+
+    assertThat(sent()).isEmpty();
+    assertThat(keptBack(other)).isEqualTo("STOPPED");
+    done(stop(secret, false));
+    assertThat(link(other, ANN)).isNotEmpty();
+  }
+
+  @Test
+  void a_reset_goes_to_a_confirmed_address_works_once_and_is_answered_alike_for_every_name() {
+    Person ann = Person.guest(frontEnd).signUp("Ann", Role.CUSTOMER);
+    String confirming = link(ann, ANN);
+    JsonNode unconfirmed = reset("Ann");
+    assertThat(sent()).isEmpty();
+    done(confirm(confirming, FakeCluster.PASSWORD));
+
+    assertThat(reset(" ann")).isEqualTo(unconfirmed).isEqualTo(reset("Nobody"));
+
+    String use = "{'secret':'" + secretIn(next(), "join") + "','password':'three new words'}";
+    done(Person.guest(frontEnd).post("/v1/links/use", use));
+    done(ann.tryLogIn("Ann", "three new words"));
+    assertThat(Person.guest(frontEnd).post("/v1/links/use", use).refusal())
+        .isEqualTo("410 LINK_GONE");
+    IntStream.range(0, 5).forEach(i -> reset("Ann"));
+    assertThat(sent()).hasSize(2);
+  }
+
+  @Test
+  void a_stolen_session_cannot_get_a_reset_to_another_address() {
+    Person ann = Person.guest(frontEnd).signUp("Ann", Role.CUSTOMER);
+    String own = link(ann, ANN);
+    done(confirm(own, FakeCluster.PASSWORD));
+
+    String thiefs = link(ann, "thief@example.org");
+
+    assertThat(confirm(thiefs, null).text("pointer")).isEqualTo("/password");
+    assertThat(confirm(thiefs, "a good guess").text("pointer")).isEqualTo("/password");
+    assertThat(confirm(own, FakeCluster.PASSWORD).refusal()).isEqualTo("410 LINK_GONE");
+    reset("Ann");
+    assertThat(sent()).isEmpty();
+  }
+
+  @Test
+  void an_operator_gets_no_reset_by_mail() {
+    Person chief = Person.withCredential(frontEnd).signUp("Chief", Role.OPERATOR);
+    done(confirm(link(chief, ANN), FakeCluster.PASSWORD));
+
+    reset("Chief");
+
+    assertThat(sent()).isEmpty();
+  }
+
+  @Test
+  void a_mail_is_tried_again_under_its_id_until_its_news_is_stale() {
+    answer = new Outcome(Ending.NOT_NOW, "451 later");
+    String order = takeaway.place(guest(ANN));
+    String id = next().id();
+    frontEnd.advance(Duration.ofSeconds(6));
+    assertThat(next().id()).isEqualTo(id);
+    assertThat(mails().at("/0/note").asText()).isEqualTo("451 later");
+
+    answer = Outcome.TAKEN;
+    reject(order);
+    frontEnd.advance(Duration.ofSeconds(31));
+
+    assertThat(next().subject()).endsWith("was refused");
+    assertThat(mails().findValuesAsText("state")).containsExactlyInAnyOrder("DONE", "GIVEN_UP");
+  }
+
+  @Test
+  void a_refused_address_is_not_tried_again_and_its_person_is_told() {
+    answer = new Outcome(Ending.NO_MAILBOX, "550 unknown");
+    Person ann = guest(ANN);
+    takeaway.place(ann);
+    next();
+    frontEnd.advance(Duration.ofSeconds(6));
+
+    assertThat(sent()).isEmpty();
+    assertThat(keptBack(ann)).isEqualTo("NO_MAILBOX");
+  }
+
+  @Test
+  void the_operator_sees_at_once_why_a_test_has_failed_and_sees_no_address() {
+    answer = new Outcome(Ending.NOT_NOW, "Connection refused");
+    done(takeaway.operator().post("/v1/mails/test", body(ANN)));
+
+    assertThat(next().to()).isEqualTo(ANN);
+    assertThat(mails().toString())
+        .contains("TEST", "GIVEN_UP", "Connection refused")
+        .doesNotContain(ANN);
+  }
+
+  @Test
+  void nothing_is_sent_while_mail_is_off_and_it_needs_the_public_address() {
+    Person ann = guest(ANN);
+    done(settings("{'mailFrom':'','publicUrl':''}"));
+    takeaway.place(ann);
+
+    assertThat(sent()).isEmpty();
+    assertThat(done(ann.get(EMAIL)).path("mailIsOn").asBoolean()).isFalse();
+    assertThat(ask(ann, ANN).refusal()).isEqualTo("409 MAIL_OFF");
+    assertThat(settings("{'mailFrom':'a@shop.example'}").text("detail")).contains("public address");
+    assertThat(ann.put(EMAIL, body("ann.example.org")).text("pointer")).isEqualTo("/email");
+    assertThat(done(ann.delete(EMAIL)).has("email")).isFalse();
+  }
+
+  private Person guest(String email) {
+    Person guest = Person.guest(frontEnd);
+    done(guest.put(EMAIL, body(email)));
+    return guest;
+  }
+
+  private static String body(String email) {
+    return "{'email':'" + email + "'}";
+  }
+
+  private static HttpAnswer ask(Person person, String email) {
+    return person.post(EMAIL + "/confirmation", body(email));
+  }
+
+  /** Returns the secret of the link that confirms the address. */
+  private String link(Person person, String email) {
+    done(ask(person, email));
+    return secretIn(next(), "confirm");
+  }
+
+  private HttpAnswer confirm(String secret, String password) {
+    String more = password == null ? "" : ",'password':'" + password + "'";
+    return Person.guest(frontEnd)
+        .post("/v1/mail-links/confirm", "{'secret':'" + secret + "'" + more + "}");
+  }
+
+  private HttpAnswer stop(String secret, boolean isStopped) {
+    return Person.guest(frontEnd)
+        .post("/v1/mail-links/stop", "{'secret':'%s','stopped':%s}".formatted(secret, isStopped));
+  }
+
+  private HttpAnswer look(String secret) {
+    return Person.guest(frontEnd).ask("/v1/mail-links/order", "{'secret':'" + secret + "'}");
+  }
+
+  private JsonNode reset(String name) {
+    return done(Person.guest(frontEnd).post("/v1/password-resets", "{'name':'" + name + "'}"));
+  }
+
+  private HttpAnswer settings(String body) {
+    return takeaway.operator().put("/v1/settings", body);
+  }
+
+  private void reject(String order) {
+    done(takeaway.owner().post("/v1/orders/" + order + "/reject", "{'reason':'No flour'}"));
+  }
+
+  private void delay(String order, int hours) {
+    frontEnd.advance(Duration.ofSeconds(1));
+    String at = Rfc3339.ofMillis(frontEnd.nowMillis() + Duration.ofHours(hours).toMillis());
+    done(takeaway.owner().post("/v1/orders/" + order + "/delay", "{'readyAt':'" + at + "'}"));
+  }
+
+  private String restaurantName() {
+    return takeaway.operator().get(takeaway.path()).text("name");
+  }
+
+  private static String keptBack(Person person) {
+    return done(person.get(EMAIL)).at("/keptBack/cause").asText();
+  }
+
+  private JsonNode mails() {
+    return done(takeaway.operator().get("/v1/mails")).path("items");
+  }
+
+  /** What the outbox has tried since the last call. */
+  private List<Mail> sent() {
+    outbox.run();
+    List<Mail> all = List.copyOf(tried);
+    tried.clear();
+    return all;
+  }
+
+  private Mail next() {
+    List<Mail> all = sent();
+    assertThat(all).hasSize(1);
+    return all.get(0);
+  }
+
+  private static String secretIn(Mail mail, String view) {
+    Matcher link =
+        Pattern.compile("https://shop\\.example/(?:mail#/)?" + view + "[a-z-]*[/#](\\S+)")
+            .matcher(mail.text());
+    assertThat(link.find()).as(mail.text()).isTrue();
+    return link.group(1);
+  }
+}

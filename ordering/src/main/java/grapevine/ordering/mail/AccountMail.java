@@ -1,0 +1,45 @@
+package grapevine.ordering.mail;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.telling.Telling;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The mails that are about no order. Their names are on disks, as the subjects of tasks. */
+public enum AccountMail {
+  CONFIRM,
+  RESET,
+  TEST;
+
+  /** The same for each retry of the call. */
+  public static String taskId(Hash128 call) {
+    return "mail_" + call.hex();
+  }
+
+  /** Empty for a mail about an order. */
+  public static Optional<AccountMail> in(Task task) {
+    return Arrays.stream(values()).filter(each -> each.name().equals(task.subject())).findFirst();
+  }
+
+  /**
+   * @param address its hash. If the person has another address by then, the mail is not sent
+   */
+  void want(Hash128 call, String personId, String address, long atMillis, ForcedState state) {
+    Action.want(
+        new Task(
+            taskId(call), Task.Kind.MAIL, Telling.MAIL_SERVER, name(), address + " " + personId),
+        atMillis,
+        state);
+  }
+
+  static String addressOf(Task task) {
+    return task.detail().split(" ", 2)[0];
+  }
+
+  static String personOf(Task task) {
+    return task.detail().split(" ", 2)[1];
+  }
+}

@@ -1,0 +1,34 @@
+package grapevine.ordering.mail;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+
+/**
+ * Forced: the reader of an address has said that it is this person's, and so wants mail again. For
+ * an account, the front end has also checked the password.
+ */
+public record ConfirmAddress(String personId, MailKeys.Hashes hashes, long atMillis)
+    implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("confirm-address", ConfirmAddress.class);
+
+  public ConfirmAddress {
+    Bounds.required("personId", personId, Bounds.ID_CHARS);
+    Bounds.present("hashes", hashes);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    state.keep(MailFacts.confirmedKey(personId), new MailFacts.Confirmed(hashes.address()));
+    new NoteKeptBack(personId, hashes.address(), null, atMillis).decide(state);
+    return new StopMail(hashes.mailbox(), false).decide(state);
+  }
+}

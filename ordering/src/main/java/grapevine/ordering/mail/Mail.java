@@ -1,0 +1,35 @@
+package grapevine.ordering.mail;
+
+import grapevine.ordering.text.TypedText;
+
+/**
+ * One e-mail in plain text. It is written for each try, and never stored.
+ *
+ * @param id that of its task
+ * @param stopUrl where the reader stops such mails; null for a mail that has no such link
+ */
+public record Mail(
+    String id,
+    long atMillis,
+    String from,
+    String fromName,
+    String to,
+    String subject,
+    String text,
+    String stopUrl) {
+  /** A line break in a restaurant's name must not begin another header. */
+  public Mail {
+    fromName = TypedText.plain(fromName);
+    subject = TypedText.plain(subject);
+  }
+
+  /** That of the sender's address. */
+  public String domain() {
+    return from.substring(from.lastIndexOf('@') + 1);
+  }
+
+  @Override
+  public String toString() {
+    return "mail " + id;
+  }
+}

@@ -1,0 +1,51 @@
+package grapevine.ordering.mail;
+
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedState;
+import java.time.Duration;
+
+/**
+ * The limits on mail that its reader may not have asked for. Each is a token bucket in a fact, so
+ * it holds across members and restarts. The names are on disks.
+ */
+enum MailLimit {
+  MAILBOX(3, Duration.ofDays(2), Hindrance.MAILBOX_LIMIT),
+  PERSON(5, Duration.ofHours(6), Hindrance.SENDER_LIMIT),
+  /** A new guest is a new person, but has the same network. Many people can share one. */
+  NETWORK(20, Duration.ofMinutes(30), Hindrance.SENDER_LIMIT),
+  CLUSTER(200, Duration.ofMinutes(2), Hindrance.CLUSTER_LIMIT),
+  /** Anybody can ask for the reset of an account's password. */
+  RESET(3, Duration.ofHours(1), Hindrance.MAILBOX_LIMIT);
+
+  final int atOnceMax;
+  final Hindrance hindrance;
+  private final long intervalMillis;
+
+  MailLimit(int atOnceMax, Duration interval, Hindrance hindrance) {
+    this.atOnceMax = atOnceMax;
+    this.intervalMillis = interval.toMillis();
+    this.hindrance = hindrance;
+  }
+
+  /**
+   * @param fullAtMillis when the bucket has all its tokens again
+   */
+  record Bucket(long fullAtMillis) {}
+
+  boolean allows(String subject, long atMillis, ForcedState state) {
+    return fullAtMillis(subject, atMillis, state) - atMillis <= (atOnceMax - 1) * intervalMillis;
+  }
+
+  void count(String subject, long atMillis, ForcedState state) {
+    state.keep(key(subject), new Bucket(fullAtMillis(subject, atMillis, state) + intervalMillis));
+  }
+
+  private long fullAtMillis(String subject, long atMillis, ForcedState state) {
+    return Math.max(
+        atMillis, state.find(key(subject), Bucket.class).map(Bucket::fullAtMillis).orElse(0L));
+  }
+
+  private String key(String subject) {
+    return ForcedFacts.key("mail-limit", name(), subject);
+  }
+}

@@ -1,0 +1,40 @@
+package grapevine.ordering.mail;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+import grapevine.ordering.outbox.Action;
+import java.util.List;
+
+/** Queries about mail, and their answers. All need feature level 6. */
+public sealed interface MailQuery<A extends Answer> extends Query<A> {
+
+  record GetRecipient(String person) implements MailQuery<FoundRecipient> {
+    public GetRecipient {
+      Bounds.required("person", person, Bounds.ID_CHARS);
+    }
+  }
+
+  record FoundRecipient(Recipient recipient, boolean mailIsOn) implements Answer {}
+
+  /** For whoever has shown the link in a mail about this order. */
+  record GetOrderNews(String orderId) implements MailQuery<FoundOrderNews> {
+    public GetOrderNews {
+      Bounds.required("orderId", orderId, Bounds.ID_CHARS);
+    }
+  }
+
+  record FoundOrderNews(OrderNews news) implements Answer {}
+
+  /** The last mails, for operators. */
+  record ListMails() implements MailQuery<FoundMails> {}
+
+  /**
+   * @param mails the one that was wanted last comes first
+   */
+  record FoundMails(List<Action> mails) implements Answer {
+    public FoundMails {
+      mails = List.copyOf(mails);
+    }
+  }
+}

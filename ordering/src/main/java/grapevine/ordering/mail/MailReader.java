@@ -1,0 +1,95 @@
+package grapevine.ordering.mail;
+
+import grapevine.common.Json;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.answer.FactMemory;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.answer.LastRows;
+import grapevine.ordering.answer.RestaurantMemory;
+import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.orders.OrderMemory;
+import grapevine.ordering.orders.OrderReader;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.takings.ReceiptReader;
+import grapevine.ordering.telling.Telling;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Answers each {@link MailQuery} from one committed state. */
+public record MailReader(FactReader facts, ReceiptReader receipts) {
+  private static final int MAILS_MAX = 100;
+
+  /** For a performer, which keeps nothing from one state to the next. */
+  static MailReader of(CommittedState state, Catalogue catalogue) {
+    LastRows none = new LastRows();
+    FactReader facts = new FactReader(state, new FactMemory(none), catalogue.isDemo());
+    OrderReader orders =
+        new OrderReader(state, new OrderReader.Safety(state.timestamps().settled(), 1));
+    return new MailReader(
+        facts,
+        new ReceiptReader(
+            state,
+            new OrderAnswers(state, orders, facts, new OrderMemory(none)),
+            new KitchenReader(state, new RestaurantMemory(), catalogue),
+            catalogue));
+  }
+
+  public Answer answer(MailQuery<?> query) throws CommittedState.Outdated {
+    if (query instanceof MailQuery.GetRecipient get) {
+      return new MailQuery.FoundRecipient(
+          Recipient.read(get.person(), facts), facts.settings().sendsMail());
+    }
+    if (query instanceof MailQuery.GetOrderNews get) {
+      return news(get.orderId())
+          .<Answer>map(MailQuery.FoundOrderNews::new)
+          .orElseGet(OrderAnswers::unknown);
+    }
+    return new MailQuery.FoundMails(mails());
+  }
+
+  Optional<OrderNews> news(String orderId) throws CommittedState.Outdated {
+    Optional<OrderReader.Found> found = receipts.orders().find(orderId);
+    return found.isEmpty()
+        ? Optional.empty()
+        : Optional.of(OrderNews.of(found.get().order(), receipts.of(found.get().order())));
+  }
+
+  /** Any other owner could name a restaurant or a dish after an advertisement, and order it. */
+  boolean isOperators(String restaurantId) throws CommittedState.Outdated {
+    Optional<String> owner = facts.ownerOf(restaurantId);
+    return owner.isPresent()
+        && facts
+            .account(owner.get())
+            .filter(it -> !it.deleted() && it.role() == Role.OPERATOR)
+            .isPresent();
+  }
+
+  private List<Action> mails() throws CommittedState.Outdated {
+    return facts
+        .committed()
+        .newest(
+            RowIndex.AUDIENCE,
+            Subjects.of(Telling.MAIL_SERVER),
+            OperationKind.FACT,
+            ListCursor.START,
+            MAILS_MAX)
+        .stream()
+        // Another audience can have the same fingerprint.
+        .filter(row -> Fact.keyIn(row).startsWith(Action.key("")))
+        .map(row -> Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Action.class))
+        .filter(action -> action.task().kind() == Task.Kind.MAIL)
+        .sorted(Comparator.comparingLong(Action::wantedAtMillis).reversed())
+        .toList();
+  }
+}

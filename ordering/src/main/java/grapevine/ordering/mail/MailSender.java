@@ -1,0 +1,30 @@
+package grapevine.ordering.mail;
+
+/** Hands a mail to a mail server within 30 seconds. Several threads call it at once. */
+public interface MailSender {
+  /** For a replica manager that was given no mail server. */
+  MailSender NONE =
+      mail ->
+          new Outcome(
+              Ending.NOT_NOW,
+              "There is no mail server. Start every replica manager with --mail-server.");
+
+  Outcome send(Mail mail);
+
+  enum Ending {
+    TAKEN,
+    /** The server has answered 4xx, or not at all. */
+    NOT_NOW,
+    /** The server has answered 5xx to the recipient. */
+    NO_MAILBOX,
+    /** The server has answered 5xx to anything else. */
+    REFUSED
+  }
+
+  /**
+   * @param note for the operator. It is stored, so it holds no address and no password
+   */
+  record Outcome(Ending ending, String note) {
+    public static final Outcome TAKEN = new Outcome(Ending.TAKEN, "The mail server has taken it.");
+  }
+}

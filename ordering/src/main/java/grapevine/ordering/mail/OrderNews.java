@@ -1,0 +1,140 @@
+package grapevine.ordering.mail;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.Service;
+import grapevine.ordering.orders.Arrival;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderPayment;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.payments.Refund;
+import grapevine.ordering.takings.Receipt;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * How an order is doing, in words for a mail and for the page that its link opens. It has nothing
+ * that the customer has written, because a mistyped address sends it to a stranger.
+ *
+ * @param expected when the food comes, or can be collected; null if that is past or not known
+ * @param reason why the restaurant or an operator has ended the order; null if none was given
+ * @param money what is paid, or what comes back
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record OrderNews(
+    String restaurantId,
+    String restaurantName,
+    String expected,
+    String reason,
+    String money,
+    Receipt receipt) {
+  private static final ZoneId LONDON = ZoneId.of("Europe/London");
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("EEEE d MMMM", Locale.UK).withZone(LONDON);
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm", Locale.UK).withZone(LONDON);
+  private static final Set<String> LOST =
+      Arrays.stream(OrderStatus.values())
+          .filter(OrderStatus::isLost)
+          .map(OrderStatus::publicName)
+          .collect(Collectors.toUnmodifiableSet());
+
+  static OrderNews of(Order order, Receipt receipt) {
+    boolean isLost = LOST.contains(order.status());
+    return new OrderNews(
+        order.restaurantId(),
+        order.restaurantName(),
+        isLost || order.arrival() == null ? null : expected(order.arrival(), order.service()),
+        isLost ? reason(order) : null,
+        isLost ? moneyBack(order) : moneyDue(order),
+        receipt);
+  }
+
+  static String pounds(long pence) {
+    return String.format(
+        Locale.UK,
+        "%s\u00a3%d.%02d",
+        pence < 0 ? "-" : "",
+        Math.abs(pence) / 100,
+        Math.abs(pence) % 100);
+  }
+
+  private static String expected(Arrival arrival, Service service) {
+    Instant from = Instant.ofEpochMilli(Rfc3339.toMillis(arrival.from()));
+    Instant to = Instant.ofEpochMilli(Rfc3339.toMillis(arrival.to()));
+    String what =
+        service == Service.COLLECTION
+            ? "be ready to collect"
+            : arrival.travelUnknown() == null ? "arrive" : "leave the restaurant";
+    return "It should %s on %s, between %s and %s."
+        .formatted(what, DAY.format(from), CLOCK.format(from), CLOCK.format(to));
+  }
+
+  private static String reason(Order order) {
+    String reason = null;
+    for (Order.Event event : order.events()) {
+      if (event.status().equals(order.status()) && !event.by().equals("customer")) {
+        reason = event.reason();
+      }
+    }
+    return reason == null || reason.isBlank() ? null : reason;
+  }
+
+  private static String moneyDue(Order order) {
+    if (order.toCollectPence() > 0) {
+      String where = order.service() == Service.DELIVERY ? "at the door" : "at the counter";
+      return "%s %s %s."
+          .formatted(
+              order.isCompleted() ? "You have paid" : "You pay",
+              pounds(order.toCollectPence()),
+              where);
+    }
+    if (!order.isPaidOnline()) {
+      return "There is nothing to pay "
+          + (order.unpaidPence() > 0 ? "at the door. See the receipt." : "now.");
+    }
+    return order.payment().online() == OrderPayment.Online.TAKEN
+        ? "You have paid %s online.".formatted(pounds(order.payment().takenPence()))
+        : "%s is held on your card. What you owe is taken when the food is ready."
+            .formatted(pounds(order.payment().onlinePence()));
+  }
+
+  private static String moneyBack(Order order) {
+    if (order.collectedPence() > 0) {
+      return "You have paid %s. Ask the restaurant about a refund."
+          .formatted(pounds(order.collectedPence()));
+    }
+    OrderPayment payment = order.payment();
+    if (payment == null || payment.online() == null) {
+      return "You have paid nothing, and there is nothing to pay.";
+    }
+    return switch (payment.online()) {
+      case UNPAID -> "Nothing was taken from your card.";
+      case HELD -> "You get back what is held on your card.";
+      case RELEASING, RELEASED ->
+          "Nothing is taken from your card. Your bank may still show the hold for some days.";
+      case TAKEN ->
+          "You have paid %s online. %s".formatted(pounds(payment.takenPence()), refunds(order));
+    };
+  }
+
+  private static String refunds(Order order) {
+    if (order.owedPence() > 0) {
+      return "A refund has failed, so the restaurant owes you %s."
+          .formatted(pounds(order.owedPence()));
+    }
+    long pence =
+        order.payment().refunds().stream()
+            .filter(refund -> refund.state() != Refund.State.STOPPED)
+            .mapToLong(OrderPayment.Refunded::pence)
+            .sum();
+    return pence > 0
+        ? "You get %s back.".formatted(pounds(pence))
+        : "No refund has been made so far. The order's page shows any that follows.";
+  }
+}

@@ -1,0 +1,54 @@
+package grapevine.ordering.mail;
+
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.state.CommittedState;
+import java.util.Optional;
+
+/**
+ * What is known of one person's address, and of the mail to it. Each field may be null.
+ *
+ * @param accountName null for a guest
+ * @param confirmed as in {@link MailFacts.Confirmed}
+ */
+public record Recipient(
+    SetEmail email, String accountName, String confirmed, MailFacts.KeptBack keptBack) {
+  /** A deleted account has no address. */
+  static Recipient read(String person, FactReader facts) throws CommittedState.Outdated {
+    Optional<Account> account = facts.account(person);
+    if (account.filter(Account::deleted).isPresent()) {
+      return new Recipient(null, null, null, null);
+    }
+    return new Recipient(
+        new ContactReader(facts).email(person).orElse(null),
+        account.map(Account::name).orElse(null),
+        facts
+            .find(MailFacts.confirmedKey(person), MailFacts.Confirmed.class)
+            .map(MailFacts.Confirmed::address)
+            .orElse(null),
+        facts.find(MailFacts.keptBackKey(person), MailFacts.KeptBack.class).orElse(null));
+  }
+
+  /** Only for somebody who has an address. */
+  public Addressee addressee(MailKeys keys) {
+    return new Addressee(email.person(), keys.hashes(email.email()), email.sender());
+  }
+
+  public boolean isConfirmed(MailKeys keys) {
+    return email != null && keys.hashes(email.email()).address().equals(confirmed);
+  }
+
+  /** Why the last mail to the present address has not gone. */
+  public Optional<MailFacts.KeptBack> lastKeptBack(MailKeys keys) {
+    return Optional.ofNullable(keptBack)
+        .filter(last -> email != null && last.hindrance() != null)
+        .filter(last -> last.address().equals(keys.hashes(email.email()).address()));
+  }
+
+  @Override
+  public String toString() {
+    return "a recipient of mail";
+  }
+}

@@ -1,0 +1,65 @@
+package grapevine.ordering.mail;
+
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.IssueLink;
+import grapevine.ordering.accounts.Link;
+import grapevine.ordering.accounts.Role;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Forced: mails a link that resets a password, if the account has confirmed an address with its
+ * password. The result is the same if nothing is sent. Operators get no such mail: whoever could
+ * read it, at the mail server or in the mailbox, would have the whole cluster.
+ *
+ * @param accountId null if no account has the name
+ * @param linkId that of the secret which {@link MailKeys#resetSecret} gives for the task
+ */
+public record RequestReset(Hash128 call, String accountId, String linkId, long atMillis)
+    implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("request-reset", RequestReset.class);
+  private static final Duration LINK_LIFE = Duration.ofHours(1);
+
+  public RequestReset {
+    Bounds.present("call", call);
+    Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
+    Bounds.required("linkId", linkId, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    Optional.ofNullable(accountId)
+        .flatMap(id -> AccountFacts.<RuntimeException>living(state::find, id))
+        .map(fact -> fact.toAccount(accountId))
+        .filter(account -> account.role() != Role.OPERATOR)
+        .ifPresent(account -> mail(account, state));
+    return ForcedResult.DONE;
+  }
+
+  private void mail(Account account, ForcedState state) {
+    Optional<MailFacts.Confirmed> confirmed =
+        state.find(MailFacts.confirmedKey(accountId), MailFacts.Confirmed.class);
+    if (confirmed.isEmpty() || !MailLimit.RESET.allows(accountId, atMillis, state)) {
+      return;
+    }
+    MailLimit.RESET.count(accountId, atMillis, state);
+    int turn = account.standingOrFirst().passwordTurn();
+    long expiry = atMillis + LINK_LIFE.toMillis();
+    new IssueLink(linkId, new Link(Link.Purpose.RESET, null, null, accountId, turn, null, expiry))
+        .decide(state);
+    AccountMail.RESET.want(call, accountId, confirmed.get().address(), atMillis, state);
+  }
+}

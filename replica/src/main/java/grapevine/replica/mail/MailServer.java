@@ -1,0 +1,74 @@
+package grapevine.replica.mail;
+
+import grapevine.common.HostPort;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.regex.Pattern;
+
+/**
+ * Where mail is handed over, and as whom. Nothing that this record prints or throws holds the
+ * password.
+ *
+ * @param user null if the server wants no login; so is {@code password}
+ */
+public record MailServer(Security security, String host, int port, String user, String password) {
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)localhost|127(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}|\\[::1]");
+
+  /** The first two are those of RFC 8314. Both check the server's certificate and name. */
+  public enum Security {
+    TLS("smtps", 465),
+    STARTTLS("smtp", 587),
+    PLAIN("smtp+plain", 25);
+
+    private final String scheme;
+    private final int usualPort;
+
+    Security(String scheme, int usualPort) {
+      this.scheme = scheme;
+      this.usualPort = usualPort;
+    }
+  }
+
+  public MailServer {
+    if (security == Security.PLAIN && !LOOPBACK.matcher(host).matches()) {
+      throw new IllegalArgumentException(
+          "--mail-server: smtp+plain is only for a server on this machine (127.0.0.1). Use smtp:// or smtps://");
+    }
+    if (security == Security.STARTTLS && port == Security.TLS.usualPort) {
+      throw new IllegalArgumentException(
+          "--mail-server: port 465 speaks TLS at once. Use smtps://");
+    }
+    if ((user == null) != (password == null)) {
+      throw new IllegalArgumentException("--mail-user and --mail-password-file come together");
+    }
+  }
+
+  /** Throws an {@link IllegalArgumentException} whose message is for people. */
+  public static MailServer at(String url, String user, String password) {
+    if (url.contains("@")) {
+      throw new IllegalArgumentException(
+          "--mail-server takes no login: give --mail-user and --mail-password-file");
+    }
+    try {
+      URI parts = new URI(url.strip());
+      for (Security security : Security.values()) {
+        if (security.scheme.equalsIgnoreCase(parts.getScheme())
+            && parts.getHost() != null
+            && parts.getPort() <= HostPort.PORT_MAX) {
+          int port = parts.getPort() > 0 ? parts.getPort() : security.usualPort;
+          return new MailServer(security, parts.getHost(), port, user, password);
+        }
+      }
+    } catch (URISyntaxException e) {
+      // Reported below, like any other text that is not such a URL.
+    }
+    throw new IllegalArgumentException(
+        "--mail-server takes smtp://HOST (STARTTLS, port 587), smtps://HOST (TLS, port 465) or smtp+plain://127.0.0.1, each with an optional :PORT");
+  }
+
+  @Override
+  public String toString() {
+    return security.scheme + "://" + host + ":" + port;
+  }
+}

@@ -1,0 +1,139 @@
+package grapevine.replica.mail;
+
+import grapevine.ordering.mail.Mail;
+import grapevine.ordering.mail.MailSender;
+import grapevine.protocol.Outcome;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.UnsupportedEncodingException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
+
+/** Hands each mail to the mail server over a connection of its own. Thread-safe. */
+public final class SmtpSender implements MailSender {
+  /** The outbox wants a try to end within 30 seconds. */
+  private static final Duration PATIENCE = Duration.ofSeconds(25);
+
+  private static final int REASON_CHARS_MAX = 200;
+  private static final String UTF_8 = "UTF-8";
+
+  private final MailServer server;
+  private final Duration patience;
+
+  public SmtpSender(MailServer server) {
+    this(server, PATIENCE);
+  }
+
+  SmtpSender(MailServer server, Duration patience) {
+    this.server = server;
+    this.patience = patience;
+  }
+
+  @Override
+  public Outcome send(Mail mail) {
+    try (TimedSocket socket = new TimedSocket(patience)) {
+      Session session = Session.getInstance(properties(mail, socket));
+      SMTPTransport transport = new SMTPTransport(session, null);
+      try {
+        MimeMessage message = message(mail, session);
+        transport.connect(server.host(), server.port(), server.user(), server.password());
+        transport.sendMessage(message, message.getAllRecipients());
+        return Outcome.TAKEN;
+      } catch (MessagingException | UnsupportedEncodingException e) {
+        return socket.isOver()
+            ? new Outcome(Ending.NOT_NOW, server + " did not answer in time.")
+            : failure(e, transport, mail);
+      } finally {
+        quit(transport);
+      }
+    }
+  }
+
+  private Properties properties(Mail mail, TimedSocket socket) {
+    Properties all = new Properties();
+    boolean isStartTls = server.security() == MailServer.Security.STARTTLS;
+    all.put("mail.smtp.ssl.enable", server.security() == MailServer.Security.TLS);
+    all.put("mail.smtp.starttls.enable", isStartTls);
+    all.put("mail.smtp.starttls.required", isStartTls);
+    all.put("mail.smtp.ssl.checkserveridentity", true);
+    all.put("mail.smtp.auth", server.user() != null);
+    all.put("mail.smtp.socketFactory", socket);
+    all.put("mail.smtp.socketFactory.fallback", false);
+    all.put("mail.smtp.quitwait", false);
+    // Otherwise the library looks this machine's name up, and tells it to every reader.
+    all.put("mail.smtp.localhost", mail.domain());
+    return all;
+  }
+
+  @SuppressWarnings("JavaUtilDate") // the library takes nothing else
+  private static MimeMessage message(Mail mail, Session session)
+      throws MessagingException, UnsupportedEncodingException {
+    MimeMessage message =
+        new MimeMessage(session) {
+          @Override
+          protected void updateMessageID() throws MessagingException {
+            // The same for each try, so a mailbox can drop a mail that comes twice.
+            setHeader("Message-ID", "<" + mail.id() + "@" + mail.domain() + ">");
+          }
+        };
+    message.setFrom(new InternetAddress(mail.from(), mail.fromName(), UTF_8));
+    message.setRecipient(Message.RecipientType.TO, new InternetAddress(mail.to()));
+    message.setSubject(mail.subject(), UTF_8);
+    message.setSentDate(Date.from(Instant.ofEpochMilli(mail.atMillis())));
+    message.setHeader("Auto-Submitted", "auto-generated");
+    if (mail.stopUrl() != null) {
+      message.setHeader("List-Unsubscribe", "<" + mail.stopUrl() + ">");
+    }
+    message.setText(mail.text(), UTF_8);
+    message.saveChanges();
+    return message;
+  }
+
+  private Outcome failure(Exception thrown, SMTPTransport transport, Mail mail) {
+    int code = transport.getLastReturnCode();
+    Throwable cause = thrown;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    if (code < 400) {
+      String reason = cause.getClass().getSimpleName() + ": " + cause.getMessage();
+      return new Outcome(Ending.NOT_NOW, "No mail got to " + server + ". " + told(reason, mail));
+    }
+    Ending ending =
+        code < 500
+            ? Ending.NOT_NOW
+            : cause instanceof SMTPAddressFailedException ? Ending.NO_MAILBOX : Ending.REFUSED;
+    String what =
+        thrown instanceof AuthenticationFailedException ? " refused the login: " : " answered: ";
+    return new Outcome(ending, server + what + told(transport.getLastServerResponse(), mail));
+  }
+
+  /** Servers quote the recipient, whole or in part, and a reason is stored for ever. */
+  private String told(String reason, Mail mail) {
+    String name = mail.to().substring(0, mail.to().lastIndexOf('@'));
+    String text =
+        (server.password() == null ? reason : reason.replace(server.password(), "(password)"))
+            .replaceAll("\\S*@\\S*", "(address)")
+            .replaceAll("(?i)(?<!\\w)" + Pattern.quote(name) + "(?!\\w)", "(address)")
+            .replaceAll("[^!-~]+", " ")
+            .strip();
+    return text.substring(0, Math.min(text.length(), REASON_CHARS_MAX));
+  }
+
+  private static void quit(SMTPTransport transport) {
+    try {
+      transport.close();
+    } catch (MessagingException e) {
+      // The server has already said whether it takes the mail.
+    }
+  }
+}

@@ -95,7 +95,7 @@ class PhotosTest {
         Files.writeString(file("old", member, lost), "damaged");
       }
 
-      Path key = Files.writeString(folder.resolve("key"), "ffeeddccbbaa99887766554433221100");
+      Path key = Files.writeString(folder.resolve("key"), RunningCluster.KEY_TEXT);
       client.width = 400;
       int exitCode =
           client.run(

@@ -8,7 +8,10 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
 import grapevine.ordering.cluster.RetiredProcesses;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -16,7 +19,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +51,32 @@ class ReleasedDataTest {
     unzip(released().resolve(archive), data);
     JsonNode people =
         Json.mapper().readTree(released().resolve(archive).resolveSibling("people.json").toFile());
+    assertThat(losses(data, people)).isEmpty();
+    Path retired = released().resolve(archive).resolveSibling("retired.txt");
+    if (Files.exists(retired)) {
+      assertThat(retiredIn(data.resolve("rm1")))
+          .containsKey(ProcessIdentity.frontEnd(Files.readString(retired).strip()));
+    }
+  }
+
+  /** Otherwise nobody would notice before the next release that the town has stopped working. */
+  @Test
+  void this_program_fills_the_town_and_finds_it_again() throws Exception {
+    Path data = folder.resolve("data");
+    JsonNode people;
+    try (RunningCluster cluster = new RunningCluster(data, 3, 1)) {
+      SmallTown town =
+          new SmallTown(cluster.frontEnd(1), folder, RunningCluster.KEY.linkCredential());
+      town.live();
+      people = Json.mapper().readTree(town.kept().toString());
+    }
+    Files.writeString(data.resolve("cluster.key"), RunningCluster.KEY_TEXT);
+
+    assertThat(photosIn(people)).hasSize(2);
+    assertThat(losses(data, people)).isEmpty();
+  }
+
+  private List<String> losses(Path data, JsonNode people) throws Exception {
     List<String> losses = new ArrayList<>();
     try (RunningCluster cluster = RunningCluster.reopened(data, 3, 1)) {
       String frontEnd = cluster.frontEnd(1);
@@ -60,13 +92,25 @@ class ReleasedDataTest {
                     losses.addAll(
                         Losses.between(seen, resident.get(path), person.getKey() + ": " + path)));
       }
+      for (String photo : photosIn(people)) {
+        HttpRequest request =
+            HttpRequest.newBuilder(URI.create(frontEnd + photo + "/small")).build();
+        if (RunningCluster.HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode()
+            != 200) {
+          losses.add(photo + " is gone");
+        }
+      }
     }
-    assertThat(losses).isEmpty();
-    Path retired = released().resolve(archive).resolveSibling("retired.txt");
-    if (Files.exists(retired)) {
-      assertThat(retiredIn(data.resolve("rm1")))
-          .containsKey(ProcessIdentity.frontEnd(Files.readString(retired).strip()));
-    }
+    return losses;
+  }
+
+  private static List<String> photosIn(JsonNode people) {
+    return Pattern.compile("/photos/[0-9a-f]{64}")
+        .matcher(people.toString())
+        .results()
+        .map(MatchResult::group)
+        .distinct()
+        .toList();
   }
 
   private static Map<ProcessIdentity, Long> retiredIn(Path replica) {

@@ -67,7 +67,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * class. Its timeouts are {@link Patient}.
  */
 public final class RunningCluster implements AutoCloseable, BeforeAllCallback, AfterAllCallback {
-  public static final ClusterKey KEY = ClusterKey.of("ffeeddccbbaa99887766554433221100");
+  static final String KEY_TEXT = "ffeeddccbbaa99887766554433221100";
+  public static final ClusterKey KEY = ClusterKey.of(KEY_TEXT);
 
   /** The common pool may have one thread only, and then nothing would happen at the same time. */
   static final Executor OWN_THREAD = task -> new Thread(task).start();
@@ -379,7 +380,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
             new FrontEndProcess.Identity("fe9", new HostPort("127.0.0.1", 0), Optional.empty()),
             Access.PLAIN,
             Patient.frontEnd(List.of(asName), FAN_OUT),
-            new LinkedReplicas("fe9", known, key),
+            new LinkedReplicas("fe9", known, key, limit -> Patient.CALL_MAX),
             key,
             new ThreadScheduler("fe9"));
     frontEnds.add(frontEnd);
@@ -472,7 +473,7 @@ public final class RunningCluster implements AutoCloseable, BeforeAllCallback, A
             isPlayground,
             stripe == null ? StripeEvents.NONE : new StripeEvents(List.of(stripe.webhookSecret()))),
         isPlayground ? FrontEndSettings.standard(names, fanOut) : Patient.frontEnd(names, fanOut),
-        new LinkedReplicas(name, addresses, own),
+        new LinkedReplicas(name, addresses, own, limit -> Patient.CALL_MAX),
         own,
         new FastForward(name, () -> frontEndsLead, checksStreams));
   }

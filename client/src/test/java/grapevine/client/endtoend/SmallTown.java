@@ -62,6 +62,8 @@ final class SmallTown {
     openRestaurants();
     order();
     talk();
+    openShop();
+    leaveContacts();
     account("gone soon", null);
     residents.remove("gone soon").delete("/v1/accounts/gone%20soon");
     look();
@@ -193,6 +195,38 @@ final class SmallTown {
     vine.post(BURGER + "/broadcasts", text("New: crème brûlée"));
   }
 
+  private void openShop() {
+    boss.put("/v1/settings", "{\"publicUrl\": \"https://order.example.org\"}");
+    vine.put(BURGER + "/shop", "{\"address\": \"burgers\"}");
+    vine.put(
+        BURGER + "/shop",
+        "{\"address\": \"the-vine\", \"colour\": \"#1f7a4d\", \"logo\": \"%s\"}"
+            .formatted(vine.upload(BURGER, 0x1F7A4D)));
+    vine.put(
+        BURGER + "/menu/items/" + dish + "/photo",
+        "{\"picture\": \"%s\"}".formatted(vine.upload(BURGER, 0xE8C070)));
+    vine.put(BURGER + "/payments", "{\"methods\": [\"CASH\", \"CARD_AT_DOOR\"]}");
+  }
+
+  /** The pizzeria has no orders, so no later run has anything to send to these addresses. */
+  private void leaveContacts() {
+    ann.post(
+        "/v1/addresses",
+        """
+    {"name": "Ann Lee", "line1": "1 Palace Green", "postcode": "DH1 3LE", "doorNote": "Ring twice"}
+    """);
+    vine.post(
+        "/v1/push-subscriptions",
+        """
+    {"endpoint": "https://push.example.com/vine", "purpose": "KITCHEN", "restaurantId": "dh1-3le-pizza",
+     "auth": "BTBZMqHH6r4Tts7J_aSIgg",
+     "p256dh": "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4"}
+    """);
+    vine.post(
+        "/v1/webhooks",
+        "{\"restaurantId\": \"dh1-3le-pizza\", \"url\": \"https://till.example.com/orders\"}");
+  }
+
   private static String text(String text) {
     return "{\"text\": \"%s\"}".formatted(text);
   }
@@ -215,6 +249,11 @@ final class SmallTown {
       account.see("/v1/sessions");
       account.see("/v1/messages?limit=100");
     }
+    guest.see(BURGER + "/shop");
+    guest.see(BURGER + "/payments");
+    ann.see("/v1/addresses");
+    vine.see("/v1/push-subscriptions");
+    vine.see("/v1/webhooks?restaurantId=dh1-3le-pizza");
     slow.see("/v1/deliveries?mine=true");
     guest.see("/v1/notices?limit=100");
     boss.see("/v1/accounts?limit=100");

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
  * for the answer. Thread-safe.
  */
 public final class PhotoClient {
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
+  private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
   private static final Duration PHOTO_MAX = Duration.ofSeconds(20);
   private static final Duration LIST_MAX = Duration.ofMinutes(2);
 

@@ -13,11 +13,13 @@ import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.CertificateRenewal;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +31,7 @@ public final class LinkedReplicas implements ReplicaCluster {
   private final ClusterTls tls;
   private final LinkDialler dialler;
   private final Scheduler renewal;
+  private final UnaryOperator<Duration> photoLimits;
   private final Map<String, Link> links = new TreeMap<>();
   private Map<String, HostPort> learnt = Map.of();
   private Listener listener;
@@ -40,6 +43,18 @@ public final class LinkedReplicas implements ReplicaCluster {
    * @param name this front end's name
    */
   public LinkedReplicas(String name, Map<String, HostPort> addresses, ClusterKey key) {
+    this(name, addresses, key, UnaryOperator.identity());
+  }
+
+  /**
+   * @param photoLimits changes each time limit for photos, so that tests can outlast a stall
+   */
+  public LinkedReplicas(
+      String name,
+      Map<String, HostPort> addresses,
+      ClusterKey key,
+      UnaryOperator<Duration> photoLimits) {
+    this.photoLimits = photoLimits;
     this.named = new TreeMap<>(addresses);
     this.tls =
         new ClusterTls(key, ProcessIdentity.frontEnd(name), new ClusterLevel(FeatureLevel.KNOWN));
@@ -149,7 +164,7 @@ public final class LinkedReplicas implements ReplicaCluster {
 
   @Override
   public PhotoStore newPhotoStore(Supplier<CompletableFuture<ClusterView>> view) {
-    return new ReplicaPhotos(this, view);
+    return new ReplicaPhotos(this, new ReplicaPort(tls, photoLimits), view);
   }
 
   @Override

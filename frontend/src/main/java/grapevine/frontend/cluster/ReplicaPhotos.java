@@ -34,9 +34,10 @@ final class ReplicaPhotos implements PhotoStore {
   private final ReplicaPort port;
   private final Supplier<CompletableFuture<ClusterView>> view;
 
-  ReplicaPhotos(ReplicaCluster cluster, Supplier<CompletableFuture<ClusterView>> view) {
+  ReplicaPhotos(
+      ReplicaCluster cluster, ReplicaPort port, Supplier<CompletableFuture<ClusterView>> view) {
     this.cluster = cluster;
-    this.port = cluster.newPort();
+    this.port = port;
     this.view = view;
   }
 

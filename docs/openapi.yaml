@@ -4106,6 +4106,35 @@ paths:
         '404': {$ref: '#/components/responses/WholePage'}
         '503': {$ref: '#/components/responses/PageUnavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/r/{address}/':
+    parameters: [{name: address, in: path, required: true, schema: {type: string}, example: vine}]
+    get:
+      tags: [operation]
+      summary: Redirects to the shop, for links that were typed with a slash at the end
+      x-roles: [anybody]
+      security: [{}]
+      responses:
+        '200': {$ref: '#/components/responses/WholePage'}
+        '301':
+          description: Where the shop is.
+          headers: {Location: {required: true, schema: {type: string, pattern: '^/r/'}}}
+        '404': {$ref: '#/components/responses/WholePage'}
+        '503': {$ref: '#/components/responses/PageUnavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/r/{address}/qr.svg':
+    parameters: [{name: address, in: path, required: true, schema: {type: string}, example: vine}]
+    get:
+      tags: [operation]
+      summary: The link of a shop as a QR code
+      x-roles: [anybody]
+      security: [{}]
+      responses:
+        '200':
+          description: The code.
+          content: {image/svg+xml: {schema: {type: string}}}
+        '404': {$ref: '#/components/responses/NoSuchFile'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /robots.txt:
     get:
       tags: [operation]

@@ -27,6 +27,7 @@ import {word} from './shared/format.js';
 import {openingOf} from './shared/opening.js';
 import {askRights, drivesFor, jobAt, kitchens, knowRights, may, onRights} from './shared/rights.js';
 import {address, go, place, start} from './shared/router.js';
+import {shopView} from './shops/kitchen-shop.js';
 import {ledgerView} from './takings/ledger.js';
 import {vouchersView} from './vouchers/vouchers.js';
 import {webhooksView} from './webhooks/webhooks.js';
@@ -39,6 +40,7 @@ const VIEWS = new Map([
   ['menu', {tab: 'Menu', needs: 'COOK', show: menuView}],
   ['dish', {partOf: 'menu', needs: 'MANAGE', show: dishView}],
   ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
+  ['shop', {tab: 'Shop', needs: 'MANAGE', show: shopView}],
   ['hours', {tab: 'Hours', needs: 'COOK', show: allHours}],
   ['terms', {tab: 'Delivery', needs: 'MANAGE', show: allTerms}],
   ['payments', {tab: 'Payments', needs: 'MANAGE', show: withCases(paymentsView)}],
@@ -181,7 +183,8 @@ async function allHours(context) {
   const [[title, ...week], dates] = await Promise.all([hoursView(context), datesView(context)]);
   return [title, context.query.get('next') && notice('info', h('p', {}, 'Your restaurant is closed until you say when it opens. Then ',
     h('a', {href: address('menu', context.argument), id: 'next'}, 'add your dishes'), ', and say ',
-    h('a', {href: address('payments', context.argument)}, 'how customers pay'), '.')), week, dates];
+    h('a', {href: address('payments', context.argument)}, 'how customers pay'), '. ',
+    h('a', {href: address('shop', context.argument)}, 'Your shop'), ' has the link to give to them.')), week, dates];
 }
 
 async function allTerms(context) {

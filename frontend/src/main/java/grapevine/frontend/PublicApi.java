@@ -34,6 +34,7 @@ import grapevine.frontend.api.places.PlaceApi;
 import grapevine.frontend.api.restaurants.RestaurantRoutes;
 import grapevine.frontend.api.reviews.ReviewApi;
 import grapevine.frontend.api.shops.FirstAddress;
+import grapevine.frontend.api.shops.QrCodeApi;
 import grapevine.frontend.api.shops.ShopApi;
 import grapevine.frontend.api.shops.ShopPages;
 import grapevine.frontend.api.shops.SitemapApi;
@@ -119,6 +120,7 @@ final class PublicApi {
     ShopPages shops = new ShopPages(calls);
     shops.addTo(router);
     new SitemapApi(calls).addTo(router);
+    new QrCodeApi(calls).addTo(router);
     new WebPages(shops::home).addTo(router);
     return router;
   }

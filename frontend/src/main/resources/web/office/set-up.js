@@ -13,7 +13,7 @@ import {openingOf} from '../shared/opening.js';
 import {address, go} from '../shared/router.js';
 import {ownerInvitation} from './invite.js';
 import {action, saying} from './parts.js';
-import {businessChoice, lookupsChoice} from './settings.js';
+import {businessChoice, lookupsChoice, siteChoice} from './settings.js';
 
 /** The steps of one restaurant, each with what it is for. */
 const STEPS = new Map([
@@ -61,17 +61,18 @@ export async function setUpView({argument, leaving}) {
 }
 
 function business({settings}) {
+  const site = siteChoice(settings.publicUrl);
   // A marketplace is also what a cluster is before anybody has chosen.
-  const choices = [businessChoice(settings.business === 'MARKETPLACE' ? null : settings.business), lookupsChoice(settings.postcodeLookups)];
+  const choices = [businessChoice(settings.business === 'MARKETPLACE' ? null : settings.business), site, lookupsChoice(settings.postcodeLookups)];
   return [h('h1', {}, 'Your business'),
     settings.demo && notice('warn', h('p', {}, 'This is the demo: customers also see invented restaurants. For real business, start with ', h('code', {}, '--no-demo'), '.')),
     saving({
-      id: 'business', label: 'Go on', read: () => Object.assign({}, ...choices.map(each => each.read())),
+      id: 'business', label: 'Go on', fields: () => site.fields, read: () => Object.assign({}, ...choices.map(each => each.read())),
       save: async (wanted, key) => {
         await put('/v1/settings', wanted, {key});
         go(address('set-up', wanted.business === 'MARKETPLACE' ? 'owners' : ''));
       },
-    }, choices, h('p', {class: 'hint'}, 'You can change both later, under Settings.'))];
+    }, choices, h('p', {class: 'hint'}, 'You can change all this later, under Settings.'))];
 }
 
 const owners = () => [
@@ -137,6 +138,7 @@ async function firstOrder({id}, signal) {
       h('li', {}, inKitchen('inbox', 'Open your kitchen'), ', and leave it open. It rings for every order.'),
       h('li', {}, h('a', {href: `/${address('menu', id, {postcode})}`, target: '_blank', id: 'to-order'}, 'Order as a customer'), '.'),
       h('li', {}, 'In the kitchen, accept the order and cook it. Then hand it to a driver, or take it out yourself.')),
-    h('p', {}, 'Then ', inKitchen('staff', 'invite your drivers and cooks'), ', and ', inKitchen('menu', 'add the rest of your menu'), '.')),
+    h('p', {}, 'Then ', inKitchen('staff', 'invite your drivers and cooks'), ', and ', inKitchen('menu', 'add the rest of your menu'), '.'),
+    h('p', {}, inKitchen('shop', 'Your shop'), ' has the link and the QR code to give to customers. Add your logo and a cover there.')),
     h('p', {}, h('a', {class: 'button', href: '#/'}, 'To the office'))];
 }

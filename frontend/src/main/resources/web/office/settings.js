@@ -14,21 +14,23 @@ const FEE_PENCE_MAX = 2_000;
 
 export async function settingsView({leaving}) {
   let saved = await get('/v1/settings', {signal: leaving});
-  const all = [businessChoice(saved.business), lookupsChoice(saved.postcodeLookups), couriersChoice(saved.openToCouriers), feeChoice(saved.serviceFee),
+  const site = siteChoice(saved.publicUrl);
+  const all = [businessChoice(saved.business), site, lookupsChoice(saved.postcodeLookups), couriersChoice(saved.openToCouriers), feeChoice(saved.serviceFee),
     onlineChoice(saved.onlinePayments, saved.playground)];
   return [
     h('h1', {}, 'Settings'),
     saving({
-      id: 'settings', label: 'Save the settings',
+      id: 'settings', label: 'Save the settings', fields: () => site.fields,
       read() {
         const read = all.map(each => each.read());
         // Only what was changed here is sent, so that another operator's change stays.
-        const isChanged = ([name, value]) => JSON.stringify(value) !== JSON.stringify(saved[name]);
+        const isChanged = ([name, value]) => JSON.stringify(value) !== JSON.stringify(saved[name] ?? '');
         return read.includes(null) ? null : Object.fromEntries(read.flatMap(Object.entries).filter(isChanged));
       },
       save: async (changes, key) => {
-        await put('/v1/settings', changes, {key});
-        saved = {...saved, ...changes};
+        const {publicUrl = ''} = await put('/v1/settings', changes, {key});
+        saved = {...saved, ...changes, publicUrl};
+        site.fields['/publicUrl'].input.value = publicUrl;
         return 'Saved. Orders that were placed keep their prices.';
       },
     }, all),
@@ -44,6 +46,13 @@ export function businessChoice(business) {
   const element = group('What do you run?', () => ({business: element.querySelector(':checked').value}), BUSINESSES.map(([value, label]) =>
     h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'business', value, required: true, checked: value === business}), label)));
   return element;
+}
+
+/** It also has `fields`, for the refusal of what was typed. */
+export function siteChoice(publicUrl = '') {
+  const url = field('Public address', {id: 'public-url', inputmode: 'url', autocapitalize: 'none', spellcheck: 'false', value: publicUrl},
+    'Where customers reach this site, such as https://order.example.org. Links in e-mails, previews and QR codes begin with it. Leave it empty if you have none yet.');
+  return Object.assign(group('Your site', () => ({publicUrl: url.input.value.trim()}), url), {fields: {'/publicUrl': url}});
 }
 
 export function lookupsChoice(isOn) {

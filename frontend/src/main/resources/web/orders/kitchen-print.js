@@ -16,13 +16,18 @@ const PRINTED_MAX = 200;
 export function printOrder(order, isForBag) {
   const sheet = h('section', {class: isForBag ? 'sheet bag' : 'sheet'}, head(order), isForBag ? bag(order) : kitchen(order),
     takenOff(order) && h('p', {class: 'warned'}, takenOff(order)));
+  const others = read('printed', []).filter(each => each.id !== order.id || each.isForBag !== isForBag);
+  write('printed', [...others, {id: order.id, isForBag, due: dueText(order)}].slice(-PRINTED_MAX));
+  printSheet(sheet);
+}
+
+/** Prints this element of the class `sheet`, and nothing else of the page. */
+export function printSheet(sheet) {
   // A browser that does not report the end of printing has left the last sheet behind.
   tidy();
   document.body.append(sheet);
   document.body.classList.add('printing');
   window.addEventListener('afterprint', tidy, {once: true});
-  const others = read('printed', []).filter(each => each.id !== order.id || each.isForBag !== isForBag);
-  write('printed', [...others, {id: order.id, isForBag, due: dueText(order)}].slice(-PRINTED_MAX));
   window.print();
 }
 

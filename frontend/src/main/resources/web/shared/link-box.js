@@ -3,7 +3,7 @@
 import {button, field, h, notice} from './dom.js';
 import {when} from './format.js';
 
-const THIS_MACHINE = /^(localhost|127\.[\d.]+|\[::1\])$/;
+export const isThisMachine = hostname => /^(localhost|127\.[\d.]+|\[::1\])$/.test(hostname);
 
 /**
  * @param issued the answer of POST /v1/links
@@ -18,7 +18,7 @@ export function linkBox({path, expiresAt}, purpose) {
   const send = navigator.share ? button('Send', () => navigator.share?.({text: purpose, url}).catch(() => {}))
     : h('a', {class: 'button', href: `mailto:?subject=${encodeURIComponent(purpose)}&body=${encodeURIComponent(`${purpose}\n${url}`)}`}, 'Send by email');
   return h('div', {class: 'link-box'}, link,
-    THIS_MACHINE.test(location.hostname) && notice('warn', h('p', {},
+    isThisMachine(location.hostname) && notice('warn', h('p', {},
       'This link opens only on this computer. For another device, make it on a page that you opened by the site’s public address.')),
     h('p', {class: 'actions'}, copy, send, said));
 }

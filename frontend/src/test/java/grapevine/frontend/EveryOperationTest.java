@@ -139,6 +139,8 @@ class EveryOperationTest {
           "/office",
           "/cluster",
           "/r/vine",
+          "/r/vine/",
+          "/r/vine/qr.svg",
           "/robots.txt",
           "/sitemap.xml",
           "/favicon.ico",

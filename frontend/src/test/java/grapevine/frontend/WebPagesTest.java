@@ -47,6 +47,7 @@ class WebPagesTest {
           Map.entry("orders", Set.of("places", "messages", "reviews", "payments", "contacts")),
           Map.entry("restaurants", Set.of("photos", "places", "reviews", "orders", "payments")),
           Map.entry("deliveries", Set.of("accounts", "places", "orders", "payments", "contacts")),
+          Map.entry("shops", Set.of("orders", "photos", "restaurants")),
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("webhooks", Set.of("restaurants")),
           Map.entry("takings", Set.of("orders", "payments")),

@@ -80,7 +80,7 @@ final class OwnJson {
     return Fields.amount(priced.path("pricePence")).pence(Prices.PENCE);
   }
 
-  private static String text(JsonNode node, String name) {
+  static String text(JsonNode node, String name) {
     String text = Fields.raw(node.path(name));
     Limits.atMost(Limits.TEXT_CHARS, text == null ? 0 : text.length());
     return text == null || text.isEmpty() ? null : text;

@@ -97,6 +97,10 @@ final class SchemaOrg {
     if (!id.isEmpty() && !seen.add(id)) {
       return;
     }
+    if (OwnPage.wrote(node)) {
+      OwnPage.read(node, findings);
+      return;
+    }
     String name = is(node, field, "MenuSection") ? Fields.text(node, "name") : null;
     if (name != null && PARTS.stream().noneMatch(node::has)) {
       findings.unused(Kind.PART, "The heading " + name + ", which has no dishes", null);
@@ -132,7 +136,7 @@ final class SchemaOrg {
     dish.name = Fields.text(item, "name");
     dish.section = section;
     dish.description = Fields.text(item, "description");
-    dish.diet = diet(item.path("suitableForDiet"), dish.name);
+    dish.diet = diet(item.path("suitableForDiet"), dish.name, findings);
     dish.allergens =
         Allergens.read(
             Fields.joined(item.path("allergens")), findings, "Allergens of " + dish.name, null);
@@ -149,7 +153,7 @@ final class SchemaOrg {
     return dish;
   }
 
-  private List<String> diet(JsonNode stated, String dish) {
+  static List<String> diet(JsonNode stated, String dish, Findings findings) {
     List<String> words = new ArrayList<>();
     for (JsonNode diet : Fields.list(stated)) {
       String word = lastPart(diet.isObject() ? diet.path("@id").asText() : diet.asText());

@@ -15,8 +15,10 @@ import grapevine.frontend.cluster.PhotoStore;
 import grapevine.frontend.cluster.ReplicaCluster;
 import grapevine.frontend.cluster.ReplicaPort;
 import grapevine.frontend.password.Argon2id;
+import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
+import grapevine.ordering.Query;
 import grapevine.ordering.accounts.CreateAccount;
 import grapevine.ordering.accounts.EndSession;
 import grapevine.ordering.accounts.GiveRestaurant;
@@ -470,5 +472,10 @@ public final class FakeCluster implements ReplicaCluster {
 
   private void forEach(Consumer<FakeReplica> action) {
     replicas.values().forEach(action);
+  }
+
+  /** For queries that no route asks. */
+  public Answer answer(Query<?> query) {
+    return state.answer(query);
   }
 }

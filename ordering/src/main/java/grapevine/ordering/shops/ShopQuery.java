@@ -27,9 +27,10 @@ public sealed interface ShopQuery<A extends Answer> extends Query<A> {
   /**
    * @param wishes the addresses to ask for, if somebody runs the shop and it was given none yet
    * @param indexed whether search engines should list it
+   * @param alone whether the cluster is for one restaurant
    * @param publicUrl the operator's setting; null if there is none
    */
-  record FoundShop(Shop shop, List<String> wishes, boolean indexed, String publicUrl)
+  record FoundShop(Shop shop, List<String> wishes, boolean indexed, boolean alone, String publicUrl)
       implements Answer {
     public FoundShop {
       wishes = List.copyOf(wishes);

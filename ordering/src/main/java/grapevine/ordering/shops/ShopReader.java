@@ -113,6 +113,7 @@ public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledResta
         new Shop(id, front.address(), front.colour(), front.logo(), front.cover(), pictures),
         wantsAddress ? ShopAddress.wishes(id, profile) : List.of(),
         isIndexed(restaurant),
+        facts.settings().business() == Settings.Business.ONE_RESTAURANT,
         facts.settings().publicUrl());
   }
 

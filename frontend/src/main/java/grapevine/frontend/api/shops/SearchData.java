@@ -3,6 +3,7 @@ package grapevine.frontend.api.shops;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.common.Json;
+import grapevine.menus.OwnPage;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantSummary;
@@ -12,8 +13,8 @@ import java.util.Map;
 
 /**
  * A shop in the words of schema.org, as JSON-LD. Those have nothing for allergens or for the number
- * of choices, so these are {@code additionalProperty} and {@code eligibleQuantity}, which our
- * importer reads.
+ * of choices, so these are {@code additionalProperty} and {@code eligibleQuantity}, which {@link
+ * OwnPage} reads.
  */
 final class SearchData {
   private static final String SCHEMA = "https://schema.org";
@@ -40,10 +41,7 @@ final class SearchData {
     content.previewUrl().ifPresent(url -> node.put("image", url));
     content.photoUrl(content.shop().logo(), "medium").ifPresent(url -> node.put("logo", url));
     content.profile().ifPresent(profile -> addProfile(node, profile));
-    // Nobody must learn invented dishes, or their allergens, from a search engine.
-    if (!content.menu().demo()) {
-      node.set("hasMenu", menu(content));
-    }
+    node.set("hasMenu", menu(content));
     return node;
   }
 
@@ -60,6 +58,7 @@ final class SearchData {
 
   private static ObjectNode menu(ShopContent content) {
     ObjectNode menu = Json.mapper().createObjectNode().put("@type", "Menu");
+    menu.put("additionalType", OwnPage.TYPE);
     for (Menu.Category category : content.menu().categories()) {
       ObjectNode section = add(menu, "hasMenuSection", "MenuSection", category.name());
       for (Menu.Item item : category.items()) {
@@ -75,8 +74,9 @@ final class SearchData {
 
   private static void addDish(ObjectNode dish, Menu.Item item) {
     putIfStated(dish, "description", item.description());
-    offer(dish, item.pricePence());
-    boolean isStated = !Boolean.FALSE.equals(item.allergensStated());
+    offer(dish, item.pricePence())
+        .put("availability", SCHEMA + (item.inStock() ? "/InStock" : "/OutOfStock"));
+    boolean isStated = Boolean.TRUE.equals(item.allergensStated()) || !item.allergens().isEmpty();
     addClaims(dish, item.diet().isEmpty() ? null : item.diet(), isStated ? item.allergens() : null);
     for (Menu.Option option : item.options()) {
       ObjectNode group = add(dish, "menuAddOn", "MenuSection", option.name());
@@ -101,13 +101,13 @@ final class SearchData {
           word -> diets.add(DIETS.containsKey(word) ? SCHEMA + "/" + DIETS.get(word) : word));
     }
     if (allergens != null) {
-      add(node, "additionalProperty", "PropertyValue", "Allergens")
+      add(node, "additionalProperty", "PropertyValue", OwnPage.ALLERGENS)
           .put("value", allergens.isEmpty() ? "none" : String.join(", ", allergens));
     }
   }
 
-  private static void offer(ObjectNode node, long pence) {
-    node.putObject("offers")
+  private static ObjectNode offer(ObjectNode node, long pence) {
+    return node.putObject("offers")
         .put("@type", "Offer")
         .put("price", BigDecimal.valueOf(pence, 2).toPlainString())
         .put("priceCurrency", "GBP");

@@ -12,10 +12,12 @@ import grapevine.frontend.api.PathIds;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.RequestRefused;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.shops.Photo;
 import grapevine.ordering.shops.SetDishPhoto;
@@ -52,11 +54,19 @@ public record ShopApi(CallHandler calls) {
     return publicUrl != null ? publicUrl : call.ownOrigin();
   }
 
+  /** The same, for a caller who does not have the setting. */
+  static CompletableFuture<String> origin(ClusterCall call) {
+    return call.level() < FeatureLevel.SIXTH
+        ? CompletableFuture.completedFuture(call.ownOrigin())
+        : call.ask(new Settings.GetSettings())
+            .thenApply(seen -> origin(call, seen.answer().settings().publicUrl()));
+  }
+
   /** A shop below feature level 6. It is not indexed, because its address is going to change. */
   static CompletableFuture<ShopQuery.FoundShop> plain(ClusterCall call, String id) {
     return call.ask(new RestaurantQuery.GetRestaurant(id, 0))
         .thenApply(seen -> Shop.plain(id, seen.answer().restaurant().name()))
-        .thenApply(shop -> new ShopQuery.FoundShop(shop, List.of(), false, null));
+        .thenApply(shop -> new ShopQuery.FoundShop(shop, List.of(), false, false, null));
   }
 
   private static CompletableFuture<Reply> show(ClusterCall call) {
@@ -92,16 +102,19 @@ public record ShopApi(CallHandler calls) {
   private static CompletableFuture<Void> move(
       ClusterCall call, ShopEdit body, String id, String wish) {
     Operation set = new SetShopAddress(id, List.of(wish), false);
-    return call.force(call.callIdOfStep("address"), call.requestHash(body), set)
+    return call.askIfKnown(new ShopQuery.GetShop(wish))
+        .thenAccept(
+            sameId -> {
+              // A link with an id leads to the restaurant of that id.
+              if (sameId.isPresent() && !wish.equals(id)) {
+                throw taken(wish);
+              }
+            })
+        .thenCompose(free -> call.force(call.callIdOfStep("address"), call.requestHash(body), set))
         .thenAccept(
             ruled -> {
               if (ruled.result() instanceof ForcedResult.NameTaken) {
-                throw Problem.of(
-                        ProblemCode.NAME_TAKEN,
-                        "Another shop has the address "
-                            + wish
-                            + ", or had it. Try adding your town.")
-                    .refused();
+                throw taken(wish);
               }
               if (ruled.result() instanceof ForcedResult.NotUnderstood) {
                 throw ShopEdit.refusal(
@@ -142,5 +155,13 @@ public record ShopApi(CallHandler calls) {
   private static Reply reply(ClusterCall call, ShopQuery.FoundShop found) {
     return Reply.json(
         200, new Shown(found.shop(), origin(call, found.publicUrl()) + found.shop().path()));
+  }
+
+  private static RequestRefused taken(String wish) {
+    return Problem.of(
+            ProblemCode.NAME_TAKEN,
+            "Another shop has the address " + wish + ", or had it. Try adding your town.")
+        .with("pointer", "/address")
+        .refused();
   }
 }

@@ -16,12 +16,14 @@ import java.util.stream.Stream;
  * All that a shop's page is made from. Equal contents give equal pages, so a page is made once.
  *
  * @param isIndexed whether search engines should list it
+ * @param isAlone whether the cluster is for one restaurant
  * @param origin where its links begin, without a slash at the end
  * @param nowMillis rounded down to the minute
  */
 record ShopContent(
     Shop shop,
     boolean isIndexed,
+    boolean isAlone,
     RestaurantQuery.FoundRestaurant found,
     Menu menu,
     String origin,
@@ -42,6 +44,7 @@ record ShopContent(
                             new ShopContent(
                                 shop.shop(),
                                 shop.indexed(),
+                                shop.alone(),
                                 restaurant.answer(),
                                 menu.answer().menu(),
                                 ShopApi.origin(call, shop.publicUrl()),

@@ -7,9 +7,21 @@ import grapevine.ordering.restaurants.RestaurantProfile;
  *
  * @param image null if the shop has no photo
  * @param colour null if not stated
+ * @param brand what the header shows; null in a marketplace, whose header leads to all restaurants
  */
 record ShopHead(
-    String name, String description, String url, String image, String colour, boolean hidden) {
+    String name,
+    String description,
+    String url,
+    String image,
+    String colour,
+    boolean hidden,
+    Brand brand) {
+
+  /**
+   * @param logo null if there is none
+   */
+  record Brand(String name, String logo) {}
 
   static ShopHead of(ShopContent content) {
     String name = content.restaurant().name();
@@ -22,6 +34,7 @@ record ShopHead(
         content.url(),
         content.previewUrl().orElse(null),
         content.shop().colour(),
-        !content.isIndexed());
+        !content.isIndexed(),
+        content.isAlone() ? new Brand(name, content.shop().logo()) : null);
   }
 }

@@ -39,7 +39,7 @@ public final class ShopPages {
   }
 
   public void addTo(Router router) {
-    router.getPage("/r/{address}", this::shop);
+    router.getPage("/r/{address}", this::shop).getPage("/r/{address}/", this::shop);
   }
 
   /** The page for {@code /}: the shop, if the cluster is for one restaurant. Never fails. */
@@ -66,9 +66,9 @@ public final class ShopPages {
   }
 
   private CompletableFuture<Reply> shop(ApiRequest request) {
-    String asked = request.capture(0);
+
     // People type it from leaflets, and their phones begin with a capital.
-    String address = TypedText.plain(asked).toLowerCase(Locale.ROOT);
+    String address = TypedText.plain(request.capture(0)).toLowerCase(Locale.ROOT);
     if (address.isBlank() || address.length() > Bounds.NOTE_CHARS) {
       return CompletableFuture.completedFuture(unknown.page(404, request));
     }
@@ -76,7 +76,7 @@ public final class ShopPages {
     return find(call, address)
         .thenCompose(
             found ->
-                found.shop().address().equals(asked)
+                found.shop().path().equals(request.path())
                     ? page(call, found).thenApply(file -> file.page(request))
                     : CompletableFuture.completedFuture(movedTo(found.shop())))
         .exceptionally(failure -> failed(failure, request));

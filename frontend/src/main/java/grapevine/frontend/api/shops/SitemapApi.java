@@ -7,7 +7,6 @@ import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.QueryParameters;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
-import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.shops.ShopAddress;
 import grapevine.ordering.shops.ShopQuery;
 import java.nio.charset.StandardCharsets;
@@ -38,17 +37,12 @@ public record SitemapApi(CallHandler calls) {
     router.getPage("/robots.txt", this::robots).get(SITEMAP, this::sitemap, "page");
   }
 
-  /** It does not fail, because search engines then stay away from the whole site. */
+  /** It works without the cluster, because after a failure search engines leave the whole site. */
   private CompletableFuture<Reply> robots(ApiRequest request) {
-    ClusterCall call = calls.forPage(request);
-    CompletableFuture<String> sitemap =
-        call.level() < FeatureLevel.SIXTH
-            ? CompletableFuture.completedFuture("")
-            : call.ask(new Settings.GetSettings())
-                .thenApply(seen -> ShopApi.origin(call, seen.answer().settings().publicUrl()))
-                .thenApply(origin -> "\nSitemap: " + origin + SITEMAP + "\n")
-                .exceptionally(failure -> "");
-    return sitemap.thenApply(line -> text("text/plain", RULES + line));
+    return ShopApi.origin(calls.forPage(request))
+        .thenApply(origin -> RULES + "\nSitemap: " + origin + SITEMAP + "\n")
+        .exceptionally(failure -> RULES)
+        .thenApply(rules -> text("text/plain", rules));
   }
 
   private CompletableFuture<Reply> sitemap(ApiRequest request) {

@@ -1,0 +1,77 @@
+// A restaurant's shop, for its owner: the link and its QR code, the address, the colour, the logo and the cover.
+
+import {photoField} from '../photos/upload.js';
+import {saving, tick} from '../restaurants/kitchen-form.js';
+import {get, put} from '../shared/api.js';
+import {field, fill, h, notice} from '../shared/dom.js';
+import {copying, isThisMachine} from '../shared/link-box.js';
+import {printButtons, qrCode, qrPath} from './kitchen-leaflet.js';
+
+/** What the colour chooser shows until the owner has chosen: the colour of the pages. */
+const usualColour = () => getComputedStyle(document.documentElement).getPropertyValue('--accent').trim();
+
+export async function shopView({argument: id, leaving}) {
+  const restaurant = `/v1/restaurants/${encodeURIComponent(id)}`;
+  const [shop, {name}] = await Promise.all([get(`${restaurant}/shop`, {signal: leaving}), get(restaurant, {signal: leaving})]);
+  const link = h('section', {class: 'panel editor', id: 'shop-link'}, linkOf(shop, name));
+  const change = async (changes, key) => {
+    const changed = await put(`${restaurant}/shop`, changes, {key});
+    fill(link, linkOf(changed, name));
+    return changed;
+  };
+  const photo = (part, label, hint) => photoField({
+    restaurantId: id, label, hint,
+    // The demo's drawing is not the owner's to remove.
+    picture: shop[part]?.startsWith('/photos/') ? shop[part] : null,
+    onChange: picture => change({[part]: picture ?? ''}),
+  });
+  return [
+    h('h1', {}, 'Shop'), link,
+    h('section', {class: 'panel editor', id: 'shop-pictures'}, h('h2', {}, 'Pictures'),
+      photo('logo', 'Logo', 'A square picture works best. It is saved as soon as you choose it.'),
+      photo('cover', 'Cover', 'A wide photo of your food. It tops your shop, and shows when somebody shares your link.')),
+    colourForm(shop, change), addressForm(shop, change),
+  ];
+}
+
+function linkOf(shop, name) {
+  const link = field('The link to your shop', {id: 'shop-url', readonly: true, value: shop.url, onfocus: () => link.input.select()});
+  const [copy, said] = copying(link.input, 'link');
+  return [
+    h('h2', {}, 'Send people here'), link,
+    isThisMachine(new URL(shop.url).hostname) && notice('warn', h('p', {},
+      'This link and its code open only on this computer. Before you print them, an operator must enter the public address in the office, under Settings.')),
+    h('p', {class: 'actions'}, copy, h('a', {class: 'button', id: 'to-shop', href: `/r/${shop.address}`, target: '_blank'}, 'Open your shop'), said),
+    qrCode(shop),
+    h('p', {class: 'actions'}, printButtons(shop, name),
+      h('a', {class: 'button quiet', href: qrPath(shop), download: `${shop.address}.svg`}, 'Download the code')),
+  ];
+}
+
+function colourForm(shop, change) {
+  const own = tick('Use a colour of our own', {id: 'own-colour', checked: Boolean(shop.colour)});
+  const colour = field('Colour', {id: 'colour', type: 'color', value: shop.colour ?? usualColour(), oninput: () => (own.input.checked = true)},
+    'Buttons get this colour. Their text turns black or white, so that everybody can read it.');
+  return saving({
+    id: 'shop-colour', label: 'Save the colour', fields: () => ({'/colour': colour}),
+    read: () => ({colour: own.input.checked ? colour.input.value : ''}),
+    save: async (wanted, key) => {
+      await change(wanted, key);
+      return 'Saved.';
+    },
+  }, h('h2', {}, 'Colour'), own, colour);
+}
+
+function addressForm(shop, change) {
+  const address = field('The end of your link', {id: 'shop-address', required: true, value: shop.address, autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false'},
+    'Such as nonnas-pizza. Links and codes with a former address keep working.');
+  return saving({
+    id: 'address', label: 'Save the address', fields: () => ({'/address': address}),
+    read: () => ({address: address.input.value}),
+    save: async (wanted, key) => {
+      const changed = await change(wanted, key);
+      address.input.value = changed.address;
+      return `Saved. Your link is ${changed.url}`;
+    },
+  }, h('h2', {}, 'Address'), address);
+}

@@ -1,0 +1,106 @@
+package grapevine.menus;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.menus.Left.Reason;
+import grapevine.menus.Reading.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The schema.org menu in the page of a Grapevine shop. Its texts are taken as they are, and it also
+ * states allergens and options, for which schema.org has no words of its own.
+ */
+public final class OwnPage {
+  /** The {@code additionalType} of such a menu. */
+  public static final String TYPE = "urn:grapevine:menu";
+
+  /** The name of the {@code additionalProperty} that lists allergens, or says "none". */
+  public static final String ALLERGENS = "Allergens";
+
+  private OwnPage() {}
+
+  static boolean wrote(JsonNode menu) {
+    return menu.path("additionalType").asText().equals(TYPE);
+  }
+
+  static void read(JsonNode menu, Findings findings) {
+    for (JsonNode section : menu.path("hasMenuSection")) {
+      for (JsonNode item : section.path("hasMenuItem")) {
+        String name = OwnJson.text(item, "name");
+        Amount price = price(item);
+        if (name == null) {
+          findings.left(null, null, Reason.NAME_MISSING);
+        } else if (price.pence(Prices.POUNDS) == null) {
+          findings.left(null, name, price);
+        } else {
+          findings.dish(null, dish(OwnJson.text(section, "name"), name, item, findings));
+        }
+      }
+    }
+  }
+
+  private static ImportedDish dish(String section, String name, JsonNode item, Findings findings) {
+    List<ImportedOption> options = new ArrayList<>();
+    for (JsonNode option : item.path("menuAddOn")) {
+      options.add(option(option, findings));
+    }
+    Limits.atMost(Limits.OPTIONS_A_DISH, options.size());
+    return new ImportedDish(
+        null,
+        section,
+        name,
+        OwnJson.text(item, "description"),
+        price(item).pence(Prices.POUNDS),
+        true,
+        SchemaOrg.diet(item.path("suitableForDiet"), name, findings),
+        allergens(item, name, findings),
+        List.copyOf(options));
+  }
+
+  private static ImportedOption option(JsonNode option, Findings findings) {
+    String optionName = Objects.requireNonNullElse(OwnJson.text(option, "name"), "");
+    List<ImportedChoice> choices = new ArrayList<>();
+    for (JsonNode choice : option.path("hasMenuItem")) {
+      String name = OwnJson.text(choice, "name");
+      Integer pence = price(choice).pence(Prices.POUNDS);
+      if (name == null || pence == null) {
+        findings.unused(
+            Kind.OPTION, optionName + ": " + Objects.requireNonNullElse(name, "a choice"), null);
+        continue;
+      }
+      JsonNode diet = choice.path("suitableForDiet");
+      choices.add(
+          new ImportedChoice(
+              name,
+              pence,
+              null,
+              diet.isMissingNode() ? null : SchemaOrg.diet(diet, name, findings),
+              allergens(choice, name, findings)));
+    }
+    Limits.atMost(Limits.CHOICES_AN_OPTION, choices.size());
+    JsonNode count = option.path("eligibleQuantity");
+    return new ImportedOption(
+        optionName,
+        count.path("minValue").asInt(),
+        count.path("maxValue").asInt(choices.size()),
+        List.copyOf(choices));
+  }
+
+  private static Amount price(JsonNode item) {
+    JsonNode offer = item.path("offers");
+    return Fields.amount(offer.path("price"))
+        .in(Currencies.stated(Fields.text(offer, "priceCurrency")));
+  }
+
+  /** Null when they are not stated. */
+  private static List<String> allergens(JsonNode item, String name, Findings findings) {
+    for (JsonNode property : item.path("additionalProperty")) {
+      if (property.path("name").asText().equals(ALLERGENS)) {
+        return Allergens.read(
+            Fields.joined(property.path("value")), findings, "Allergens of " + name, null);
+      }
+    }
+    return null;
+  }
+}

@@ -208,8 +208,9 @@ final class SmallTown {
     vine.put(BURGER + "/payments", "{\"methods\": [\"CASH\", \"CARD_AT_DOOR\"]}");
   }
 
-  /** The pizzeria has no orders, so no later run has anything to send to these addresses. */
+  /** No mail server is set and the pizzeria has no orders, so nothing is ever sent to these. */
   private void leaveContacts() {
+    rider.put("/v1/email", "{\"email\": \"rider@example.com\"}");
     ann.post(
         "/v1/addresses",
         """
@@ -251,6 +252,7 @@ final class SmallTown {
     }
     guest.see(BURGER + "/shop");
     guest.see(BURGER + "/payments");
+    rider.see("/v1/email");
     ann.see("/v1/addresses");
     vine.see("/v1/push-subscriptions");
     vine.see("/v1/webhooks?restaurantId=dh1-3le-pizza");

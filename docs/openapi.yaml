@@ -4183,6 +4183,20 @@ paths:
           description: Your cached copy is still valid.
           headers: {Cache-Control: {$ref: '#/components/headers/AskEachTime'}, ETag: {$ref: '#/components/headers/ETag'}}
         default: {$ref: '#/components/responses/AnyRequest'}
+  '/manifests/{restaurantId}':
+    parameters: [{$ref: '#/components/parameters/RestaurantId'}]
+    get:
+      tags: [operation]
+      summary: How a shop looks on the home screen
+      x-roles: [anybody]
+      security: [{}]
+      responses:
+        '200':
+          description: A web app manifest.
+          content: {application/manifest+json: {schema: {type: object, required: [id, name, start_url, icons]}}}
+        '404': {$ref: '#/components/responses/NoSuchRestaurant'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /service-worker.js:
     get:
       tags: [operation]

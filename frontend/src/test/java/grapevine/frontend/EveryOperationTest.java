@@ -145,6 +145,7 @@ class EveryOperationTest {
           "/sitemap.xml",
           "/favicon.ico",
           "/service-worker.js",
+          "/manifests/" + FakeCluster.RESTAURANT,
           "/v1/push-key",
           "/assets/grapevine.css",
           "/assets/shared/api.js",

@@ -44,7 +44,7 @@ public final class LivePerformers {
           all.put(Task.Kind.RECONCILIATION, new Reconciler(provider));
         });
     all.put(Task.Kind.WEBHOOK, new WebhookPerformer(new WebhookSecrets(key), client));
-    all.put(Task.Kind.PUSH, new PushPerformer(new VapidKey(key), client));
+    all.put(Task.Kind.PUSH, new WhenKnown(new PushPerformer(new VapidKey(key), client)));
     all.put(
         Task.Kind.MAIL,
         new WhenKnown(new MailPerformer(mail, new MailKeys(key), configuration.showsDemo())));

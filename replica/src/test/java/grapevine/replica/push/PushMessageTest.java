@@ -51,6 +51,14 @@ class PushMessageTest {
   }
 
   @Test
+  void a_refusal_names_the_one_that_has_won() {
+    Order order = order("Roma").after(OrderStatus.REJECTED, event(Occasion.REJECTED, "No gas"));
+
+    assertThat(PushMessage.of(Occasion.EXPIRED, order, NOW))
+        .isEqualTo(PushMessage.of(Occasion.REJECTED, order, NOW));
+  }
+
+  @Test
   void times_are_those_of_london_and_none_is_given_where_the_way_is_not_known() {
     assertThat(accepted("2026-07-01", null)).isEqualTo(WHICH + " Arrives 18:30 to 18:45.");
     assertThat(accepted("2026-07-02", null))

@@ -40,6 +40,7 @@ public final class ShopPages {
 
   public void addTo(Router router) {
     router.getPage("/r/{address}", this::shop).getPage("/r/{address}/", this::shop);
+    new ShopManifest(calls).addTo(router);
   }
 
   /** The page for {@code /}: the shop, if the cluster is for one restaurant. Never fails. */

@@ -23,12 +23,13 @@ final class ShopTemplate {
 
   private final Template page = compile("index");
   private final Template missing = compile("shops/missing");
-  private final WebFile plain = WebFile.html(page.execute(new Model(null, null, null)));
+  private final WebFile plain =
+      WebFile.html(page.execute(new Model(ShopManifest.Links.PLAIN, null, null, null)));
   private final LastUsed.Weighed<String, Made> made =
       new LastUsed.Weighed<>(BYTES_MAX, it -> 3 * it.file.length());
 
-  /** All are null on the page that shows no shop. */
-  private record Model(ShopHead head, MenuView menu, String searchData) {
+  /** All but the first are null on the page that shows no shop. */
+  private record Model(ShopManifest.Links app, ShopHead head, MenuView menu, String searchData) {
     List<String> modules() {
       return MODULES;
     }
@@ -47,7 +48,12 @@ final class ShopTemplate {
     if (known != null && known.content.equals(content)) {
       return known.file;
     }
-    Model model = new Model(ShopHead.of(content), MenuView.of(content), SearchData.of(content));
+    Model model =
+        new Model(
+            ShopManifest.Links.of(content.shop()),
+            ShopHead.of(content),
+            MenuView.of(content),
+            SearchData.of(content));
     WebFile file = WebFile.html(page.execute(model));
     made.put(id, new Made(content, file));
     return file;

@@ -1,0 +1,75 @@
+package grapevine.frontend.api.shops;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.PathIds;
+import grapevine.frontend.api.WebPages;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.shops.Photo;
+import grapevine.ordering.shops.Shop;
+import grapevine.ordering.shops.ShopAddress;
+import grapevine.ordering.shops.ShopQuery;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Lets a shop be put on the home screen with its own name, colour and logo. */
+record ShopManifest(CallHandler calls) {
+  private static final String PATH = "/manifests/";
+
+  /** The links in the head of a page. An iPhone takes its icon from there, and takes no SVG. */
+  record Links(String manifest, String icon) {
+    static final Links PLAIN =
+        new Links("/assets/app/customer.webmanifest", "/assets/app/customer-192.png");
+
+    static Links of(Shop shop) {
+      return new Links(
+          PATH + URLEncoder.encode(shop.restaurantId(), StandardCharsets.UTF_8),
+          logoOf(shop).orElse(PLAIN.icon));
+    }
+  }
+
+  void addTo(Router router) {
+    router.getPage(PATH + "{restaurantId}", this::show);
+  }
+
+  private CompletableFuture<Reply> show(ApiRequest request) {
+    ClusterCall call = calls.forPage(request);
+    String id = PathIds.restaurant(request);
+    CompletableFuture<ShopQuery.FoundShop> found =
+        call.level() < FeatureLevel.SIXTH
+            ? ShopApi.plain(call, id)
+            : call.ask(new ShopQuery.GetShop(id)).thenApply(ClusterCall.Seen::answer);
+    return found.thenCompose(
+        shop ->
+            call.ask(new RestaurantQuery.GetRestaurant(id, 0))
+                .thenApply(seen -> manifest(shop.shop(), seen.answer().restaurant().name())));
+  }
+
+  /** The app stays the same one when the shop's address changes, because its id does not. */
+  private static Reply manifest(Shop shop, String name) {
+    ObjectNode app = Json.read(WebPages.bytes("app/customer.webmanifest"), ObjectNode.class);
+    app.remove(List.of("short_name", "description"));
+    app.put("id", ShopAddress.PATH + shop.restaurantId()).put("name", name);
+    app.put("start_url", shop.path());
+    if (shop.colour() != null) {
+      app.put("theme_color", shop.colour()).put("background_color", shop.colour());
+    }
+    logoOf(shop)
+        .ifPresent(
+            logo -> app.putArray("icons").addObject().put("src", logo).put("sizes", "240x240"));
+    return Reply.of(200, "application/manifest+json", Json.bytes(app));
+  }
+
+  private static Optional<String> logoOf(Shop shop) {
+    return Photo.hashIn(shop.logo()).map(hash -> Photo.path(hash) + "/small");
+  }
+}

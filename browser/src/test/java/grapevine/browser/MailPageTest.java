@@ -84,7 +84,7 @@ class MailPageTest {
 
   private void confirmAndReset() {
     Workers.account(home, "Ann", "CUSTOMER");
-    Workers.logIn(browser, home + "/#/account", "Ann");
+    Workers.logIn(browser, home + "/office", "Ann");
     browser.visit(home + "/#/account");
     browser.type("#email", "ada@example.org");
     browser.click("#save-email");

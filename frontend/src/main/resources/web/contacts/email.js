@@ -3,7 +3,7 @@
 import {get, post, put, remove, wait} from '../shared/api.js';
 import {button, field, fill, h, notice} from '../shared/dom.js';
 import {when} from '../shared/format.js';
-import {read, write} from '../shared/store.js';
+import {forget, read, write} from '../shared/store.js';
 
 const PATH = '/v1/email';
 /** The outbox decides about a mail within seconds, and a mail server may take half a minute. */
@@ -19,7 +19,7 @@ async function own(signal) {
 }
 
 function remembered(found) {
-  write('hasEmail', Boolean(found.email));
+  found.email ? write('hasEmail', true) : forget('hasEmail');
   return found;
 }
 

@@ -96,6 +96,7 @@ final class Looks {
               new Watched.Board(restaurant, Watched.Status.OPEN, LIMIT), List.of()));
     }
     all.add(new ReadWatched(boards, Universe.NOW));
+    addOfShops(all);
     return all;
   }
 
@@ -169,5 +170,13 @@ final class Looks {
     for (String session : Universe.SESSIONS) {
       all.add(new AccountQuery.GetSession(session, account, null));
     }
+  }
+
+  private static void addOfShops(List<Query<?>> all) {
+    all.add(new ShopQuery.FindShop("shop-0"));
+    all.add(new ShopQuery.FindShop("shop-1"));
+    all.add(new ShopQuery.GetOnlyShop());
+    all.add(new ShopQuery.ListShops(1));
+    all.add(new ShopQuery.ListPhotos(null));
   }
 }

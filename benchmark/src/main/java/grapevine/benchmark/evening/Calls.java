@@ -24,7 +24,7 @@ final class Calls {
   private static final long PAUSE_MILLIS_FIRST = 100;
   private static final int DOUBLINGS_MAX = 5;
   private static final int CONNECTIONS_MAX = 2_000;
-  private static final Set<Integer> REPEATED = Set.of(429, 500, 503, 504);
+  static final Set<Integer> REPEATED = Set.of(429, 500, 503, 504);
 
   /** Less than the front end's, which could otherwise close a connection as it is used. */
   private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);

@@ -18,6 +18,16 @@ final class Client {
     this.turn = turn;
   }
 
+  /** The same person with a second device, for another thread. */
+  Client twin() {
+    return new Client(identity, frontEnds, turn);
+  }
+
+  /** The header that says who this is. */
+  String identity() {
+    return identity;
+  }
+
   FrontEndAddress frontEnd() {
     return frontEnds.get(turn % frontEnds.size());
   }

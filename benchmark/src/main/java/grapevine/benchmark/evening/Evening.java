@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -25,6 +26,7 @@ final class Evening {
   private static final long OPENING_MILLIS_MAX = 300_000;
   private static final long NO_ROOM_MILLIS = 20_000;
   private static final long DRAIN_MILLIS_MAX = 60_000;
+  private static final long PHOTOS_MILLIS_MAX = 1_800_000;
   private static final long LAST_NEWS_MILLIS = 500;
   private static final int LEFT_OPEN = 30;
   private static final long LEFT_OPEN_APART_MILLIS = 100;
@@ -44,6 +46,9 @@ final class Evening {
 
   /** Null in a plain evening. */
   private Payments payments;
+
+  /** Null in an evening without photos. */
+  private PhotoUploads photos;
 
   /**
    * The streams that stay open all evening.
@@ -65,6 +70,13 @@ final class Evening {
   void connect(StandInProcess standIn, Receiver receiver) throws IOException {
     new Connecting(this, receiver).run(country.restaurants);
     payments = new Payments(this, orders, standIn, receiver);
+  }
+
+  /** From now on, owners upload so many photos during each step but the warm-up. */
+  void uploadPhotos(int count) throws IOException {
+    photos =
+        new PhotoUploads(
+            count, new PhonePhotos(PhonePhotos.SCENES), country.restaurants, audience::of);
   }
 
   boolean hasPayments() {
@@ -131,6 +143,8 @@ final class Evening {
             began,
             began + TimeUnit.SECONDS.toNanos(seconds))
         .forEach(due -> loop.at(due, () -> order(due, Step.DELIVER)));
+    CompletableFuture<PhotoUploads.Result> uploaded =
+        photos == null || isWarmUp ? CompletableFuture.completedFuture(null) : photos.begin(millis);
     loop.after(millis / 2, () -> kill(victims));
     loop.runFor(millis / 3);
     Map<String, Long> before = cpuMillis();
@@ -142,7 +156,11 @@ final class Evening {
         .forEach((name, used) -> cores.put(name, (used - before.get(name)) / measuredMillis));
     tally.streamsOpen = countLive();
     drain();
-    return StepResult.of(rate, isWarmUp, tally, cores);
+    loop.runUntil(uploaded::isDone, PHOTOS_MILLIS_MAX);
+    if (!uploaded.isDone()) {
+      throw new IOException("the photos are still under way after half an hour");
+    }
+    return StepResult.of(rate, isWarmUp, tally, cores, uploaded.join());
   }
 
   /** Leaves some orders at each step, so that the screens are not all empty at the end. */

@@ -36,6 +36,7 @@ import picocli.CommandLine.Spec;
       "  benchmark/evening.sh --before ../earlier-release",
       "  benchmark/evening.sh --rates 25 --history 1000000 --open 50000 --streams 10000 --data /tmp/million",
       "  benchmark/evening.sh --rates 50 --seconds 60 --kill",
+      "  benchmark/evening.sh --rates 50 --seconds 100 --photos 200",
       "  benchmark/evening.sh --payments --rates 50,75,100,125 --payments-rates 25,38,50,63",
       "",
       "Exit codes: 0 measured, 1 the final check of this clone has failed, 2 wrong arguments, 3 nothing could be measured."
@@ -153,6 +154,11 @@ public final class EveningMain implements Callable<Integer> {
         long began = System.nanoTime();
         evening.connect(standIn, receiver);
         report.connected(country.restaurants.size(), (System.nanoTime() - began) / 1e9);
+      }
+      // An earlier release may not know photos.
+      if (options.photos > 0 && clone.equals(Cluster.PROJECT)) {
+        Report.say("making the photos");
+        evening.uploadPhotos(options.photos);
       }
       Report.say("opening the streams");
       Evening.Streams streams = evening.openStreams(options.followers());

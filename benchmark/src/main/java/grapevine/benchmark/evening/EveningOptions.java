@@ -56,6 +56,13 @@ final class EveningOptions {
   @Option(names = "--payments-only", description = "Like --payments, without the plain evening.")
   boolean hasOnlyPayments;
 
+  @Option(
+      names = "--photos",
+      paramLabel = "N",
+      description =
+          "During each step, owners upload N photos of 12 megapixels, 20 each, and give them to dishes. Give --seconds half of N or more, so that they end within the step. Default: none")
+  int photos;
+
   @Option(names = "--towns", paramLabel = "N", description = "Default: ${DEFAULT-VALUE}")
   int towns = 20;
 
@@ -157,6 +164,7 @@ final class EveningOptions {
     requireRange("--history", history, 0, 10_000_000);
     requireRange("--open", open, 0, 1_000_000);
     requireRange("--streams", streams, 0, STREAMS_MAX);
+    requireRange("--photos", photos, 0, 1_000);
     requireRange("--seconds", seconds, 1, 3_600);
     requireRange("--warm-up", warmUpSeconds, 0, 3_600);
     requireRange("--port", port, 1024, 65_000);

@@ -94,12 +94,27 @@ final class Report {
     line(
         "     %,d streams stayed open; the generator was late by %s",
         step.streamsOpen(), times(step.generatorLate()));
+    if (step.photos() != null) {
+      photos(step.photos());
+    }
     if (!step.failures().isEmpty()) {
       line("     failed: %s", step.failures());
     }
     if (!step.refusals().isEmpty()) {
       line("     refusals: %s", step.refusals());
     }
+  }
+
+  void photos(PhotoUploads.Result photos) {
+    line(
+        "     %,d of %,d photos were stored and given to dishes in %.1f s, %,d of them within the step; each took %s%s%s",
+        photos.stored(),
+        photos.wanted(),
+        photos.seconds(),
+        photos.withinStep(),
+        times(photos.each()),
+        photos.refusals().isEmpty() ? "" : "; repeated: " + photos.refusals(),
+        photos.failures().isEmpty() ? "" : "; FAILED: " + photos.failures());
   }
 
   void checked(Findings.Summary check, List<ClusterProcess.Memory> memory) {

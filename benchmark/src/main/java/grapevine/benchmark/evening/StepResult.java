@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param cores processors in use, by process and for "cluster", "generator", "stand-in" and
  *     "receiver"
  * @param cpuMillisPerOrder by the same names
+ * @param photos null if none were uploaded
  */
 record StepResult(
     double rate,
@@ -34,17 +35,23 @@ record StepResult(
     Latency webhooks,
     Latency generatorLate,
     Map<String, Double> cores,
-    Map<String, Double> cpuMillisPerOrder) {
+    Map<String, Double> cpuMillisPerOrder,
+    PhotoUploads.Result photos) {
   static final String CLUSTER = "cluster";
   static final String GENERATOR = "generator";
 
-  static StepResult of(double rate, boolean isWarmUp, Tally tally, Map<String, Double> cores) {
+  static StepResult of(
+      double rate,
+      boolean isWarmUp,
+      Tally tally,
+      Map<String, Double> cores,
+      PhotoUploads.Result photos) {
     Map<String, Double> perOrder = new LinkedHashMap<>();
     cores.forEach((name, used) -> perOrder.put(name, 1000 * used / rate));
     return new StepResult(
         rate,
         isWarmUp,
-        tally.holds(),
+        tally.holds() && (photos == null || photos.stored() == photos.wanted()),
         tally.orders,
         tally.done,
         tally.streamsOpen,
@@ -58,6 +65,7 @@ record StepResult(
         Latency.of(tally.webhooks),
         Latency.of(tally.late),
         cores,
-        perOrder);
+        perOrder,
+        photos);
   }
 }

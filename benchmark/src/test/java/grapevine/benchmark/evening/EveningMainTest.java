@@ -18,6 +18,8 @@ class EveningMainTest {
             "--couriers must be from 20",
             "--streams 10000",
             "needs --open 7000",
+            "--photos 1001",
+            "--photos must be from 0",
             "--kill rm9",
             "--kill takes",
             "--payments-rates 25",

@@ -28,10 +28,10 @@ class TallyTest {
   void neither_the_warm_up_nor_a_miss_is_the_highest_rate_that_held() {
     List<StepResult> steps =
         List.of(
-            StepResult.of(200, true, ofHundred(0, 0, 0, 0), Map.of()),
-            StepResult.of(50, false, ofHundred(0, 0, 0, 0), Map.of()),
-            StepResult.of(100, false, ofHundred(2, 0, 0, 0), Map.of()),
-            StepResult.of(150, false, new Tally(), Map.of()));
+            StepResult.of(200, true, ofHundred(0, 0, 0, 0), Map.of(), null),
+            StepResult.of(50, false, ofHundred(0, 0, 0, 0), Map.of(), null),
+            StepResult.of(100, false, ofHundred(2, 0, 0, 0), Map.of(), null),
+            StepResult.of(150, false, new Tally(), Map.of(), null));
     assertThat(EveningMain.highestHeld(steps)).isEqualTo(50);
   }
 

@@ -7,6 +7,7 @@ import {inboxView} from './orders/kitchen-inbox.js';
 import {watch} from './orders/kitchen-watch.js';
 import {talkView} from './orders/talk-view.js';
 import {withCases, withCasesNotice} from './payments/kitchen-cases.js';
+import {photosView} from './photos/kitchen-photos.js';
 import {datesView} from './restaurants/kitchen-dates.js';
 import {dishView} from './restaurants/kitchen-dish.js';
 import {driversChoice} from './restaurants/kitchen-drivers.js';
@@ -40,6 +41,7 @@ const VIEWS = new Map([
   ['menu', {tab: 'Menu', needs: 'COOK', show: menuView}],
   ['dish', {partOf: 'menu', needs: 'MANAGE', show: dishView}],
   ['file', {partOf: 'menu', needs: 'MANAGE', show: fileView}],
+  ['photos', {partOf: 'menu', needs: 'MANAGE', show: photosView}],
   ['shop', {tab: 'Shop', needs: 'MANAGE', show: shopView}],
   ['hours', {tab: 'Hours', needs: 'COOK', show: allHours}],
   ['terms', {tab: 'Delivery', needs: 'MANAGE', show: allTerms}],

@@ -12,18 +12,22 @@ const MEGABYTES_MAX = 25;
 const SEND_MILLIS = 600_000;
 
 /** Sends one file, and returns its picture, such as /photos/HASH. Throws a Problem that says what to do. */
-export async function uploadPhoto(restaurantId, file, options = {}) {
+export async function uploadPhoto(restaurantId, file) {
   if (file.size > MEGABYTES_MAX * 2 ** 20) {
     // The front end would say the same, but only after the phone has sent it all.
     throw new Problem('BODY_TOO_LARGE', `The file has more than ${MEGABYTES_MAX} MB. Choose a smaller size, and send that.`, {retryable: false});
   }
+  // Otherwise a file that has been moved would look like a lost connection.
+  await file.slice(0, 1).arrayBuffer().catch(() => {
+    throw new Problem('UNREADABLE', 'This file cannot be opened. Save it on this device, and choose it again.', {retryable: false});
+  });
   const path = `/v1/restaurants/${encodeURIComponent(restaurantId)}/photos`;
-  return (await ask(path, file, {millis: SEND_MILLIS, ...options})).picture;
+  return (await ask(path, file, {millis: SEND_MILLIS})).picture;
 }
 
 /**
  * Shows a picture, and lets somebody add, replace or remove it. `element.picture` is the present one, or null, and
- * `element.settled` resolves when no file is on its way.
+ * `element.settled` resolves when no file is on its way, to false if the last change has failed.
  *
  * @param onChange called with the new picture, or with null. If it throws, the field shows why and keeps the old one
  */
@@ -36,7 +40,7 @@ export function photoField({restaurantId, label, picture = null, onChange, hint 
   const element = h('div', {class: 'photo-field'}, chooser, preview, remove, status);
   element.input = chooser.input;
   element.say = chooser.say;
-  element.settled = Promise.resolve();
+  element.settled = Promise.resolve(true);
 
   function show(shown) {
     element.picture = shown;
@@ -53,9 +57,11 @@ export function photoField({restaurantId, label, picture = null, onChange, hint 
       await onChange?.(next);
       show(next);
       status.textContent = done;
+      return true;
     } catch (problem) {
       status.textContent = '';
       chooser.say(problem.message);
+      return false;
     }
   }));
 

@@ -1,5 +1,7 @@
 // One dish: everything that customers read about it, and what they can choose.
 
+import {photoOrNull, picturesOf, setDishPhoto} from '../photos/dish-photos.js';
+import {photoField} from '../photos/upload.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {get, post, put} from '../shared/api.js';
 import {allergensOf} from '../shared/dish-facts.js';
@@ -14,21 +16,36 @@ const NEW = {name: '', description: '', diet: [], allergens: [], allergensStated
 export async function dishView({argument: id, query, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/menu/items`;
   const wanted = query.get('dish');
-  const all = await get(path, {signal: leaving});
+  const [all, pictures] = await Promise.all([get(path, {signal: leaving}), wanted && picturesOf(id, leaving)]);
   const dish = wanted ? await get(`${path}/${encodeURIComponent(wanted)}`, {signal: leaving})
     : {...NEW, category: all.items[all.items.length - 1]?.category ?? ''};
   const back = address('menu', id);
+  const before = wanted ? photoOrNull(pictures.get(wanted)) : null;
+  const photo = photoField({restaurantId: id, label: 'Photo (optional)', picture: before});
+  // Known after the first save, so that a second one, for the photo's sake, adds no second dish.
+  let dishId = wanted;
   return [
     h('h1', {}, wanted ? dish.name : 'A new dish'),
-    form(dish, new Set(all.items.map(each => each.category)), async (edited, key) => {
-      await (wanted ? put(`${path}/${encodeURIComponent(wanted)}`, edited, {key}) : post(path, edited, {key}));
+    form(dish, new Set(all.items.map(each => each.category)), photo, async (edited, key) => {
+      if (!await photo.settled) {
+        photo.settled = Promise.resolve(true);
+        throw new Error('The photo has not arrived, so nothing was saved. Choose another one, or save again without it.');
+      }
+      if (dishId) {
+        await put(`${path}/${encodeURIComponent(dishId)}`, edited, wanted ? {key} : {});
+      } else {
+        dishId = (await post(path, edited, {key})).id;
+      }
+      if (photo.picture !== before) {
+        await setDishPhoto(id, dishId, photo.picture);
+      }
       go(back);
     }),
     h('p', {}, h('a', {href: back}, 'Back to the menu without saving')),
   ];
 }
 
-function form(dish, headings, save) {
+function form(dish, headings, photo, save) {
   const name = field('Name', {id: 'dish-name', value: dish.name, required: true, autocomplete: 'off'});
   const heading = field('Heading on the menu', {id: 'dish-heading', value: dish.category, required: true, list: 'headings', autocomplete: 'off'},
     'Such as Starters or Pizza.');
@@ -51,5 +68,5 @@ function form(dish, headings, save) {
         allergens: stated.allergens ?? [], allergensStated: stated.allergens !== null, options: chosen,
       };
     },
-  }, name, heading, known, price, description, diet, allergens, options);
+  }, name, heading, known, price, description, photo, diet, allergens, options);
 }

@@ -1,29 +1,37 @@
-// The dishes of a restaurant: prices, stock and remaining portions. The rest of a dish is in kitchen-dish.js.
+// The dishes of a restaurant: prices, stock, remaining portions and small pictures. The rest of a dish is in kitchen-dish.js.
 
+import {batchOf} from '../photos/batch.js';
+import {picturesOf} from '../photos/dish-photos.js';
 import {penceIn, pounds} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
 import {allergensOf} from '../shared/dish-facts.js';
 import {button, fill, h, notice} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {momentOf} from '../shared/opening.js';
+import {picture} from '../shared/picture.js';
 import {may} from '../shared/rights.js';
 import {address} from '../shared/router.js';
 
 export async function menuView({argument: id, leaving}) {
   const path = `/v1/restaurants/${encodeURIComponent(id)}/menu/items`;
-  const [dishes, menu] = await Promise.all([get(path, {signal: leaving}),
-    get(`/v1/restaurants/${encodeURIComponent(id)}/menu`, {signal: leaving}).catch(() => ({categories: []}))]);
+  const [dishes, menu, pictures] = await Promise.all([get(path, {signal: leaving}),
+    get(`/v1/restaurants/${encodeURIComponent(id)}/menu`, {signal: leaving}).catch(() => ({categories: []})),
+    picturesOf(id, leaving).catch(() => new Map())]);
   // Only the customers' menu says how many portions are left.
   const portions = new Map(menu.categories.flatMap(category => category.items).map(dish => [dish.id, dish.portionsLeft ?? null]));
   const said = h('div', {id: 'said', 'aria-live': 'polite'});
   const isManager = may('MANAGE', id);
-  const rows = dishes.items.map(dish => row(`${path}/${encodeURIComponent(dish.id)}`, {...dish, portionsLeft: portions.get(dish.id)}, said,
-    isManager && address('dish', id, {dish: dish.id})));
+  const {unfinished} = batchOf(id);
+  const rows = dishes.items.map(dish => row(`${path}/${encodeURIComponent(dish.id)}`, {...dish, portionsLeft: portions.get(dish.id), picture: pictures.get(dish.id)},
+    said, isManager && address('dish', id, {dish: dish.id})));
   return [
     h('h1', {}, 'Menu'),
     h('p', {class: 'soft'}, 'Changes apply to new orders. Orders that were placed keep their prices.'),
     isManager && h('p', {class: 'actions'}, dishes.added < dishes.addedMax && h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'New dish'),
-      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Menu from a file')),
+      h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Menu from a file'),
+      rows.length > 0 && h('a', {class: 'button', id: 'add-photos', 'data-icon': 'camera', href: address('photos', id)}, 'Add photos')),
+    isManager && unfinished > 0 && notice('warn', h('p', {}, `${plural(unfinished, 'photo is', 'photos are')} not on the menu yet. `,
+      h('a', {href: address('photos', id)}, 'Go on with the photos'))),
     h('p', {class: 'soft small'}, `You have ${plural(rows.length, 'dish', 'dishes')}.`,
       isManager && dishes.added >= dishes.addedMax && ` You cannot add more than ${dishes.addedMax} one by one. Read the menu from a file instead.`), said,
     rows.length === 0 ? notice('info', h('p', {}, 'There are no dishes yet.', isManager && ' Add the first one, or read your menu from a file.')) : h('table', {class: 'dishes'},
@@ -47,7 +55,7 @@ async function report(said, work, done) {
 /** @param editor the address of the dish's form; false for cooks, who only say what is left */
 function row(path, dish, said, editor) {
   let now = dish;
-  const name = h('th', {scope: 'row'}, editor ? h('a', {href: editor}, dish.name) : dish.name, h('span', {class: 'soft small'}, ` ${dish.category}`),
+  const name = h('th', {scope: 'row'}, picture(dish.picture, 'small'), editor ? h('a', {href: editor}, dish.name) : dish.name, h('span', {class: 'soft small'}, ` ${dish.category}`),
     allergensOf(dish) === null && h('span', {class: 'tag warn'}, 'Allergens not stated'));
   const price = h('input', {'aria-label': `Price of ${dish.name} in pounds`, ...pounds(dish.pricePence), 'data-price': dish.id});
   const portions = number(`Portions of ${dish.name} left, empty for no limit`, {value: dish.portionsLeft ?? '', step: '1', max: 100000,

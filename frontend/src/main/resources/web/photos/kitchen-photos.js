@@ -1,0 +1,113 @@
+// Photos for many dishes at once.
+
+import {get} from '../shared/api.js';
+import {answerOf, button, field, fill, h} from '../shared/dom.js';
+import {plural} from '../shared/format.js';
+import {picture} from '../shared/picture.js';
+import {address} from '../shared/router.js';
+import {batchOf} from './batch.js';
+import {photoOrNull, picturesOf} from './dish-photos.js';
+import {plain} from './matching.js';
+import {PICTURE_TYPES} from './upload.js';
+
+const BUSY = {waiting: 'Waiting', sending: 'Sending…', giving: 'Saving…'};
+
+export async function photosView({argument: id, leaving}) {
+  const batch = batchOf(id);
+  const [menu, pictures] = await Promise.all([get(`/v1/restaurants/${encodeURIComponent(id)}/menu/items`, {signal: leaving}), picturesOf(id, leaving)]);
+  Object.assign(batch, {dishes: menu.items, pictures});
+  const chooser = field('Choose photos', {type: 'file', id: 'photo-files', multiple: true, accept: PICTURE_TYPES, onchange: ({target}) => {
+    batch.add([...target.files]);
+    target.value = '';
+  }}, 'As many as you like, as JPEG, PNG or WebP. A file with the name of a dish, such as leek-pie.jpg, goes to that dish.');
+  const bar = h('progress', {'aria-label': 'Photos sent'});
+  const summary = h('p', {id: 'photo-summary', role: 'status'});
+  const list = h('ul', {class: 'plain photo-list'});
+  const rows = new Map();
+  batch.listener = entry => {
+    if (!rows.has(entry)) {
+      rows.set(entry, list.appendChild(h('li', {class: 'panel', 'data-file': entry.file.name, tabindex: -1})));
+    }
+    draw(rows.get(entry), entry, batch, chooser.input);
+    const busy = batch.count('waiting', 'sending');
+    Object.assign(bar, {max: batch.entries.length || 1, value: batch.entries.length - busy, hidden: busy === 0});
+    summary.textContent = summaryOf(batch);
+  };
+  bar.hidden = true;
+  batch.entries.forEach(batch.listener);
+  return [
+    h('h1', {}, 'Add photos'),
+    h('p', {class: 'soft'}, 'We turn each photo upright, make it small, and remove where it was taken. Customers see it as soon as it has its dish.'),
+    h('div', {class: 'panel photo-choice'}, chooser, bar, summary), list,
+    h('p', {}, h('a', {href: address('menu', id)}, 'Back to the menu')),
+  ];
+}
+
+function summaryOf(batch) {
+  const busy = batch.count('waiting', 'sending');
+  const [given, loose, failed] = ['given', 'loose', 'failed'].map(state => batch.count(state));
+  return [
+    busy > 0 && `Sending ${batch.entries.length - busy + 1} of ${batch.entries.length}. Keep this tab open.`,
+    given > 0 && `${plural(given, 'photo is', 'photos are')} on the menu.`,
+    loose > 0 && `${plural(loose, 'photo needs', 'photos need')} a dish.`,
+    failed > 0 && `${plural(failed, 'file has', 'files have')} failed.`,
+  ].filter(Boolean).join(' ');
+}
+
+/** @param fallback gets the focus if the row goes */
+function draw(row, entry, batch, fallback) {
+  const hadFocus = row.contains(document.activeElement);
+  if (entry.state === 'dropped') {
+    row.remove();
+    hadFocus && fallback.focus();
+    return;
+  }
+  row.dataset.state = entry.state;
+  fill(row, picture(entry.picture, 'small') ?? h('span', {class: 'picture', 'data-icon': 'camera'}),
+    h('div', {}, h('strong', {}, wordsFor(entry)), h('p', {class: 'soft small'}, entry.file.name),
+      entry.problem && h('p', {class: 'wrong'}, entry.problem.message)),
+    !BUSY[entry.state] && h('p', {class: 'actions'}, actionsFor(entry, batch)));
+  hadFocus && row.focus({preventScroll: true});
+}
+
+const wordsFor = ({state, dish}) => BUSY[state] ?? {failed: 'Not sent', loose: 'Which dish is this?'}[state] ?? dish.name;
+
+function actionsFor(entry, batch) {
+  const action = (name, label, work, kind = 'quiet') =>
+    button([label, h('span', {class: 'unseen'}, `: ${entry.file.name}`)], work, {class: kind, 'data-do': name});
+  const choose = async () => {
+    const dish = await chosenDish(entry, batch);
+    dish && await batch.give(entry, dish);
+  };
+  const drop = action('drop', 'Leave out', () => batch.drop(entry));
+  if (entry.state === 'failed') {
+    return [action('again', 'Try again', () => batch.send(entry), ''), drop];
+  }
+  if (entry.state === 'given') {
+    return action('choose', 'Another dish', choose);
+  }
+  const {suggested} = entry;
+  const verb = suggested && photoOrNull(batch.pictures.get(suggested.id)) ? 'Replace the photo of' : 'Give it to';
+  return [suggested && action('suggested', `${verb} ${suggested.name}`, () => batch.give(entry, suggested), 'main'),
+    action('choose', 'Choose the dish', choose, suggested ? 'quiet' : 'main'), drop];
+}
+
+/** Dishes without a photo come first, so that the next one is near the top. */
+async function chosenDish(entry, {dishes, pictures}) {
+  const has = dish => Boolean(photoOrNull(pictures.get(dish.id)));
+  const sorted = [...dishes.filter(dish => !has(dish)), ...dishes.filter(has)];
+  const list = h('ul', {class: 'plain dish-choices'});
+  const show = typed => {
+    const found = sorted.filter(dish => plain(dish.category + dish.name).includes(plain(typed)));
+    fill(list, found.length === 0 ? h('li', {}, 'No such dish is on your menu. Add it there, and come back.') : found.map(dish =>
+      h('li', {}, h('button', {type: 'button', class: 'quiet', 'data-choice': dish.id, onclick: () => dialog.close(`dish ${dish.id}`)}, h('span', {}, dish.name, ' ',
+        h('span', {class: 'soft small'}, dish.category, !dish.onMenu && ' · off the menu', has(dish) && ' · replaces its photo'))))));
+  };
+  const dialog = h('dialog', {'aria-labelledby': 'which-dish'},
+    h('div', {class: 'photo-asked'}, picture(entry.picture, 'small'), h('h2', {id: 'which-dish'}, 'Which dish is this?'),
+      h('button', {type: 'button', class: 'quiet', onclick: () => dialog.close('')}, 'Cancel')),
+    field('Search the dishes', {type: 'search', id: 'dish-search', autocomplete: 'off', oninput: ({target}) => show(target.value)}), list);
+  show('');
+  const answer = await answerOf(dialog);
+  return dishes.find(dish => answer === `dish ${dish.id}`);
+}

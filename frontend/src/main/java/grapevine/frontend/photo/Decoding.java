@@ -3,7 +3,6 @@ package grapevine.frontend.photo;
 import com.twelvemonkeys.imageio.stream.ByteArrayImageInputStream;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
@@ -17,14 +16,14 @@ final class Decoding {
 
   static BufferedImage pixelsOf(PictureFile file) {
     ImageReader reader = ImageIO.getImageReadersByFormatName(file.format()).next();
-    try (ImageInputStream in = streamOf(file.picture())) {
+    try (ImageInputStream in = streamOf(file)) {
       reader.setInput(in, false, true);
       if (reader.getWidth(0) != file.width() || reader.getHeight(0) != file.height()) {
         throw PhotoRefused.damaged();
       }
       ImageReadParam wanted = reader.getDefaultReadParam();
-      // The WebP decoder saves no memory by it, and gets transparency wrong.
-      if (!file.format().equals("webp")) {
+      // The decoder of lossless WebP saves no memory by it, and gets transparency wrong.
+      if (file.losslessEnd() == 0) {
         int step = step(file, reader.getImageTypes(0).next().getColorModel().getPixelSize());
         wanted.setSourceSubsampling(step, step, 0, 0);
       }
@@ -39,8 +38,10 @@ final class Decoding {
     }
   }
 
-  private static ImageInputStream streamOf(ByteBuffer picture) {
-    return new ByteArrayImageInputStream(picture.array(), picture.arrayOffset(), picture.limit());
+  private static ImageInputStream streamOf(PictureFile file) {
+    return file.losslessEnd() > 0
+        ? new RationedInput(file)
+        : new ByteArrayImageInputStream(file.picture().array(), 0, file.picture().limit());
   }
 
   /** One pixel of so many is read, across and down. */

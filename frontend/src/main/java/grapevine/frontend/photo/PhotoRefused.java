@@ -45,6 +45,10 @@ public final class PhotoRefused extends RuntimeException {
     return new PhotoRefused(
         Reason.TOO_MANY_PIXELS,
         "This picture has %d megapixels, and %s may have %d. %s"
-            .formatted((pixels + 999_999) / 1_000_000, what, pixelsMax / 1_000_000, remedy));
+            .formatted(
+                Math.max(Math.round(pixels / 1e6), pixelsMax / 1_000_000 + 1),
+                what,
+                pixelsMax / 1_000_000,
+                remedy));
   }
 }

@@ -13,7 +13,6 @@ import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 import net.coobird.thumbnailator.Thumbnails;
 import net.coobird.thumbnailator.util.exif.ExifFilterUtils;
-import net.coobird.thumbnailator.util.exif.ExifUtils;
 import net.coobird.thumbnailator.util.exif.Orientation;
 
 /**
@@ -22,9 +21,6 @@ import net.coobird.thumbnailator.util.exif.Orientation;
 final class Resizing {
   private static final int QUALITY_PERCENT = 78;
   private static final int QUALITY_STEP = 15;
-
-  /** The orientation is among the first notes. */
-  private static final int EXIF_BYTES_MAX = 64 * 1024;
 
   private Resizing() {}
 
@@ -67,23 +63,11 @@ final class Resizing {
   }
 
   private static BufferedImage upright(BufferedImage picture, ByteBuffer exif) {
-    Orientation top = orientationIn(exif);
+    Orientation top = Orientation.typeOf(Exif.orientation(exif));
     if (top == null || top == Orientation.TOP_LEFT) {
       return picture;
     }
-    BufferedImage turned = ExifFilterUtils.getFilterForOrientation(top).apply(picture);
-    return Backdrop.behind(turned);
-  }
-
-  /** Null if the notes do not say it. Browsers show such a picture as it is, and so do we. */
-  private static Orientation orientationIn(ByteBuffer exif) {
-    byte[] notes = new byte[Math.min(exif.remaining(), EXIF_BYTES_MAX)];
-    exif.duplicate().get(notes);
-    try {
-      return notes.length == 0 ? null : ExifUtils.getOrientationFromExif(notes);
-    } catch (RuntimeException damaged) {
-      return null;
-    }
+    return ExifFilterUtils.getFilterForOrientation(top).apply(picture);
   }
 
   private static byte[] jpeg(BufferedImage picture, PhotoSize size) throws IOException {

@@ -30,6 +30,12 @@ class AddressLimitsTest {
   }
 
   @Test
+  void photos_are_counted_apart_from_calls() {
+    assertThat(admitted(Kind.PHOTO)).isEqualTo(20_000);
+    assertThat(admitted(Kind.WRITE)).isEqualTo(300);
+  }
+
+  @Test
   void a_refusal_tells_how_long_to_wait_and_costs_nothing() {
     admitted(Kind.ENTRY);
     long early = limits.take(HOME, Kind.ENTRY);

@@ -11,7 +11,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
@@ -32,6 +34,9 @@ class SlowClientsTest {
     server.addConnector(connector);
     Router router = new Router(new RequestMetrics(new ProcessMetrics()));
     router.get("/", request -> CompletableFuture.completedFuture(Reply.json(200, Map.of())));
+    router.postUpload(
+        "/photo",
+        request -> request.readBody(1 << 20).thenApply(body -> Reply.json(200, Map.of())));
     server.setHandler(
         new ApiHandler(router, new Admission(new VirtualTime()), new CrossOrigin(origin -> false)));
     server.start();
@@ -61,6 +66,28 @@ class SlowClientsTest {
         slowClients.check();
       }
       assertThat(connector.getConnectedEndPoints()).hasSize(1);
+    }
+  }
+
+  @Test
+  void a_client_that_sends_a_photo_steadily_is_not_slow() throws IOException {
+    int part = (int) (SlowClients.CHECK_SECONDS * SlowClients.STEADY_BYTES_PER_SECOND);
+    String head =
+        "POST /photo HTTP/1.1\r\nHost: x\r\nContent-Length: " + (5 * part + 1) + "\r\n\r\n";
+    try (Socket socket = connect(head)) {
+      Connection connection =
+          await()
+              .until(
+                  () -> connector.getConnectedEndPoints().iterator().next().getConnection(),
+                  Objects::nonNull);
+      for (int i = 1; i <= 5; i++) {
+        socket.getOutputStream().write(new byte[part]);
+        long sent = head.length() + (long) i * part;
+        await().until(() -> connection.getBytesIn() == sent);
+        slowClients.check();
+      }
+      socket.getOutputStream().write(0);
+      readAnswer(socket);
     }
   }
 

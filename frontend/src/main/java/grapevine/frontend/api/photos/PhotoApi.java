@@ -15,8 +15,8 @@ import grapevine.frontend.http.Router;
 import grapevine.frontend.photo.PhotoMaker;
 import grapevine.frontend.photo.PhotoRefused;
 import grapevine.frontend.photo.PhotoSize;
-import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Permission;
+import grapevine.ordering.restaurants.RestaurantQuery;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -55,7 +55,7 @@ public final class PhotoApi {
     String restaurantId = PathIds.restaurant(call.request());
     CallerRights.requireAccount(call);
     // Operators may manage every id, so somebody has to ask whether the restaurant exists.
-    return call.ask(new AccountQuery.GetOwner(restaurantId))
+    return call.ask(new RestaurantQuery.GetKitchen(restaurantId, call.viewer()))
         .thenCompose(known -> CallerRights.require(call, Permission.MANAGE, restaurantId))
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(ready -> blobOf(call.request(), restaurantId))

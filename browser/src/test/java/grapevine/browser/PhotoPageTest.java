@@ -43,7 +43,7 @@ class PhotoPageTest {
    */
   private static final String COLOURS =
       """
-      const pen = document.createElement('canvas').getContext('2d');
+      const pen = document.createElement('canvas').getContext('2d', {willReadFrequently: true});
       pen.drawImage(document.querySelector(arguments[0]), 0, 0, 100, 100);
       return [50, 92].map(at => [...pen.getImageData(at, at, 1, 1).data].slice(0, 3).map(value => value >> 6).join('')).join(' ');
       """;

@@ -45,7 +45,7 @@ class Batch {
     this.sendNext();
   }
 
-  drop(entry) {
+  leaveOut(entry) {
     this.entries = this.entries.filter(each => each !== entry);
     this.change(entry, {state: 'dropped'});
   }
@@ -119,7 +119,7 @@ export function batchOf(restaurantId) {
 // After a session has expired, the same person logs in and tries the failed files again.
 onSession((account, why) => {
   if (!account && why !== 'expired') {
-    batches.forEach(batch => batch.entries.forEach(entry => batch.drop(entry)));
+    batches.forEach(batch => batch.entries.forEach(entry => batch.leaveOut(entry)));
   }
 });
 

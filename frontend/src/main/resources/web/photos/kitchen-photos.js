@@ -79,7 +79,7 @@ function actionsFor(entry, batch) {
     const dish = await chosenDish(entry, batch);
     dish && await batch.give(entry, dish);
   };
-  const drop = action('drop', 'Leave out', () => batch.drop(entry));
+  const drop = action('drop', 'Leave out', () => batch.leaveOut(entry));
   if (entry.state === 'failed') {
     return [action('again', 'Try again', () => batch.send(entry), ''), drop];
   }

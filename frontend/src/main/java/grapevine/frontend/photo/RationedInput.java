@@ -8,7 +8,8 @@ import javax.imageio.stream.ImageInputStreamImpl;
 /**
  * Gives a WebP file to its decoder, and refuses to go on when that has taken too much memory. A
  * small lossless picture can ask for 65,536 sets of tables, which would end the front end. The
- * decoder has to read each set, so it can be stopped here. Only for the thread that creates it.
+ * decoder has to read each set, so it can be stopped here. It tells no length, or the decoder would
+ * refuse plain logos for being so small. Only for the thread that creates it.
  */
 final class RationedInput extends ImageInputStreamImpl {
   private static final long ALLOCATED_BYTES_MAX = 72_000_000;
@@ -37,11 +38,6 @@ final class RationedInput extends ImageInputStreamImpl {
     picture.get((int) streamPos, into, offset, count);
     streamPos += count;
     return count;
-  }
-
-  @Override
-  public long length() {
-    return picture.limit();
   }
 
   private boolean hasMore() {

@@ -10,6 +10,7 @@ import grapevine.ordering.accounts.Role;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -142,7 +143,7 @@ class PhotoApiTest {
 
   private Socket begun(String bearer, int bytes, String moreHeaders) throws IOException {
     Socket socket = frontEnd.uncheckedClient().socketFactory().createSocket();
-    socket.connect(new InetSocketAddress("127.0.0.1", frontEnd.port()));
+    socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), frontEnd.port()));
     socket.setSoTimeout(50_000);
     String head =
         "POST %s HTTP/1.1\r\nHost: here\r\nAuthorization: %s\r\nContent-Length: %d\r\n%s\r\n";

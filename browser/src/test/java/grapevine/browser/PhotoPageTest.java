@@ -82,6 +82,9 @@ class PhotoPageTest {
         painted("Set menu 2.webp", "image/webp", 1, 2000, "#ff00ff", true),
         painted("pie and mash copy.png", "image/png", 1, 400, "#000000", true),
         Files.writeString(folder.resolve("IMG_1.jpg"), "\0\0\0\u0018ftypheic"));
+    for (String name : List.of("pie-and", "Creme", "soup", "Set menu", "pie and")) {
+      browser.find(row(name) + " [data-do=choose]");
+    }
     browser.awaitText(
         "#photo-summary", "2 photos are on the menu. 3 photos need a dish. 1 file has failed.");
     browser.awaitText(row("IMG_1"), "This is a HEIC photo");

@@ -65,10 +65,7 @@ public final class FakeOutbox {
   private OutboxInput.Performed perform(Action action) {
     // What a performer throws fails the test.
     Attempt attempt =
-        performers
-            .byKind()
-            .getOrDefault(action.task().kind(), performers)
-            .perform(action, state, nowMillis.getAsLong());
+        performers.byKind().get(action.task().kind()).perform(action, state, nowMillis.getAsLong());
     var performed = new OutboxInput.Performed(nowMillis.getAsLong(), action, attempt);
     outbox.step(performed);
     return performed;

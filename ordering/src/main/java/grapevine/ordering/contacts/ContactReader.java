@@ -89,8 +89,11 @@ public record ContactReader(FactReader facts) {
         : List.of(account, customerId);
   }
 
-  /** The address of the first of these persons who has one. */
+  /** The address of the first of these persons who has one. Empty while mail is switched off. */
   public Optional<SetEmail> emailToUse(List<String> persons) throws CommittedState.Outdated {
+    if (!facts.settings().sendsMail()) {
+      return Optional.empty();
+    }
     for (String person : persons) {
       Optional<SetEmail> email = email(person);
       if (email.isPresent()) {

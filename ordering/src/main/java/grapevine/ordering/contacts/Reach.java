@@ -4,6 +4,8 @@ import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +27,7 @@ public record Reach(ContactReader contacts) {
     return remembered(
         "customers",
         () -> ContactKeys.CUSTOMERS,
-        state -> state.isAny(RowIndex.AUDIENCE, ContactKeys.CUSTOMERS));
+        state -> hasRow(state, SetEmail.KIND) || hasRow(state, SetSubscription.KIND));
   }
 
   public boolean hasCustomer(String customerId) throws CommittedState.Outdated {
@@ -49,6 +51,13 @@ public record Reach(ContactReader contacts) {
   public boolean hasCouriersNear(Position pickUp, String district) throws CommittedState.Outdated {
     Areas all = areas();
     return all.isEverywhere || all.areas.stream().anyMatch(area -> area.has(pickUp, district));
+  }
+
+  private static boolean hasRow(CommittedState state, OperationKind kind)
+      throws CommittedState.Outdated {
+    return !state
+        .newest(RowIndex.AUDIENCE, ContactKeys.CUSTOMERS, kind, ListCursor.START, 1)
+        .isEmpty();
   }
 
   private Areas areas() throws CommittedState.Outdated {

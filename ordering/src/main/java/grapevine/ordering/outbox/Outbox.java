@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * One member's part in all that the cluster does outside itself. It is a pure state machine, which
@@ -31,12 +30,6 @@ import java.util.concurrent.TimeUnit;
  * facts say what is open.
  */
 public final class Outbox {
-  /**
-   * If nobody has taken a mail for so long, a member without a mail server takes it and gives it
-   * up. So no backlog builds up while no member can send mail.
-   */
-  private static final long ABANDONED_MILLIS = TimeUnit.MINUTES.toMillis(30);
-
   private final MemberId me;
   private final long run;
   private final Set<Task.Kind> kinds;
@@ -95,19 +88,14 @@ public final class Outbox {
     }
     List<Listing> causes = selection.causes(listed);
     List<ActionEntry> actions =
-        selection.actions(
-            listed,
-            entry -> mayTake(entry, listed.nowMillis()),
-            new Room(settings, running.values()));
+        selection.actions(listed, this::mayTake, new Room(settings, running.values()));
     return causes.isEmpty() && actions.isEmpty()
         ? propose(new OutboxInput.Found(listed.nowMillis(), List.of(), List.of()))
         : List.of(new OutboxEffect.Read(causes, actions));
   }
 
-  private boolean mayTake(ActionEntry entry, long nowMillis) {
-    boolean isAbandoned =
-        entry.kind() == Task.Kind.MAIL && nowMillis - entry.dueAtMillis() >= ABANDONED_MILLIS;
-    return (kinds.contains(entry.kind()) || isAbandoned)
+  private boolean mayTake(ActionEntry entry) {
+    return kinds.contains(entry.kind())
         && !running.containsKey(entry.row())
         && !ends.containsKey(entry.row());
   }
@@ -122,7 +110,7 @@ public final class Outbox {
     }
     SortedMap<Integer, Action> takes = new TreeMap<>();
     long untilMillis = found.nowMillis() + settings.leaseMillis();
-    for (Action action : withRoom(found.actions(), found.nowMillis())) {
+    for (Action action : withRoom(found.actions())) {
       takes.put(steps.size(), action.taken(me.name(), untilMillis));
       steps.add(new TakeAction(action.task().id(), action.turn(), me.name(), untilMillis));
     }
@@ -136,14 +124,12 @@ public final class Outbox {
     return submit();
   }
 
-  private Collection<Action> withRoom(List<Action> actions, long nowMillis) {
+  private Collection<Action> withRoom(List<Action> actions) {
     Room room = new Room(settings, running.values());
     Map<CallId, Action> admitted = new LinkedHashMap<>();
     for (Action action : actions) {
       ActionEntry entry = ActionEntry.of(action);
-      if (mayTake(entry, nowMillis)
-          && !admitted.containsKey(entry.row())
-          && room.isFreeFor(entry)) {
+      if (mayTake(entry) && !admitted.containsKey(entry.row()) && room.isFreeFor(entry)) {
         room.add(entry);
         admitted.put(entry.row(), action);
       }

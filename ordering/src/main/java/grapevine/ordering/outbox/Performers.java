@@ -8,7 +8,6 @@ import org.slf4j.LoggerFactory;
 
 /** The performers of one member. Whatever one of them does wrong is a failed attempt. */
 public record Performers(Map<Task.Kind, Performer> byKind) implements Performer {
-
   private static final long PAUSE_MILLIS_FIRST = 1_000;
   private static final int DOUBLINGS_MAX = 10;
   private static final Logger LOG = LoggerFactory.getLogger(Performers.class);
@@ -23,9 +22,6 @@ public record Performers(Map<Task.Kind, Performer> byKind) implements Performer 
 
   @Override
   public Attempt perform(Action action, CommittedStates states, long nowMillis) {
-    if (!byKind.containsKey(action.task().kind())) {
-      return Attempt.givenUp("No replica manager is set up to send this.");
-    }
     try {
       Attempt attempt = byKind.get(action.task().kind()).perform(action, states, nowMillis);
       Batch.requireStep(new EndAction(action.task().id(), action.turn(), attempt, nowMillis));

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
-import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
@@ -20,7 +19,6 @@ import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.Quarter;
-import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Cause;
 import grapevine.ordering.state.Listing;
 import grapevine.ordering.telling.Occasion;
@@ -252,20 +250,13 @@ class CustomersAreToldTest {
   }
 
   @Test
-  void members_without_a_mail_server_give_up_what_nobody_has_taken_for_half_an_hour() {
-    listeners.giveEmail("ann");
-    shop.place(ann);
-    FakeOutbox withoutMail = frontEnd.cluster().outbox(Map.of());
-    assertThat(withoutMail.run()).isEmpty();
-    assertThat(listeners.listed(Subjects.ofWantedActions())).hasSize(1);
+  void no_mail_is_wanted_while_mail_is_switched_off() {
+    String before = placeWithContacts();
+    listeners.mailFrom("");
 
-    frontEnd.setClock(frontEnd.nowMillis() + Duration.ofMinutes(31).toMillis());
+    done(owner.post("/v1/orders/" + before + "/reject", "{'reason':'Closed'}"));
 
-    assertThat(withoutMail.run())
-        .singleElement()
-        .extracting(it -> it.attempt().ending())
-        .isEqualTo(Attempt.Ending.GIVEN_UP);
-    assertThat(listeners.listed(Subjects.ofWantedActions())).isEmpty();
+    assertThat(listeners.heard()).containsExactly("phone REJECTED");
   }
 
   private String placeWithContacts() {

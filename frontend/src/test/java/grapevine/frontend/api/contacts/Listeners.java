@@ -7,6 +7,7 @@ import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
@@ -47,9 +48,18 @@ final class Listeners {
 
   /** Gives an account the address NAME@example.com. */
   void giveEmail(String account) {
+    mailFrom("orders@example.org");
     frontEnd
         .cluster()
         .make(new SetEmail(account, account + "@example.com", null, frontEnd.nowMillis()));
+  }
+
+  /** An empty address switches mail off. */
+  void mailFrom(String address) {
+    frontEnd
+        .cluster()
+        .force(
+            new ChangeSettings(null, null, null, null, null, "https://order.example.org", address));
   }
 
   /** What is sent now, in alphabetical order. */

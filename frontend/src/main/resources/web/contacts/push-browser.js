@@ -6,7 +6,7 @@ const REFUSED = 'Notifications are blocked for this site: allow them in the sett
 /** The content policy lets a page load a worker only through this policy, which knows one address. */
 const policy = window.trustedTypes?.createPolicy('service-worker', {createScriptURL: () => WORKER});
 
-const isSupported = () => Boolean(navigator.serviceWorker && window.PushManager && window.Notification);
+const isSupported = () => 'serviceWorker' in navigator && 'PushManager' in window && 'Notification' in window;
 
 export const isAllowed = () => isSupported() && window.Notification?.permission === 'granted';
 

@@ -66,7 +66,7 @@ export function termsOf(restaurant, postcode = '') {
 
 const tools = menu => h('div', {class: 'menu-tools'},
   h('div', {class: 'field', 'data-icon': 'search', role: 'search'}, h('label', {for: 'dish-search'}, 'Search the menu'),
-    h('input', {id: 'dish-search', type: 'search', placeholder: 'Search the menu', maxlength: 100, autocomplete: 'off', enterkeyhint: 'search'})),
+    h('input', {id: 'dish-search', type: 'search', placeholder: 'Search', maxlength: 100, autocomplete: 'off', enterkeyhint: 'search'})),
   h('button', {type: 'button', class: 'quiet', id: 'dish-filters', 'data-do': 'filter', 'data-icon': 'filter'}, 'Diet, allergies'),
   h('nav', {class: 'jump chips', 'aria-label': 'Categories'}, menu.categories.map((category, index) =>
     h('button', {type: 'button', class: 'chip', 'data-do': 'jump', 'data-on': index}, category.name))));

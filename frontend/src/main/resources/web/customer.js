@@ -88,8 +88,8 @@ document.querySelector('.skip').addEventListener('click', event => {
   event.preventDefault();
   main.focus();
 });
-// A cluster for one restaurant sends its shop as the start page.
-const onlyShop = location.pathname === '/' && main.querySelector('.shop')?.dataset.restaurant;
+// In a cluster for one restaurant, its shop is the start page.
+const onlyShop = document.querySelector('header [data-only]') && main.querySelector('.shop')?.dataset.restaurant;
 const served = servedShop();
 window.addEventListener('hashchange', () => (leaveShopAddress(), mark(), label()));
 onBasket(label);

@@ -3,6 +3,7 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -179,7 +180,7 @@ class ShopPageTest {
     String list = home + "/#/restaurants?postcode=DH1+3LE";
     browser.visit(list);
     browser.run("window.isSamePage = true");
-    browser.click("a[href*='" + Customer.RESTAURANT + "']");
+    browser.click(".card a[href='" + URI.create(shop).getPath() + "']");
     browser.find(LIVE);
     assertThat(browser.url()).isEqualTo(shop);
     browser.click("#basket-link");

@@ -124,9 +124,16 @@ function cuisineChips(asked, choose) {
 function card(restaurant, postcode, favourites) {
   const {id, name, shop} = restaurant;
   const href = shop?.address ? `/r/${encodeURIComponent(shop.address)}` : address('menu', id, {postcode});
+  // A plain click stays on this page, which goes on working when its front end fails.
+  const onclick = event => {
+    if (!(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)) {
+      event.preventDefault();
+      go(address('menu', id, {postcode}));
+    }
+  };
   return h('li', {class: 'panel card', 'data-restaurant': id},
     front(restaurant),
-    h('h2', {}, h('a', {href}, name)),
+    h('h2', {}, h('a', {href, onclick}, name)),
     heart(restaurant, favourites),
     h('p', {class: 'soft'}, restaurant.rating !== null && [h('strong', {}, rating(restaurant.rating, restaurant.reviewCount)), ' · '],
       [restaurant.cuisines.map(word).join(', '), distance(restaurant.distanceMetres)].filter(Boolean).join(' · ')),

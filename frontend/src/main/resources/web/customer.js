@@ -1,6 +1,6 @@
 // The customer's page: its views, and the header above them.
 
-import {basketCount, onBasket} from './orders/basket.js';
+import {basketCount, basketNow, onBasket} from './orders/basket.js';
 import {isOpenOrder} from './orders/placing.js';
 import {startView} from './places/postcode.js';
 import {menuView, shopBefore} from './restaurants/customer-menu.js';
@@ -30,11 +30,14 @@ const later = name => async context => {
   return view(context);
 };
 
-/** Puts the way back to the shop above a view. */
+/** Puts the way back to the shop above a view, and keeps the shop's colour unless the view is about another's basket. */
 const belowShop = (view, isWanted = () => true) => async context => {
   const content = await view(context);
-  const shop = isWanted() && shopBefore();
-  return [shop && h('p', {class: 'to-shop'}, h('a', {href: address('menu', shop.id), id: 'to-shop', 'data-icon': 'back'}, shop.name)), content];
+  const shop = shopBefore();
+  const hasWayBack = shop && isWanted();
+  return [
+    shop?.colour && (hasWayBack || basketNow()?.restaurantId === shop.id) ? h('shop-colour', {'data-colour': shop.colour}) : null,
+    hasWayBack && h('p', {class: 'to-shop'}, h('a', {href: address('menu', shop.id), id: 'to-shop', 'data-icon': 'back'}, shop.name)), content];
 };
 
 /** The shop that the server has sent, if that is the view that is wanted. */

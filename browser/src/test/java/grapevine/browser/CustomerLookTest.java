@@ -39,6 +39,9 @@ class CustomerLookTest {
       };
       """;
 
+  private static final String ACCENT =
+      "return getComputedStyle(document.documentElement).getPropertyValue('--accent')";
+
   @TempDir static Path folder;
 
   @RegisterExtension
@@ -96,11 +99,14 @@ class CustomerLookTest {
     look(size, "start");
     browser.visit(home + "/#/restaurants?postcode=DH1+3LE");
     browser.find(".card");
+    Object ownColour = browser.run(ACCENT);
     look(size, "restaurants");
     Customer.fillBasket(browser, home);
     look(size, "menu");
     assertThat(browser.find(".bar").getSize().height).as("the bar is one row").isLessThan(60);
+    Object shopColour = browser.run(ACCENT);
     Customer.toCheckout(browser);
+    assertThat(browser.run(ACCENT)).isEqualTo(shopColour).isNotEqualTo(ownColour);
     Customer.sayWhere(browser);
     look(size, "checkout");
     browser.click("#place");

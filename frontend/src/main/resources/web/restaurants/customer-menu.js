@@ -23,7 +23,7 @@ import {dishDialog, lineFor} from './dish-dialog.js';
 const PATIENCE_MILLIS = 1_000;
 const SHOP_BEFORE = 'grapevine.shop';
 
-/** The shop that this tab showed last, as {id, name}; null if there was none. It outlasts a reload, and the visit to a payment page. */
+/** The shop that this tab showed last, as {id, name, colour}; null if there was none. It outlasts a reload, and the visit to a payment page. */
 export function shopBefore() {
   try {
     return JSON.parse(sessionStorage.getItem(SHOP_BEFORE));
@@ -32,9 +32,9 @@ export function shopBefore() {
   }
 }
 
-function rememberShop({id, name}) {
+function rememberShop({id, name}, {colour}) {
   try {
-    sessionStorage.setItem(SHOP_BEFORE, JSON.stringify({id, name}));
+    sessionStorage.setItem(SHOP_BEFORE, JSON.stringify({id, name, colour}));
   } catch {
     // Storage is not allowed. The browser's own button still leads back.
   }
@@ -53,7 +53,7 @@ export async function menuView({argument: id, query, leaving}) {
   if (leaving.aborted) {
     return null;
   }
-  rememberShop(restaurant);
+  rememberShop(restaurant, shop);
   limitBy(menu);
   const {root, taps} = takeOver(shopMarkup({restaurant, profile, menu, shop}));
   if (shop.address) {

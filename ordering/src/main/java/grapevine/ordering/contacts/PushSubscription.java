@@ -45,7 +45,7 @@ public record PushSubscription(
 
     /** Both may be null if they are not known. */
     boolean has(Position pickUp, String district) {
-      return centre != null && pickUp != null
+      return (centre != null && pickUp != null)
           ? !centre.isSurelyBeyond(metres, pickUp) && centre.metresTo(pickUp) <= metres
           : district != null && districts.contains(district);
     }

@@ -101,7 +101,7 @@ public record BasketAnswers(
             district,
             restaurant.isEmpty() ? null : vat(restaurant.get(), request),
             PaymentTerms.of(request.restaurantId(), facts),
-            isWatched || (isPersonal && reach.hasCustomer(prepare.customerId())) ? true : null,
+            (isWatched || (isPersonal && reach.hasCustomer(prepare.customerId()))) ? true : null,
             isPersonal ? true : null);
     return awaiting(prepared, request, restaurant, prepare.atMillis());
   }

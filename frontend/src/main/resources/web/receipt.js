@@ -2,7 +2,7 @@
 
 import {get} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
-import {button, h} from './shared/dom.js';
+import {h} from './shared/dom.js';
 import {start} from './shared/router.js';
 import {empty} from './shared/states.js';
 import {receiptPaper} from './takings/receipt-paper.js';

@@ -79,7 +79,7 @@ class PhotoPageTest {
         painted("pie-and-mash.JPG", "image/jpeg", 0.9, 1600, "#ff0000", false),
         painted("Creme_Brulee (1).webp", "image/webp", 0.8, 3000, "#ffff00", false),
         painted("soup.webp", "image/webp", 0.8, 1600, "#00ff00", true),
-        painted("Set menu 2.webp", "image/webp", 1, 2000, "#ff00ff", true),
+        painted("Set menu 2.webp", "image/webp", 1, 2000, "#ff00ff", false),
         painted("pie and mash copy.png", "image/png", 1, 400, "#000000", true),
         Files.writeString(folder.resolve("IMG_1.jpg"), "\0\0\0\u0018ftypheic"));
     for (String name : List.of("pie-and", "Creme", "soup", "Set menu", "pie and")) {
@@ -91,7 +91,7 @@ class PhotoPageTest {
     assertThat(colours(row("pie-and"))).isEqualTo("300 003");
     assertThat(colours(row("Creme"))).isEqualTo("330 003");
     assertThat(colours(row("soup"))).isEqualTo("030 333");
-    assertThat(colours(row("Set menu"))).isEqualTo("303 333");
+    assertThat(colours(row("Set menu"))).isEqualTo("303 003");
     assertThat(browser.complaints()).singleElement().asString().contains("422");
     Workers.look(browser, "several photos");
     browser.picture("photos");

@@ -3,6 +3,7 @@ package grapevine.frontend.photo;
 import com.twelvemonkeys.imageio.stream.ByteArrayImageInputStream;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
@@ -27,7 +28,13 @@ final class Decoding {
         int step = step(file, reader.getImageTypes(0).next().getColorModel().getPixelSize());
         wanted.setSourceSubsampling(step, step, 0, 0);
       }
-      return reader.read(0, wanted);
+      BufferedImage pixels = reader.read(0, wanted);
+      if (file.losslessEnd() > 0 && hasLostTransparency(pixels)) {
+        throw new PhotoRefused(
+            PhotoRefused.Reason.OTHER_FORMAT,
+            "The transparency of this WebP picture cannot be read here. Save it as a PNG, and send that.");
+      }
+      return pixels;
     } catch (PhotoRefused refused) {
       throw refused;
     } catch (IOException | RuntimeException e) {
@@ -52,5 +59,20 @@ final class Decoding {
       step++;
     }
     return step;
+  }
+
+  /** The WebP decoder paints some transparent pictures as one opaque colour, and says nothing. */
+  private static boolean hasLostTransparency(BufferedImage pixels) {
+    if (!pixels.getColorModel().hasAlpha()) {
+      return false;
+    }
+    int[] row = new int[pixels.getWidth()];
+    for (int y = 0; y < pixels.getHeight(); y++) {
+      if (IntStream.of(pixels.getAlphaRaster().getSamples(0, y, row.length, 1, 0, row))
+          .anyMatch(alpha -> alpha < 255)) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -55,7 +55,13 @@ public final class CraftedPictures {
 
   /** A lossless WebP of one colour, with so many sets of tables (RFC 9649, section 3.7). */
   public static byte[] losslessWebp(int width, int height, Color colour, int sets) {
-    Bits bits = new Bits().put(0x2f, 8).put(width - 1, 14).put(height - 1, 14).put(1, 4).put(0, 2);
+    Bits bits =
+        new Bits()
+            .put(0x2f, 8)
+            .put(width - 1, 14)
+            .put(height - 1, 14)
+            .put(colour.getAlpha() < 255 ? 1 : 0, 4)
+            .put(0, 2);
     // A picture of blocks names the set for each block.
     bits.put(1, 1).put(7, 3).put(0, 1).tablesFor(new Color((sets - 1) << 8));
     for (int i = 0; i < sets; i++) {

@@ -134,6 +134,13 @@ class PhotoMakerTest {
   }
 
   @Test
+  void a_webp_whose_transparency_is_not_found_is_refused() {
+    byte[] claimsIt = WEBP.clone();
+    claimsIt[24] |= 0x10;
+    assertRefused(claimsIt, Reason.OTHER_FORMAT, "Save it as a PNG");
+  }
+
+  @Test
   void a_picture_of_noise_is_not_larger_than_others() {
     BufferedImage noise = new BufferedImage(1440, 1440, BufferedImage.TYPE_INT_RGB);
     noise.setRGB(0, 0, 1440, 1440, new Random(1).ints(1440 * 1440).toArray(), 0, 1440);

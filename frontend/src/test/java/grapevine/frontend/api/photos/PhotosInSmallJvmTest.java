@@ -51,7 +51,7 @@ class PhotosInSmallJvmTest {
     write("2-not-thinned", blownUp(Pictures.jpeg(64, 48), 2_440, 2_440, 24_000_000));
     write("3-progressive", blownUp(progressive, 6_000, 4_000, 0));
     write("4-deep", Pictures.file(deep, "png", false));
-    write("5-lossless", losslessWebp(2_048, 2_048, Color.RED, 1));
+    write("5-lossless", losslessWebp(2_048, 2_048, new Color(255, 0, 0, 200), 1));
     write("6-lossy", CraftedPictures.lossyWebp(4_032, 3_024));
     write("7-tables", losslessWebp(64, 48, Color.RED, 65_536));
     write("8-pixels", blownUp(Pictures.jpeg(64, 48), 30_000, 30_000, 0));

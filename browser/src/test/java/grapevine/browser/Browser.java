@@ -380,7 +380,7 @@ final class Browser implements AutoCloseable {
         .toList();
   }
 
-  /** The serious and critical findings of axe-core: each rule with its elements. */
+  /** The findings of axe-core: each rule with its elements. */
   List<String> barriers() {
     return barriers(Map.of());
   }
@@ -404,7 +404,6 @@ final class Browser implements AutoCloseable {
             const [options, done] = arguments;
             axe.run(document, {...options, resultTypes: ['violations']}).then(
               found => done(found.violations
-                .filter(it => ['serious', 'critical'].includes(it.impact))
                 .map(it => it.id + ': ' + it.nodes.map(node =>
                   node.html + ' ' + node.any.map(check => check.message)).join(' | '))),
               failure => done(['axe failed: ' + failure]));

@@ -29,8 +29,10 @@ export function loginForm({role = null, canSignUp = true, done}) {
     } catch (problem) {
       if (problem.code === 'NAME_TAKEN' || problem.code === 'NAME_INVALID') {
         name.say(problem.message);
+        name.input.focus();
+      } else {
+        said.replaceChildren(notice('bad', h('p', {}, problem.message)));
       }
-      said.replaceChildren(notice('bad', h('p', {}, problem.message)));
     } finally {
       buttons.forEach(each => (each.disabled = false));
     }

@@ -30,6 +30,7 @@ final class ShopTemplate {
 
   /** All but the first are null on the page that shows no shop. */
   private record Model(ShopManifest.Links app, ShopHead head, MenuView menu, String searchData) {
+    @SuppressWarnings("UnusedMethod") // The template calls it.
     List<String> modules() {
       return MODULES;
     }

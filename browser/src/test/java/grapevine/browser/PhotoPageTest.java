@@ -78,8 +78,8 @@ class PhotoPageTest {
         "#photo-files",
         painted("pie-and-mash.JPG", "image/jpeg", 0.9, 1600, "#ff0000", false),
         painted("Creme_Brulee (1).webp", "image/webp", 0.8, 3000, "#ffff00", false),
-        painted("soup.webp", "image/webp", 0.8, 1600, "#00ff00", true),
-        painted("Set menu 2.webp", "image/webp", 1, 2000, "#ff00ff", false),
+        painted("soup.png", "image/png", 1, 1600, "#00ff00", true),
+        painted("Set menu 2.webp", "image/webp", 0.9, 2000, "#ff00ff", false),
         painted("pie and mash copy.png", "image/png", 1, 400, "#000000", true),
         Files.writeString(folder.resolve("IMG_1.jpg"), "\0\0\0\u0018ftypheic"));
     for (String name : List.of("pie-and", "Creme", "soup", "Set menu", "pie and")) {

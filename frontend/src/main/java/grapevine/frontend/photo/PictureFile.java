@@ -13,10 +13,8 @@ import java.util.Locale;
  * @param format as ImageIO names it
  * @param picture the bytes up to the end of the picture; phones append films and depth maps
  * @param exif the camera's notes, which say where the top is; empty if there are none
- * @param losslessEnd where the last lossless part of a WebP picture ends; 0 if there is none
  */
-record PictureFile(
-    String format, ByteBuffer picture, int width, int height, ByteBuffer exif, int losslessEnd) {
+record PictureFile(String format, ByteBuffer picture, int width, int height, ByteBuffer exif) {
   /** Phones make 12 to 64 megapixels. */
   static final long PIXELS_MAX = 65_000_000;
 

@@ -30,6 +30,6 @@ final class PngFile {
       at += FRAME_BYTES + length;
     }
     return new PictureFile(
-        "png", bytes, bytes.getInt(FIRST_CHUNK + 8), bytes.getInt(FIRST_CHUNK + 12), exif, 0);
+        "png", bytes, bytes.getInt(FIRST_CHUNK + 8), bytes.getInt(FIRST_CHUNK + 12), exif);
   }
 }

@@ -9,9 +9,6 @@ final class WebpFile {
   /** The decoder is written in Java, and needs a third of a second for each million. */
   private static final long PIXELS_MAX = 17_000_000;
 
-  /** It holds lossless pictures, and transparency, whole in the heap. */
-  private static final long LOSSLESS_PIXELS_MAX = 4_200_000;
-
   private static final int FIRST_CHUNK = 12;
   private static final int SIDE_BITS = 0x3fff;
 
@@ -27,7 +24,6 @@ final class WebpFile {
     int width = 0;
     int height = 0;
     int frames = 0;
-    int losslessEnd = 0;
     for (int at = FIRST_CHUNK; at + 8 <= end; ) {
       int length = bytes.getInt(at + 4);
       int data = at + 8;
@@ -38,13 +34,11 @@ final class WebpFile {
         frames++;
         width = bytes.getShort(data + 6) & SIDE_BITS;
         height = bytes.getShort(data + 8) & SIDE_BITS;
-      } else if (PictureFile.has(file, at, "VP8L")) {
-        frames++;
-        losslessEnd = data + length;
-        width = (bytes.getInt(data + 1) & SIDE_BITS) + 1;
-        height = (bytes.getInt(data + 1) >> 14 & SIDE_BITS) + 1;
-      } else if (PictureFile.has(file, at, "ALPH")) {
-        losslessEnd = data + length;
+      } else if (PictureFile.has(file, at, "VP8L") || PictureFile.has(file, at, "ALPH")) {
+        // The decoder paints some of these wrongly, and a small one can make it fill the heap.
+        throw new PhotoRefused(
+            Reason.OTHER_FORMAT,
+            "This WebP picture is lossless or transparent, and cannot be read here. Save it as a PNG, and send that.");
       } else if (PictureFile.has(file, at, "EXIF")) {
         exif = PictureFile.exif(file, data, length);
       } else if (PictureFile.has(file, at, "ANMF")) {
@@ -57,15 +51,13 @@ final class WebpFile {
     if (frames != 1) {
       throw PhotoRefused.damaged();
     }
-    long pixelsMax = losslessEnd == 0 ? PIXELS_MAX : LOSSLESS_PIXELS_MAX;
-    if ((long) width * height > pixelsMax) {
+    if ((long) width * height > PIXELS_MAX) {
       throw PhotoRefused.tooManyPixels(
           (long) width * height,
-          "a WebP picture like this",
-          pixelsMax,
+          "a WebP picture",
+          PIXELS_MAX,
           "Save it as a JPEG or PNG, and send that.");
     }
-    return new PictureFile(
-        "webp", ByteBuffer.wrap(file, 0, (int) end), width, height, exif, losslessEnd);
+    return new PictureFile("webp", ByteBuffer.wrap(file, 0, (int) end), width, height, exif);
   }
 }

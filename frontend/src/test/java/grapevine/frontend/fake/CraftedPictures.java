@@ -3,11 +3,9 @@ package grapevine.frontend.fake;
 import static grapevine.frontend.fake.Pictures.joined;
 import static grapevine.frontend.fake.Pictures.latin;
 
-import java.awt.Color;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.zip.CRC32;
 
 /**
@@ -53,51 +51,10 @@ public final class CraftedPictures {
     return webp("VP8 ", frame.array());
   }
 
-  /** A lossless WebP of one colour, with so many sets of tables (RFC 9649, section 3.7). */
-  public static byte[] losslessWebp(int width, int height, Color colour, int sets) {
-    Bits bits =
-        new Bits()
-            .put(0x2f, 8)
-            .put(width - 1, 14)
-            .put(height - 1, 14)
-            .put(colour.getAlpha() < 255 ? 1 : 0, 4)
-            .put(0, 2);
-    // A picture of blocks names the set for each block.
-    bits.put(1, 1).put(7, 3).put(0, 1).tablesFor(new Color((sets - 1) << 8));
-    for (int i = 0; i < sets; i++) {
-      bits.tablesFor(colour);
-    }
-    return webp("VP8L", bits.bytes());
-  }
-
   public static byte[] webp(String chunk, byte[] data) {
     int padded = data.length + data.length % 2;
     ByteBuffer file = ByteBuffer.allocate(20 + padded).order(ByteOrder.LITTLE_ENDIAN);
     file.put(latin("RIFF")).putInt(12 + padded).put(latin("WEBP" + chunk));
     return file.putInt(data.length).put(data).array();
-  }
-
-  private static final class Bits {
-    private final BitSet set = new BitSet();
-    private int length;
-
-    Bits put(int value, int count) {
-      for (int i = 0; i < count; i++) {
-        set.set(length++, (value >> i & 1) == 1);
-      }
-      return this;
-    }
-
-    /** Five tables with one symbol each, so that pixels take no bits. */
-    void tablesFor(Color colour) {
-      for (int symbol :
-          new int[] {colour.getGreen(), colour.getRed(), colour.getBlue(), colour.getAlpha(), 0}) {
-        put(0b101, 3).put(symbol, 8);
-      }
-    }
-
-    byte[] bytes() {
-      return Arrays.copyOf(set.toByteArray(), length / 8 + 16);
-    }
   }
 }

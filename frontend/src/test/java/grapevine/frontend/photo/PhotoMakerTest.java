@@ -2,7 +2,6 @@ package grapevine.frontend.photo;
 
 import static grapevine.frontend.fake.CraftedPictures.blownUp;
 import static grapevine.frontend.fake.CraftedPictures.claiming;
-import static grapevine.frontend.fake.CraftedPictures.losslessWebp;
 import static grapevine.frontend.fake.CraftedPictures.lossyWebp;
 import static grapevine.frontend.fake.Pictures.QUARTERS;
 import static grapevine.frontend.fake.Pictures.exif;
@@ -41,7 +40,7 @@ class PhotoMakerTest {
   private static final BufferedImage COLOURS = quarters(64, 48, BufferedImage.TYPE_3BYTE_BGR);
   private static final byte[] JPEG = file(COLOURS, "jpeg", false);
   private static final byte[] PNG = file(COLOURS, "png", false);
-  private static final byte[] WEBP = losslessWebp(64, 48, Color.RED, 1);
+  private static final byte[] WEBP = lossyWebp(64, 48);
 
   @Test
   void a_photo_gets_three_sizes_and_a_small_one_is_not_blown_up() {
@@ -90,8 +89,7 @@ class PhotoMakerTest {
         "opaque alpha",
         file(quarters(64, 48, BufferedImage.TYPE_INT_ARGB), "png", false),
         QUARTERS);
-    assertPlain("lossless WebP", WEBP, Color.RED);
-    assertPlain("lossy WebP", lossyWebp(64, 48), Color.GRAY);
+    assertPlain("WebP", WEBP, Color.GRAY);
   }
 
   @Test
@@ -130,14 +128,14 @@ class PhotoMakerTest {
         "black", logo(Color.BLACK), List.of(Color.BLACK, Color.WHITE, Color.WHITE, Color.WHITE));
     Color slate = new Color(0x444b55);
     assertQuarters("white", logo(Color.WHITE), List.of(Color.WHITE, slate, slate, slate));
-    assertPlain("WebP", losslessWebp(64, 48, new Color(0, 0, 0, 0), 1), Color.WHITE);
   }
 
   @Test
-  void a_webp_whose_transparency_is_not_found_is_refused() {
-    byte[] claimsIt = WEBP.clone();
-    claimsIt[24] |= 0x10;
-    assertRefused(claimsIt, Reason.OTHER_FORMAT, "Save it as a PNG");
+  void a_lossless_or_transparent_webp_is_refused() {
+    for (String chunk : List.of("VP8L", "ALPH")) {
+      assertRefused(
+          CraftedPictures.webp(chunk, new byte[32]), Reason.OTHER_FORMAT, "Save it as a PNG");
+    }
   }
 
   @Test
@@ -187,14 +185,14 @@ class PhotoMakerTest {
         blownUp(file(COLOURS, "jpeg", true), 8_000, 6_000, 0),
         Reason.TOO_MANY_PIXELS,
         "'progressive'");
-    assertRefused(losslessWebp(3_000, 3_000, Color.RED, 1), Reason.TOO_MANY_PIXELS, "as a JPEG");
+    assertRefused(lossyWebp(5_000, 4_000), Reason.TOO_MANY_PIXELS, "as a JPEG");
   }
 
   @Test
   void a_damaged_file_gives_a_photo_or_a_refusal() {
     Random dice = new Random(1);
     int refused = 0;
-    for (byte[] whole : List.of(JPEG, PNG, WEBP, lossyWebp(16, 16))) {
+    for (byte[] whole : List.of(JPEG, PNG, lossyWebp(16, 16))) {
       for (int i = 0; i < 60; i++) {
         byte[] file = whole.clone();
         file[dice.nextInt(Math.min(file.length, 200))] ^= (byte) (1 << dice.nextInt(8));

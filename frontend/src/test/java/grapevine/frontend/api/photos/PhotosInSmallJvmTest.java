@@ -1,7 +1,6 @@
 package grapevine.frontend.api.photos;
 
 import static grapevine.frontend.fake.CraftedPictures.blownUp;
-import static grapevine.frontend.fake.CraftedPictures.losslessWebp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +10,6 @@ import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.Pictures;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.ordering.accounts.Role;
-import java.awt.Color;
 import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBuffer;
@@ -51,22 +49,12 @@ class PhotosInSmallJvmTest {
     write("2-not-thinned", blownUp(Pictures.jpeg(64, 48), 2_440, 2_440, 24_000_000));
     write("3-progressive", blownUp(progressive, 6_000, 4_000, 0));
     write("4-deep", Pictures.file(deep, "png", false));
-    write("5-lossless", losslessWebp(2_048, 2_048, new Color(255, 0, 0, 200), 1));
-    write("6-lossy", CraftedPictures.lossyWebp(4_032, 3_024));
-    write("7-tables", losslessWebp(64, 48, Color.RED, 65_536));
-    write("8-pixels", blownUp(Pictures.jpeg(64, 48), 30_000, 30_000, 0));
-    write("9-scans", blownUp(progressive, 8_160, 6_120, 0));
+    write("5-webp", CraftedPictures.lossyWebp(4_032, 3_024));
+    write("6-pixels", blownUp(Pictures.jpeg(64, 48), 30_000, 30_000, 0));
+    write("7-scans", blownUp(progressive, 8_160, 6_120, 0));
     assertThat(answers("-Xmx144m"))
         .containsExactly(
-            "200",
-            "200",
-            "200",
-            "200",
-            "200",
-            "200",
-            "422 DAMAGED",
-            "422 TOO_MANY_PIXELS",
-            "422 TOO_MANY_PIXELS");
+            "200", "200", "200", "200", "200", "422 TOO_MANY_PIXELS", "422 TOO_MANY_PIXELS");
   }
 
   /** This also shows that a front end loads no graphics when it starts. */

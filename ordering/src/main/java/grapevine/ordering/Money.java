@@ -1,5 +1,7 @@
 package grapevine.ordering;
 
+import java.util.Locale;
+
 /**
  * Arithmetic on integer pence. Overflow throws instead of wrapping: a wrong price is worse than no
  * answer.
@@ -26,5 +28,15 @@ public final class Money {
   /** Rounded down to the whole penny, as the discount of a voucher is. */
   public static long percentOf(long pence, int percent) {
     return Math.floorDiv(Math.multiplyExact(pence, (long) percent), 100L);
+  }
+
+  /** As people read it, such as £1,234.50. */
+  public static String pounds(long pence) {
+    return String.format(
+        Locale.UK,
+        "%s£%,d.%02d",
+        pence < 0 ? "-" : "",
+        Math.abs(pence) / 100,
+        Math.abs(pence) % 100);
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.ordering.mail;
 
+import grapevine.ordering.Money;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
@@ -146,7 +147,7 @@ record MailWriter(Action action, Settings settings, Recipient to, MailKeys keys)
   }
 
   private static String row(String label, long pence) {
-    return label + ": " + OrderNews.pounds(pence);
+    return label + ": " + Money.pounds(pence);
   }
 
   private Mail stoppable(String fromName, String subject, List<String> parts) {

@@ -1,6 +1,7 @@
 package grapevine.ordering.mail;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
 import grapevine.ordering.orders.Arrival;
@@ -55,15 +56,6 @@ public record OrderNews(
         receipt);
   }
 
-  static String pounds(long pence) {
-    return String.format(
-        Locale.UK,
-        "%s\u00a3%d.%02d",
-        pence < 0 ? "-" : "",
-        Math.abs(pence) / 100,
-        Math.abs(pence) % 100);
-  }
-
   private static String expected(Arrival arrival, Service service) {
     Instant from = Instant.ofEpochMilli(Rfc3339.toMillis(arrival.from()));
     Instant to = Instant.ofEpochMilli(Rfc3339.toMillis(arrival.to()));
@@ -91,7 +83,7 @@ public record OrderNews(
       return "%s %s %s."
           .formatted(
               order.isCompleted() ? "You have paid" : "You pay",
-              pounds(order.toCollectPence()),
+              Money.pounds(order.toCollectPence()),
               where);
     }
     if (!order.isPaidOnline()) {
@@ -99,15 +91,15 @@ public record OrderNews(
           + (order.unpaidPence() > 0 ? "at the door. See the receipt." : "now.");
     }
     return order.payment().online() == OrderPayment.Online.TAKEN
-        ? "You have paid %s online.".formatted(pounds(order.payment().takenPence()))
+        ? "You have paid %s online.".formatted(Money.pounds(order.payment().takenPence()))
         : "%s is held on your card. What you owe is taken when the food is ready."
-            .formatted(pounds(order.payment().onlinePence()));
+            .formatted(Money.pounds(order.payment().onlinePence()));
   }
 
   private static String moneyBack(Order order) {
     if (order.collectedPence() > 0) {
       return "You have paid %s. Ask the restaurant about a refund."
-          .formatted(pounds(order.collectedPence()));
+          .formatted(Money.pounds(order.collectedPence()));
     }
     OrderPayment payment = order.payment();
     if (payment == null || payment.online() == null) {
@@ -119,14 +111,15 @@ public record OrderNews(
       case RELEASING, RELEASED ->
           "Nothing is taken from your card. Your bank may still show the hold for some days.";
       case TAKEN ->
-          "You have paid %s online. %s".formatted(pounds(payment.takenPence()), refunds(order));
+          "You have paid %s online. %s"
+              .formatted(Money.pounds(payment.takenPence()), refunds(order));
     };
   }
 
   private static String refunds(Order order) {
     if (order.owedPence() > 0) {
       return "A refund has failed, so the restaurant owes you %s."
-          .formatted(pounds(order.owedPence()));
+          .formatted(Money.pounds(order.owedPence()));
     }
     long pence =
         order.payment().refunds().stream()
@@ -134,7 +127,7 @@ public record OrderNews(
             .mapToLong(OrderPayment.Refunded::pence)
             .sum();
     return pence > 0
-        ? "You get %s back.".formatted(pounds(pence))
+        ? "You get %s back.".formatted(Money.pounds(pence))
         : "No refund has been made so far. The order's page shows any that follows.";
   }
 }

@@ -36,13 +36,13 @@ record Recipients(ContactReader contacts, PlaceOrder order) {
 
   /** Empty if there is nobody to tell. */
   Optional<Tell> tell(Announce announce, OrderProgress progress) throws CommittedState.Outdated {
-    OrderNews news =
-        new OrderNews(progress, announce.events(), heard(progress), announce.atMillis());
+    Occasions news =
+        new Occasions(progress, announce.events(), heard(progress), announce.atMillis());
     List<String> persons = contacts.persons(order.customerId(), order.privacyOrNone().byAccount());
     Optional<SetEmail> email = contacts.emailToUse(persons);
     List<SetSubscription> devices = contacts.ofCustomer(persons);
     List<Telling> messages = new ArrayList<>();
-    for (OrderNews.Item item : news.forCustomer()) {
+    for (Occasions.Item item : news.forCustomer()) {
       if (email.isPresent() && item.occasion().isMailed()) {
         messages.add(
             new Telling(

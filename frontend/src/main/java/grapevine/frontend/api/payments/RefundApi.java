@@ -14,6 +14,7 @@ import grapevine.frontend.http.RequestRefused;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Money;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.Actor;
@@ -23,7 +24,6 @@ import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.payments.MarkRepaid;
 import grapevine.ordering.payments.PaymentRules;
 import grapevine.ordering.payments.Refund;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -92,11 +92,7 @@ record RefundApi(CallHandler calls) {
             ? "Nothing more can be refunded: all has gone back, or the order has "
                 + PaymentRules.REFUNDS_MAX
                 + " refunds."
-            : String.format(
-                Locale.ROOT,
-                "At most £%d.%02d can be refunded. Nothing was refunded.",
-                leftPence / 100,
-                leftPence % 100));
+            : "At most " + Money.pounds(leftPence) + " can be refunded. Nothing was refunded.");
   }
 
   private static RequestRefused nothingTaken(Order order) {

@@ -1,5 +1,6 @@
 package grapevine.frontend.api.shops;
 
+import grapevine.ordering.Money;
 import grapevine.ordering.Service;
 import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantProfile;
@@ -106,9 +107,9 @@ record MenuView(
     return List.of(
         time,
         fee > 0
-            ? new Term("From " + PageWords.money(fee), "delivery")
+            ? new Term("From " + Money.pounds(fee), "delivery")
             : new Term("Free", "delivery nearby"),
-        new Term(minimum > 0 ? PageWords.money(minimum) : "No", "minimum order"));
+        new Term(minimum > 0 ? Money.pounds(minimum) : "No", "minimum order"));
   }
 
   private static String closed(String opensAt, long nowMillis) {
@@ -145,7 +146,7 @@ record MenuView(
         item.id(),
         item.name(),
         stated(item.description()),
-        PageWords.money(item.pricePence()),
+        Money.pounds(item.pricePence()),
         isSoldOut ? soldOut(item.backAt(), content.nowMillis()) : left(item.portionsLeft()),
         stated(PageWords.dotted(PageWords.words(item.diet()), allergens(item))),
         Picture.of(content.shop().pictures().get(item.id())),

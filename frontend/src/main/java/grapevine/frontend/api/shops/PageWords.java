@@ -20,10 +20,6 @@ final class PageWords {
 
   private PageWords() {}
 
-  static String money(long pence) {
-    return String.format(Locale.UK, "\u00a3%,d.%02d", pence / 100, pence % 100);
-  }
-
   static String rating(double stars, int reviews) {
     return "\u2605 "
         + new BigDecimal(stars).setScale(1, RoundingMode.HALF_UP)

@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param heard the highest status that people knew of before
  */
-record OrderNews(
+record Occasions(
     OrderProgress progress, List<WebhookEvent> events, OrderStatus heard, long nowMillis) {
   record Item(Occasion occasion, long atMillis) {}
 

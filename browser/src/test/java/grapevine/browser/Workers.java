@@ -21,6 +21,15 @@ final class Workers {
   static final String PASSWORD = "correct horse";
   static final String[] OPERATOR = {"Grapevine-Credential", RunningCluster.KEY.linkCredential()};
 
+  /** The elements that reach further to the right than the screen and their parent. */
+  private static final String STICKING_OUT =
+      """
+      const right = it => it.getBoundingClientRect().right;
+      return [...document.querySelectorAll('body *')]
+        .filter(it => right(it) > Math.max(document.documentElement.clientWidth, right(it.parentElement)))
+        .slice(0, 5).map(it => it.outerHTML.slice(0, 200));
+      """;
+
   private Workers() {}
 
   static void account(String frontEnd, String name, String role) {
@@ -161,7 +170,7 @@ final class Workers {
     Object beyond =
         browser.run(
             "return document.documentElement.scrollWidth - document.documentElement.clientWidth");
-    assertThat(beyond).as("%s does not fit", view).isEqualTo(0L);
+    assertThat(beyond).as(() -> view + " does not fit: " + browser.run(STICKING_OUT)).isEqualTo(0L);
   }
 
   /** Waits until this front end knows of a second one, so that the pages it serves do too. */

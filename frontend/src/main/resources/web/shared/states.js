@@ -10,9 +10,9 @@ export const empty = (iconName, lead, hint = '', ...actions) =>
   h('div', {class: 'blank'}, icon(iconName), h('p', {class: 'lead'}, lead), hint && h('p', {class: 'soft'}, hint),
     actions.some(Boolean) && h('p', {class: 'actions'}, actions));
 
-/** Grey shapes in the place of what is loading. */
+/** Grey shapes in the place of a whole view that is loading. Screen readers get a heading. */
 export const loading = (text = 'Loading …') =>
-  h('div', {class: 'skeleton', role: 'status'}, h('div'), h('div'), h('div'), h('div'), h('p', {class: 'unseen'}, text));
+  h('div', {class: 'skeleton', role: 'status'}, h('div'), h('div'), h('div'), h('div'), h('h1', {class: 'unseen'}, text));
 
 /** Says what went wrong, and offers to try again. `title` makes it a whole view; `other` is another way on. */
 export const failed = (problem, again, title = '', other = null) =>

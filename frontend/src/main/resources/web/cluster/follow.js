@@ -72,7 +72,7 @@ export class Follow {
         ? [step(place.received, place.receivedAt, first), step(place.applied, place.appliedAt, first), step(place.knownByAll)]
         : el('td', {colspan: 3}, 'does not answer'),
       el('td', {}, place.records.map(it => `${it.origin} ${it.number}`).join(', '))));
-    const head = ['', 'received', 'applied', 'known by all', 'records'].map(text => el('th', {scope: 'col'}, text));
+    const head = ['where', 'received', 'applied', 'known by all', 'records'].map(text => el('th', {scope: 'col'}, text));
     $('follow-table').replaceChildren(el('thead', {}, el('tr', {}, head)), el('tbody', {}, rows));
     $('follow-table').hidden = false;
     const received = places.filter(it => it.received).length;

@@ -126,7 +126,7 @@ function table(sum) {
   // The list of dishes has only those that were sold most.
   const dishesPence = sum.totalPence + sum.discountPence - sum.deliveryFeePence - (sum.serviceFeePence ?? 0) - sum.tipPence;
   return [
-    h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, ''), h('th', {class: 'figure'}, 'Number'), h('th', {class: 'figure'}, 'Sum'))),
+    h('table', {}, h('thead', {}, h('tr', {}, h('th', {}, h('span', {class: 'unseen'}, 'Kind')), h('th', {class: 'figure'}, 'Number'), h('th', {class: 'figure'}, 'Sum'))),
       h('tbody', {}, line('Completed orders', sum.orders, sum.totalPence), sum.services.map(each => line(SERVICES[each.service], each.orders, each.totalPence))),
       h('tbody', {id: 'parts'}, h('tr', {}, h('th', {scope: 'rowgroup', colspan: 3, class: 'soft'}, 'The total is made up of')),
         line(hasFees ? 'Dishes' : 'Dishes and service fees', '', dishesPence),

@@ -110,10 +110,11 @@ class FirstDayTest {
 
   private String order() {
     customer.visit(home + "/");
-    customer.type("#postcode", "ls7 3pd", Keys.ENTER);
-    customer.click(".card h2 a");
+    // The only restaurant's shop is the start page, so the checkout asks for the postcode.
+    customer.awaitText(".shop h1", "Hyde Park Pies");
     Customer.addDishes(customer);
-    Customer.toCheckout(customer);
+    customer.click(".to-basket .button");
+    customer.type("#deliver-postcode", "ls7 3pd", Keys.TAB);
     customer.type("#deliver-name", "Ada King");
     customer.type("#deliver-line1", "1 North Road");
     customer.type("#deliver-phone", "0113 496 0000");

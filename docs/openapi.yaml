@@ -418,6 +418,23 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/only-restaurant:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [restaurants]
+      summary: The restaurant of a cluster that is for one
+      x-roles: [anybody]
+      responses:
+        '200':
+          description: Its id. In a marketplace the object is empty.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {type: object, additionalProperties: false, properties: {restaurantId: {type: string}}}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   '/v1/restaurants/{restaurantId}/shop':
     parameters: [{$ref: '#/components/parameters/RestaurantId'},
       {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
@@ -6922,7 +6939,7 @@ components:
       additionalProperties: false
       required: [name]
       properties:
-        name: {type: string, minLength: 1, maxLength: 100, description: 'The name of the account'}
+        name: {type: string, minLength: 1, maxLength: 100, description: 'The name of the account, or its confirmed e-mail address'}
     ResetAsked:
       type: object
       additionalProperties: false
@@ -6932,8 +6949,11 @@ components:
     OrderNews:
       type: object
       additionalProperties: false
-      required: [restaurantId, restaurantName, money, receipt]
+      required: [restaurantId, restaurantName, service, reached, money, receipt]
       properties:
+        phone: {type: string, description: 'The restaurant''s'}
+        service: {enum: [DELIVERY, COLLECTION]}
+        reached: {type: array, items: {type: string}, description: 'The statuses of the order''s events, each once'}
         restaurantId: {type: string}
         restaurantName: {type: string}
         expected: {type: string, description: 'When the food comes, as a sentence'}

@@ -3,6 +3,7 @@
 import {saving} from './restaurants/kitchen-form.js';
 import {account, ask, get, logIn, logOut, post} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
+import {brandAsOnlyShop, brandName} from './shared/brand.js';
 import {field, fill, h, notice} from './shared/dom.js';
 import {typed, when} from './shared/format.js';
 import {address, start} from './shared/router.js';
@@ -19,6 +20,9 @@ async function joinView({leaving}) {
   // Chat programs add the full stop or the bracket that follows a link.
   const secret = /[0-9a-z]+/i.exec(location.hash)?.[0] ?? '';
   const link = secret && await looked(secret, leaving);
+  if (!link || link.purpose === 'RESET') {
+    await brandAsOnlyShop();
+  }
   if (!link) {
     return gone(secret);
   }
@@ -49,7 +53,7 @@ const gone = secret => [
   h('h1', {}, 'This link does not work'),
   notice('warn', h('p', {}, secret ? 'It has been used, has ended, or was not copied whole. Ask the sender for a new one.'
     : 'The end of the link is missing. Copy all of it, with the # and what follows.')),
-  h('p', {}, 'If you have used it yourself, log in: ', h('a', {href: '/kitchen'}, 'kitchen'), ', ',
+  h('p', {}, 'If you have used it yourself, log in: ', h('a', {href: `/${address('account')}`}, 'your account'), ', ', h('a', {href: '/kitchen'}, 'kitchen'), ', ',
     h('a', {href: '/courier'}, 'deliveries'), ' or ', h('a', {href: '/office'}, 'office'), '.'),
 ];
 
@@ -133,4 +137,4 @@ async function work(link) {
 }
 
 startBanner(document.getElementById('banner'));
-start(main, {'': joinView}, 'Grapevine');
+start(main, {'': joinView}, brandName);

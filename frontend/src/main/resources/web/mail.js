@@ -1,10 +1,13 @@
 // What the links in mails lead to: /mail#/order/SECRET, and the same for confirm and stop. None needs a login.
 
-import {ask, post, wait} from './shared/api.js';
+import {stepsOf} from './orders/steps.js';
+import {ask, get, post, wait} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
+import {brandAs, brandAsOnlyShop, brandName} from './shared/brand.js';
+import {call} from './shared/dish-facts.js';
 import {button, field, fill, h, notice} from './shared/dom.js';
 import {isOver, statusText} from './shared/format.js';
-import {start} from './shared/router.js';
+import {address, progress, start} from './shared/router.js';
 import {receiptPaper} from './takings/receipt-paper.js';
 
 const REFRESH_MILLIS = 20_000;
@@ -15,13 +18,21 @@ async function orderView({argument: secret, leaving}) {
   const live = h('p', {class: 'soft small'});
   const paper = h('div');
   let now = await look();
+  const [isOwn] = await Promise.all([isOwnOrder(now.receipt.orderId, leaving), brandAs(now.restaurantId, now.restaurantName)]);
+  if (isOwn) {
+    location.replace(`/${address('order', now.receipt.orderId)}`);
+    return progress();
+  }
+  const elsewhere = h('p', {class: 'hint'}, 'To cancel or to write to the restaurant, open ', h('a', {href: '/#/orders'}, 'your orders'), ' on the device that you ordered with, or log in.');
   let shown = '';
   const show = () => {
+    elsewhere.hidden = isOver(now.receipt.status);
     live.textContent = isOver(now.receipt.status) ? '' : 'This page updates by itself.';
     if (shown !== JSON.stringify(now)) {
       shown = JSON.stringify(now);
-      fill(news, h('p', {}, h('strong', {}, statusText(now.receipt.status))), now.reason && h('p', {}, 'The reason given: ', h('bdi', {}, now.reason)),
-        now.expected && h('p', {}, now.expected), h('p', {}, now.money));
+      fill(news, h('p', {}, h('strong', {}, statusText(now.receipt.status))), stepsOf(now.service, now.receipt.status, now.reached),
+        now.reason && h('p', {}, 'The reason given: ', h('bdi', {}, now.reason)),
+        now.expected && h('p', {}, now.expected), h('p', {}, now.money), now.phone && h('p', {id: 'contact'}, 'Call the restaurant: ', call(now.phone)));
       fill(paper, receiptPaper(now.receipt, 'h2'));
     }
   };
@@ -39,11 +50,17 @@ async function orderView({argument: secret, leaving}) {
   show();
   follow();
   return [
-    h('h1', {}, `Order ${now.receipt.number} at `, h('bdi', {}, now.restaurantName)), news, live,
-    h('p', {class: 'hint'}, 'To cancel or to write to the restaurant, open ', h('a', {href: '/#/orders'}, 'your orders'), ' on the device that you ordered with, or log in.'),
-    paper,
+    h('h1', {}, `Order ${now.receipt.number} at `, h('bdi', {}, now.restaurantName)), news, live, elsewhere, paper,
   ];
 }
+
+/** Whether it is among the last orders of this browser. Their own page can do more than this one. */
+const isOwnOrder = (id, signal) => get('/v1/orders', {signal, patience: 0}).then(({items}) => items.some(order => order.id === id), () => false);
+
+const branded = view => async context => {
+  await brandAsOnlyShop();
+  return view(context);
+};
 
 function confirmView({argument: secret}, isOfAccount) {
   const password = isOfAccount && field('Your password', {id: 'password', type: 'password', required: true, autocomplete: 'current-password'},
@@ -92,7 +109,7 @@ startBanner(document.getElementById('banner'));
 start(document.getElementById('main'), {
   '': () => [h('h1', {}, 'Your link'), notice('info', h('p', {}, 'This link is not complete. Open the mail again, and use the whole link.'))],
   order: orderView,
-  confirm: context => confirmView(context, false),
-  'confirm-account': context => confirmView(context, true),
-  stop: stopView,
-}, 'Grapevine');
+  confirm: branded(context => confirmView(context, false)),
+  'confirm-account': branded(context => confirmView(context, true)),
+  stop: branded(stopView),
+}, brandName);

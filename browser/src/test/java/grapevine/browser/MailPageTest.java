@@ -39,7 +39,7 @@ class MailPageTest {
   void mail_is_switched_on_and_its_links_show_an_order_stop_mails_and_reset_a_password() {
     browser.visit(home + "/#/account");
     browser.click("[data-do=forgotten]");
-    browser.awaitText("dialog", "Ask the operator");
+    browser.awaitText("dialog", "Ask the people who run this site");
     switchOn();
     orderAsGuest();
     confirmAndReset();
@@ -69,17 +69,44 @@ class MailPageTest {
     browser.type("#email", "Ada <ADA@example.org>");
     browser.click("#place");
     Customer.placed(browser);
+    browser.visit(link("ada@example.org", "/mail#/order/"));
+    browser.awaitText("#cancel", "Cancel order");
+    signUp();
     toAnotherDevice();
 
     browser.visit(link("ada@example.org", "/mail#/order/"));
     browser.awaitText("#news", "at the door");
     assertThat(browser.text("main")).contains("Total").doesNotContain("North Road");
+    assertThat(browser.text(".steps [aria-current]")).isEqualTo("Placed");
+    assertThat(browser.text("h1")).endsWith(" at " + browser.text(".bar .name"));
     Workers.look(browser, "the order behind a mail's link");
     browser.picture("mail-order");
 
     browser.visit(link("ada@example.org", "/mail#/stop/"));
     browser.click("#stop");
     browser.awaitText("#said", "Our mails are stopped.");
+  }
+
+  private void signUp() {
+    browser.visit(home + "/#/account");
+    await()
+        .until(
+            () -> browser.run("return document.getElementById('sign-up-email')?.value"),
+            "ada@example.org"::equals);
+    browser.type("[name=name]", "ada@example.org");
+    browser.type("[name=password]", Workers.PASSWORD);
+    browser.click("//button[.='Log in']");
+    browser.awaitText(".login", "not with your e-mail address");
+    browser.type("[name=name]", "Ada");
+    browser.type("#sign-up-email", "ada.example.org");
+    browser.click("//button[.='Sign up']");
+    browser.awaitText(".login", "has an @");
+    assertThat(browser.complaints())
+        .allMatch(line -> line.matches(".*/v1/(sessions|email) .* 40[01] .*"));
+    browser.type("#sign-up-email", "ada@example.org");
+    browser.click("//button[.='Sign up']");
+    browser.awaitText("#unconfirmed", "Open the link in our mail to ada@example.org");
+    assertThat(link("ada@example.org", "/mail#/confirm-account/")).isNotEmpty();
   }
 
   private void confirmAndReset() {
@@ -104,7 +131,7 @@ class MailPageTest {
 
     browser.visit(home + "/#/account");
     browser.click("[data-do=forgotten]");
-    browser.type("#forgotten-name", "ann");
+    browser.type("#forgotten-name", "Ann@example.org");
     browser.click("#mail-link");
     browser.awaitText("dialog", "a link is on its way");
     browser.visit(link("ann@example.org", "/join#"));

@@ -39,7 +39,12 @@ final class MailKinds {
     all.put(
         RequestReset.class,
         (some, call) ->
-            new RequestReset(Hash128.of(call), ACCOUNT, some.pick(Universe.LINKS), some.millis()));
+            new RequestReset(
+                Hash128.of(call),
+                ACCOUNT,
+                HASHES.address(),
+                some.pick(Universe.LINKS),
+                some.millis()));
     all.put(ConfirmAddress.class, (some, call) -> new ConfirmAddress(GUEST, HASHES, some.millis()));
     all.put(StopMail.class, (some, call) -> new StopMail("m", some.chance(0.8)));
   }

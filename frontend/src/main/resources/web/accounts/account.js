@@ -18,7 +18,7 @@ export async function accountView({again, leaving}) {
     return [
       h('h1', {}, 'Log in or sign up'),
       h('p', {class: 'soft'}, 'You can order without an account. With an account you see your orders on all your devices, including those you placed here as a guest.'),
-      loginForm({done: () => leaving.aborted || go(address('orders'))}),
+      loginForm({done: (_, hasAddress) => leaving.aborted || go(address(hasAddress ? 'account' : 'orders'))}),
     ];
   }
   const item = ([href, label, icon]) => h('li', {}, h('a', {href, 'data-icon': icon}, label));

@@ -1,5 +1,6 @@
 // Login, sign-up and logout, for all pages.
 
+import {signUpEmail} from '../contacts/email.js';
 import {account, logIn, logOut, signUp} from '../shared/api.js';
 import {button, field, h, notice} from '../shared/dom.js';
 import {forgotten} from './forgotten.js';
@@ -8,12 +9,14 @@ import {changePassword} from './password.js';
 /**
  * A form to log in or sign up.
  *
- * @param options role: the role for new accounts (default CUSTOMER); canSignUp; done: called after a login
+ * @param options role: the role for new accounts (default CUSTOMER); canSignUp; done: called after a login, with the
+ *   account and whether it has an address to confirm
  */
 export function loginForm({role = null, canSignUp = true, done}) {
   const name = field('Name', {name: 'name', required: true, autocomplete: 'username'});
   const password = field('Password', {name: 'password', type: 'password', required: true,
     autocomplete: 'current-password'}, canSignUp ? 'To sign up, use at least 8 characters.' : '');
+  const email = canSignUp && signUpEmail();
   const said = h('div', {'aria-live': 'assertive'});
   const buttons = [];
   const work = async action => {
@@ -24,14 +27,19 @@ export function loginForm({role = null, canSignUp = true, done}) {
     }
     buttons.forEach(each => (each.disabled = true));
     try {
-      await action(name.input.value.trim(), password.input.value);
-      done?.(account());
+      const isNew = action !== logIn;
+      if (!isNew || await email.check()) {
+        await action(name.input.value.trim(), password.input.value);
+        const hasAddress = isNew && await email.send();
+        done?.(account(), hasAddress);
+      }
     } catch (problem) {
       if (problem.code === 'NAME_TAKEN' || problem.code === 'NAME_INVALID') {
         name.say(problem.message);
         name.input.focus();
       } else {
-        said.replaceChildren(notice('bad', h('p', {}, problem.message)));
+        const isAddress = action === logIn && problem.status === 401 && name.input.value.includes('@');
+        said.replaceChildren(notice('bad', h('p', {}, problem.message, isAddress && ' Log in with the name of your account, not with your e-mail address.')));
       }
     } finally {
       buttons.forEach(each => (each.disabled = false));
@@ -40,11 +48,18 @@ export function loginForm({role = null, canSignUp = true, done}) {
   buttons.push(h('button', {type: 'submit', class: 'main'}, 'Log in'));
   if (canSignUp) {
     buttons.push(button('Sign up', () => work((who, secret) => signUp(who, secret, role))));
+    // Whoever presses Enter in this field does not want to log in.
+    email.addEventListener('keydown', event => {
+      if (event.key === 'Enter') {
+        event.preventDefault();
+        buttons[1].click();
+      }
+    });
   }
   const form = h('form', {class: 'panel login', onsubmit: event => {
     event.preventDefault();
     work(logIn);
-  }}, name, password, said, h('p', {class: 'actions'}, buttons), forgotten(() => name.input.value));
+  }}, name, password, email, said, h('p', {class: 'actions'}, buttons), forgotten(() => name.input.value));
   return form;
 }
 

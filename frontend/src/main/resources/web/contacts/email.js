@@ -1,4 +1,4 @@
-// A customer's e-mail address: at the checkout, on the page of an order, and in the account.
+// A customer's e-mail address: at the checkout, at sign-up, on the page of an order, and in the account.
 
 import {get, post, put, remove, wait} from '../shared/api.js';
 import {button, field, fill, h, notice} from '../shared/dom.js';
@@ -53,6 +53,36 @@ export function emailField(leaving) {
   return element;
 }
 
+/** The optional field for signing up, with the guest's address in it. */
+export function signUpEmail() {
+  const email = field('E-mail (optional, for signing up)', {id: 'sign-up-email', ...ADDRESS},
+    'You need it to reset a forgotten password. We send a link to confirm it.');
+  const element = h('div', {hidden: true}, email);
+  const typed = () => email.input.value.trim();
+  own().then(found => {
+    element.hidden = !found;
+    email.input.value = found?.email ?? '';
+  });
+  // The guest saves it first, so that a mistyped address is refused before there is an account.
+  element.check = async () => {
+    email.say('');
+    try {
+      await (typed() && put(PATH, {email: typed()}));
+      return true;
+    } catch (problem) {
+      email.say(problem.message);
+      email.input.focus();
+      return false;
+    }
+  };
+  // Says whether an address was given. After a failure, the account's page says that it has none.
+  element.send = async () => {
+    await (typed() && post(`${PATH}/confirmation`, {email: typed()}).then(remembered, () => {}));
+    return Boolean(typed());
+  };
+  return element;
+}
+
 /** Says so if a mail about this order was not sent. */
 export function mailTrouble(order, leaving) {
   const element = h('div');
@@ -93,11 +123,15 @@ export function emailPanel(me, leaving) {
     }}, email, h('p', {class: 'actions'}, found.mailIsOn && send,
       found.email && button('Remove', () => act(() => remove(PATH), () => 'Your address is removed.'), {class: 'quiet', id: 'remove-email'})));
     element.hidden = !found.mailIsOn && !found.email && !news;
-    fill(element, h('h2', {id: 'email-title', tabindex: -1}, 'E-mail'), news && notice('good', h('p', {}, news)), keptBack(found), form);
+    fill(element, h('h2', {id: 'email-title', tabindex: -1}, 'E-mail'), news && notice('good', h('p', {}, news)), keptBack(found), unconfirmed(found, me), form);
   };
   get(PATH, {signal: leaving}).then(found => show(remembered(found)), () => {});
   return element;
 }
+
+const unconfirmed = ({email, confirmed, mailIsOn}, {role}) => mailIsOn && !confirmed && role !== 'OPERATOR' && notice('warn',
+  h('p', {id: 'unconfirmed'}, 'Your account has no confirmed e-mail address, so you cannot reset a forgotten password. ',
+    email ? `Open the link in our mail to ${email}, or have a new one sent.` : 'Give one here.'));
 
 function standing({email, confirmed, mailIsOn}, {role}) {
   if (!mailIsOn) {

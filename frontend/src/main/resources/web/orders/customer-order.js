@@ -12,20 +12,14 @@ import {button, confirmed, fill, h, notice, parts} from '../shared/dom.js';
 import {addressLines, clock, dishName, endedUnpaid, isOver, money, statusOf, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {address, failure} from '../shared/router.js';
-import {icon} from '../shared/states.js';
 import {follow} from '../shared/stream-lists.js';
 import {profileOf} from './basket-lines.js';
 import {sums} from './checkout.js';
 import {reorder} from './customer-orders.js';
 import {justPlaced} from './placing.js';
+import {stepsOf} from './steps.js';
 import {followUnpaid} from './unpaid-basket.js';
 
-const STEPS = ['PLACED', 'ACCEPTED', 'PREPARING', 'READY', 'OUT_FOR_DELIVERY', 'COMPLETED'];
-/** The word and the icon of each step. */
-const SIGNS = {
-  PLACED: ['Placed', 'receipt'], ACCEPTED: ['Accepted', 'check'], PREPARING: ['Preparing', 'pot'], READY: ['Ready', 'bag'],
-  OUT_FOR_DELIVERY: ['On its way', 'bike'], COMPLETED: ['Completed', 'home'],
-};
 /** These say who delivers, and their words name who has done it. */
 const OF_DRIVERS = ['HANDED_OVER', 'TAKEN_BACK'];
 // Also after a refusal, when the connection is fine.
@@ -127,15 +121,9 @@ const placedElsewhere = () => [
 const mayChange = order => !isOver(order.status) || !order.settled || ['HELD', 'RELEASING', 'TAKEN'].includes(order.payment?.online);
 
 function progressOf(order) {
-  const steps = order.service === 'COLLECTION' ? STEPS.filter(step => step !== 'OUT_FOR_DELIVERY') : STEPS;
-  const at = steps.indexOf(order.status);
-  const reached = new Set(order.events.map(event => event.status));
   return [
     !isOver(order.status) && expected(order),
-    h('ol', {class: 'steps', 'aria-label': 'Steps'}, steps.map((step, index) => h('li', {
-      class: index < at || (index === at && step === 'COMPLETED') || (at < 0 && reached.has(step)) ? 'done' : null,
-      'aria-current': index === at && step !== 'COMPLETED' ? 'step' : null,
-    }, icon(SIGNS[step][1]), h('span', {class: 'word'}, SIGNS[step][0])))),
+    stepsOf(order.service, order.status, order.events.map(event => event.status)),
     !isOver(order.status) && order.handedOver && h('p', {id: 'own-driver'}, 'The restaurant brings it to you itself.'),
   ];
 }

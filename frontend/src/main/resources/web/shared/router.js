@@ -54,6 +54,7 @@ export function go(to, {replace = false} = {}) {
  * `leaving`, a signal for when something else is shown. Its first heading gets the focus, but not at the
  * first load, and not when only the query has changed.
  *
+ * @param title the end of the page's title, or a function that gives it
  * @param served the first view as the server has sent it. It stays while that view loads, and for good if the view returns it.
  */
 export function start(main, views, title, served = null) {
@@ -93,7 +94,8 @@ export function start(main, views, title, served = null) {
       document.getElementById(focused)?.focus({preventScroll: true});
     }
     const heading = main.querySelector('h1');
-    document.title = heading ? `${heading.textContent} - ${title}` : title;
+    const site = typeof title === 'function' ? title() : title;
+    document.title = heading ? `${heading.textContent} - ${site}` : site;
     if (!isFirst && !isSame && heading) {
       heading.tabIndex = -1;
       heading.focus({preventScroll: true});

@@ -272,6 +272,7 @@ class EveryOperationTest {
     done(frontEnd.get(RESTAURANT + "/vat", owner));
     put(RESTAURANT + "/shop", "{\"address\":\"The Vine\",\"colour\":\"#1f7a4d\"}", owner);
     done(frontEnd.get(RESTAURANT + "/shop"));
+    done(frontEnd.get("/v1/only-restaurant"));
     String photo = RESTAURANT + "/menu/items/chana/photo";
     put(photo, "{\"picture\":\"/photos/" + "0f".repeat(32) + "\"}", owner);
     done(frontEnd.send(frontEnd.request(photo, owner).delete().build()));

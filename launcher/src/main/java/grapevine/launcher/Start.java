@@ -31,12 +31,24 @@ final class Start {
   /** Returns the exit code. */
   int run() throws IOException {
     refuseForeignDirectory();
+    String before = cluster.settings.text();
     chooseSettings();
     Settings settings = cluster.settings;
+    boolean hasNewOptions = !settings.text().equals(before);
     List<String> missing =
         settings.processesAndStandIn().stream()
             .filter(name -> !cluster.processes.isRunning(name))
             .toList();
+    if (missing.isEmpty() && hasNewOptions) {
+      throw new Failure(
+          "the cluster in %s already runs with other options, so nothing was changed; stop it first, then repeat this command: %s"
+              .formatted(data, cluster.command("--stop")));
+    }
+    if (hasNewOptions && missing.size() < settings.processesAndStandIn().size()) {
+      System.err.println(
+          "The processes that still run keep their old options until they start again; to stop all: "
+              + cluster.command("--stop"));
+    }
     if (missing.isEmpty()) {
       throw new Failure(
           "the cluster in %s already runs at %s; to stop it: %s"

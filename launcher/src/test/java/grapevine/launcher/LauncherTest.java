@@ -59,6 +59,11 @@ class LauncherTest {
     assertThat(launch(1, "--detach")).contains("already runs at http://127.0.0.1:" + port);
     assertThat(launch(1, "--detach", 2)).contains("runs with other numbers");
     assertThat(launch(1, "--fresh")).contains("is running; stop it first");
+    for (String option :
+        List.of("--mail-server=smtp://mail.example", "--trusted-proxy=127.0.0.1", "--no-demo")) {
+      assertThat(launch(1, "--detach", option)).contains("nothing was changed; stop it first");
+    }
+    assertThat(data.resolve("cluster.conf")).content().doesNotContain("mail.example");
 
     processes.stop(List.of("rm2"));
     assertThat(launch(0, "--status", "--json"))
@@ -70,7 +75,8 @@ class LauncherTest {
         .contains("Not running: rm2")
         .containsPattern("rm1 +replica +\\d+ +ACTIVE");
     assertThat(launch(1, "--add-replica")).contains("rm2 does not run");
-    assertThat(launch(0, "--detach")).contains("Starting rm2 ...");
+    assertThat(launch(0, "--detach", "--chaos"))
+        .contains("keep their old options", "Starting rm2 ...");
     assertThat(data.resolve("logs/rm2.log.1")).exists();
 
     List<ProcessHandle> all =

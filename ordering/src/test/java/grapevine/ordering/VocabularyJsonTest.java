@@ -599,8 +599,10 @@ class VocabularyJsonTest {
                 "{'op':'note-kept-back','personId':'p','address':'a','hindrance':'STOPPED','atMillis':5}",
             new RequestMail(HASH, to, true, 5),
                 "{'op':'request-mail'," + call + "," + addressee + ",'test':true,'atMillis':5}",
-            new RequestReset(HASH, "c", "l", 5),
-                "{'op':'request-reset'," + call + ",'accountId':'c','linkId':'l','atMillis':5}",
+            new RequestReset(HASH, "c", "a", "l", 5),
+                "{'op':'request-reset',"
+                    + call
+                    + ",'accountId':'c','address':'a','linkId':'l','atMillis':5}",
             new ConfirmAddress("p", hashes, 5),
                 "{'op':'confirm-address','personId':'p'," + hashed + ",'atMillis':5}",
             new StopMail("m", true), "{'op':'stop-mail','mailbox':'m','stopped':true}")

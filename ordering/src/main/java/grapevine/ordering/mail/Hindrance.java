@@ -11,7 +11,7 @@ public enum Hindrance {
   CLUSTER_LIMIT(
       "This site has sent as many mails to unconfirmed addresses as it may for now. Try again later."),
   NO_MAILBOX("The mail server has refused this address. Check its spelling."),
-  NOT_DELIVERED("Our mail server has not taken the mail. The operator of this site can see why.");
+  NOT_DELIVERED("Our mail server has not taken the mail. Try again later.");
 
   private final String words;
 

@@ -1,9 +1,12 @@
 package grapevine.ordering.mail;
 
 import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountFacts;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The forced facts about mail, and their keys. They are on disks, so they must never change. */
 public final class MailFacts {
@@ -19,6 +22,11 @@ public final class MailFacts {
    */
   public record KeptBack(String address, Hindrance hindrance, long atMillis) {}
 
+  /** The accounts that have confirmed an address, the last first. Some may have another by now. */
+  record Holders(List<String> accountIds) {
+    static final int ACCOUNTS_MAX = 5;
+  }
+
   record Stopped(boolean stopped) {}
 
   /**
@@ -33,6 +41,15 @@ public final class MailFacts {
 
   static String confirmedKey(String personId) {
     return ForcedFacts.key("mail-confirmed", personId);
+  }
+
+  static String holdersKey(String address) {
+    return ForcedFacts.key("mail-holders", address);
+  }
+
+  static Stream<String> holders(String address, ForcedState state) {
+    return state.find(holdersKey(address), Holders.class).stream()
+        .flatMap(holders -> holders.accountIds().stream());
   }
 
   static String keptBackKey(String personId) {

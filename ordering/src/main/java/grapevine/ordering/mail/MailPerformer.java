@@ -93,12 +93,13 @@ public final class MailPerformer implements Performer {
     }
     Optional<AccountMail> kind = AccountMail.in(action.task());
     return kind.isPresent()
-        ? ofAccount(action, kind.get(), reader.facts(), nowMillis)
+        ? ofAccount(action, kind.get(), reader, nowMillis)
         : ofOrder(action, reader, nowMillis);
   }
 
-  private Draft ofAccount(Action action, AccountMail kind, FactReader facts, long nowMillis)
+  private Draft ofAccount(Action action, AccountMail kind, MailReader reader, long nowMillis)
       throws CommittedState.Outdated {
+    FactReader facts = reader.facts();
     Recipient recipient = Recipient.read(AccountMail.personOf(action.task()), facts);
     Addressee to = recipient.email() == null ? null : recipient.addressee(keys);
     if (to == null || !to.hashes().address().equals(AccountMail.addressOf(action.task()))) {
@@ -116,7 +117,8 @@ public final class MailPerformer implements Performer {
     } else if (isStopped(to, facts)) {
       return stopped(to, nowMillis);
     }
-    return new Draft(null, new MailWriter(action, facts.settings(), recipient, keys).of(kind), to);
+    MailWriter writer = new MailWriter(action, facts.settings(), recipient, keys);
+    return new Draft(null, writer.of(kind, reader.siteName(recipient.isConfirmed(keys))), to);
   }
 
   private Draft ofOrder(Action action, MailReader reader, long nowMillis)

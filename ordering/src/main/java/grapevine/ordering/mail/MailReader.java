@@ -9,12 +9,16 @@ import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.answer.LastRows;
 import grapevine.ordering.answer.RestaurantMemory;
 import grapevine.ordering.catalogue.Catalogue;
+import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderAnswers;
 import grapevine.ordering.orders.OrderMemory;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.restaurants.ProfiledRestaurants;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.shops.ShopReader;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
@@ -22,6 +26,7 @@ import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.takings.ReceiptReader;
 import grapevine.ordering.telling.Telling;
+import grapevine.ordering.text.TypedText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +65,32 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
 
   Optional<OrderNews> news(String orderId) throws CommittedState.Outdated {
     Optional<OrderReader.Found> found = receipts.orders().find(orderId);
-    return found.isEmpty()
-        ? Optional.empty()
-        : Optional.of(OrderNews.of(found.get().order(), receipts.of(found.get().order())));
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    Order order = found.get().order();
+    String phone =
+        receipts
+            .kitchens()
+            .find(order.restaurantId())
+            .map(run -> run.restaurant().shownProfile().phone())
+            .filter(text -> !text.isBlank())
+            .orElse(null);
+    return Optional.of(OrderNews.of(order, receipts.of(order), phone));
+  }
+
+  /**
+   * Who writes about accounts: the restaurant, if the cluster is for one and this reader may get
+   * its words. Else the host.
+   */
+  String siteName(boolean isConfirmed) throws CommittedState.Outdated {
+    Optional<Restaurant> only =
+        new ShopReader(facts, receipts.kitchens(), new ProfiledRestaurants())
+            .only()
+            .map(KitchenReader.Run::restaurant);
+    return only.isPresent() && (isConfirmed || isOperators(only.get().id()))
+        ? TypedText.plain(only.get().name())
+        : MailWriter.host(facts.settings());
   }
 
   /** Any other owner could name a restaurant or a dish after an advertisement, and order it. */

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 record MailWriter(Action action, Settings settings, Recipient to, MailKeys keys) {
 
   /**
-   * @param quotes whether the mail may have the restaurant's own words: its name, its dishes and
-   *     its reason. Without them, no part of it is text that somebody can choose
+   * @param quotes whether the mail may have the restaurant's own words: its name, its phone, its
+   *     dishes and its reason. Without them, no part of it is text that somebody can choose
    */
   Mail ofOrder(Occasion occasion, OrderNews news, boolean quotes) {
-    String name = quotes ? TypedText.plain(news.restaurantName()) : site();
+    String name = quotes ? TypedText.plain(news.restaurantName()) : host(settings);
     String order = "Your order " + news.receipt().number();
     List<String> parts = new ArrayList<>();
     parts.add(order + " at " + name + " " + happened(occasion) + "." + sequel(occasion, news));
@@ -35,6 +35,9 @@ record MailWriter(Action action, Settings settings, Recipient to, MailKeys keys)
     Optional.ofNullable(news.expected()).ifPresent(parts::add);
     parts.add(news.money());
     parts.add("See your order:\n" + link("order", keys.orderSecret(news.receipt().orderId())));
+    if (quotes && news.phone() != null) {
+      parts.add("Call the restaurant: " + TypedText.plain(news.phone()));
+    }
     if (occasion == Occasion.PLACED) {
       parts.add(receipt(news.receipt(), quotes));
     }
@@ -48,24 +51,24 @@ record MailWriter(Action action, Settings settings, Recipient to, MailKeys keys)
     return stoppable(name, order + " " + happened(occasion), parts);
   }
 
-  Mail of(AccountMail kind) {
+  Mail of(AccountMail kind, String site) {
     return switch (kind) {
       case CONFIRM ->
           stoppable(
-              site(),
+              site,
               "Confirm your e-mail address",
               List.of(
                   "Somebody has given this address at "
-                      + site()
+                      + site
                       + ". If that was you, please confirm it:\n"
                       + confirmLink()));
       case RESET ->
           mail(
-              site(),
+              site,
               "Choose a new password",
               List.of(
                   "Somebody has asked for a new password for your account \"%s\" at %s."
-                      .formatted(to.accountName(), site()),
+                      .formatted(to.accountName(), site),
                   "Choose one here. The link works once, for an hour:\n"
                       + settings.publicUrl()
                       + "/join#"
@@ -74,11 +77,11 @@ record MailWriter(Action action, Settings settings, Recipient to, MailKeys keys)
               null);
       case TEST ->
           stoppable(
-              site(),
+              site,
               "A test of the mail server",
               List.of(
                   "An operator of "
-                      + site()
+                      + site
                       + " has sent this to see whether mail arrives. It does."));
     };
   }
@@ -180,7 +183,7 @@ record MailWriter(Action action, Settings settings, Recipient to, MailKeys keys)
     return settings.publicUrl() + "/mail#/" + view + "/" + secret;
   }
 
-  private String site() {
+  static String host(Settings settings) {
     return URI.create(settings.publicUrl()).getHost();
   }
 }

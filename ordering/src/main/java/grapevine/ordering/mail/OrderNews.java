@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,6 +23,8 @@ import java.util.stream.Collectors;
  * How an order is doing, in words for a mail and for the page that its link opens. It has nothing
  * that the customer has written, because a mistyped address sends it to a stranger.
  *
+ * @param phone the restaurant's; null if it has stated none
+ * @param reached the statuses of the order's events, each once
  * @param expected when the food comes, or can be collected; null if that is past or not known
  * @param reason why the restaurant or an operator has ended the order; null if none was given
  * @param money what is paid, or what comes back
@@ -30,6 +33,9 @@ import java.util.stream.Collectors;
 public record OrderNews(
     String restaurantId,
     String restaurantName,
+    String phone,
+    Service service,
+    List<String> reached,
     String expected,
     String reason,
     String money,
@@ -45,11 +51,14 @@ public record OrderNews(
           .map(OrderStatus::publicName)
           .collect(Collectors.toUnmodifiableSet());
 
-  static OrderNews of(Order order, Receipt receipt) {
+  static OrderNews of(Order order, Receipt receipt, String phone) {
     boolean isLost = LOST.contains(order.status());
     return new OrderNews(
         order.restaurantId(),
         order.restaurantName(),
+        phone,
+        order.service(),
+        order.events().stream().map(Order.Event::status).distinct().toList(),
         isLost || order.arrival() == null ? null : expected(order.arrival(), order.service()),
         isLost ? reason(order) : null,
         isLost ? moneyBack(order) : moneyDue(order),

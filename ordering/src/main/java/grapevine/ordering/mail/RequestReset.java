@@ -14,6 +14,7 @@ import grapevine.ordering.accounts.Link;
 import grapevine.ordering.accounts.Role;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Forced: mails a link that resets a password, if the account has confirmed an address with its
@@ -21,9 +22,12 @@ import java.util.Optional;
  * read it, at the mail server or in the mailbox, would have the whole cluster.
  *
  * @param accountId null if no account has the name
+ * @param address the hash of what was typed, if that is an address; else null. It counts before the
+ *     name, because anybody can choose a name
  * @param linkId that of the secret which {@link MailKeys#resetSecret} gives for the task
  */
-public record RequestReset(Hash128 call, String accountId, String linkId, long atMillis)
+public record RequestReset(
+    Hash128 call, String accountId, String address, String linkId, long atMillis)
     implements ForcedOperation {
   static final OperationType TYPE = new OperationType("request-reset", RequestReset.class);
   private static final Duration LINK_LIFE = Duration.ofHours(1);
@@ -31,6 +35,7 @@ public record RequestReset(Hash128 call, String accountId, String linkId, long a
   public RequestReset {
     Bounds.present("call", call);
     Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
+    Bounds.optional("address", address, Bounds.ID_CHARS);
     Bounds.required("linkId", linkId, Bounds.ID_CHARS);
   }
 
@@ -41,25 +46,39 @@ public record RequestReset(Hash128 call, String accountId, String linkId, long a
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    Optional.ofNullable(accountId)
-        .flatMap(id -> AccountFacts.<RuntimeException>living(state::find, id))
-        .map(fact -> fact.toAccount(accountId))
+    Stream.concat(
+            Stream.ofNullable(address).flatMap(hash -> holders(hash, state)),
+            Stream.ofNullable(accountId))
+        .flatMap(
+            id ->
+                AccountFacts.<RuntimeException>living(state::find, id)
+                    .map(fact -> fact.toAccount(id))
+                    .stream())
         .filter(account -> account.role() != Role.OPERATOR)
+        .findFirst()
         .ifPresent(account -> mail(account, state));
     return ForcedResult.DONE;
   }
 
+  private static Stream<String> holders(String address, ForcedState state) {
+    Optional<MailFacts.Confirmed> same = Optional.of(new MailFacts.Confirmed(address));
+    return MailFacts.holders(address, state)
+        .filter(
+            id -> state.find(MailFacts.confirmedKey(id), MailFacts.Confirmed.class).equals(same));
+  }
+
   private void mail(Account account, ForcedState state) {
     Optional<MailFacts.Confirmed> confirmed =
-        state.find(MailFacts.confirmedKey(accountId), MailFacts.Confirmed.class);
-    if (confirmed.isEmpty() || !MailLimit.RESET.allows(accountId, atMillis, state)) {
+        state.find(MailFacts.confirmedKey(account.id()), MailFacts.Confirmed.class);
+    if (confirmed.isEmpty() || !MailLimit.RESET.allows(account.id(), atMillis, state)) {
       return;
     }
-    MailLimit.RESET.count(accountId, atMillis, state);
+    MailLimit.RESET.count(account.id(), atMillis, state);
     int turn = account.standingOrFirst().passwordTurn();
     long expiry = atMillis + LINK_LIFE.toMillis();
-    new IssueLink(linkId, new Link(Link.Purpose.RESET, null, null, accountId, turn, null, expiry))
+    new IssueLink(
+            linkId, new Link(Link.Purpose.RESET, null, null, account.id(), turn, null, expiry))
         .decide(state);
-    AccountMail.RESET.want(call, accountId, confirmed.get().address(), atMillis, state);
+    AccountMail.RESET.want(call, account.id(), confirmed.get().address(), atMillis, state);
   }
 }

@@ -79,7 +79,8 @@ public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledResta
     return holder.isEmpty() ? Optional.empty() : kitchens.find(holder.get().restaurantId());
   }
 
-  private Optional<KitchenReader.Run> only() throws CommittedState.Outdated {
+  /** The restaurant of a cluster that is for one. */
+  public Optional<KitchenReader.Run> only() throws CommittedState.Outdated {
     if (facts.settings().business() != Settings.Business.ONE_RESTAURANT) {
       return Optional.empty();
     }

@@ -12,6 +12,7 @@ import grapevine.ordering.accounts.Link;
 import grapevine.ordering.mail.AccountMail;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.RequestReset;
+import grapevine.ordering.text.TypedEmail;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -38,11 +39,24 @@ record ResetApi(CallHandler calls, MailKeys keys) {
         .thenApply(EmailApi::requireOn)
         .thenCompose(on -> AccountApi.find(call, body.name()))
         .thenApply(account -> account.map(Account::id).orElse(null))
-        // People type their address in place of their name, so the name is in no hash.
+        // People type their address in place of their name, so the name is in no hash without a
+        // key.
         .thenCompose(
             id ->
                 ForcedCall.decide(
-                    call, "", new RequestReset(call.callId(), id, linkId, call.nowMillis())))
+                    call,
+                    "",
+                    new RequestReset(
+                        call.callId(), id, addressIn(body.name()), linkId, call.nowMillis())))
         .thenApply(done -> Reply.json(200, Map.of("asked", true)));
+  }
+
+  /** The keyed hash of the address. Null if the text is none: then it can only be a name. */
+  private String addressIn(String typed) {
+    try {
+      return keys.hashes(TypedEmail.parse(typed)).address();
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
   }
 }

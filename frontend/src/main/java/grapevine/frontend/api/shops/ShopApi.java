@@ -26,6 +26,7 @@ import grapevine.ordering.shops.SetShopAddress;
 import grapevine.ordering.shops.Shop;
 import grapevine.ordering.shops.ShopQuery;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -37,6 +38,7 @@ public record ShopApi(CallHandler calls) {
   public void addTo(Router router) {
     router
         .get(SHOP, calls.endpoint(ShopApi::show))
+        .get("/v1/only-restaurant", calls.endpoint(ShopApi::showOnly))
         .put(SHOP, calls.repeatableWrite(ShopApi::change))
         .put(PHOTO, calls.repeatableWrite(ShopApi::setPhoto))
         .delete(PHOTO, calls.repeatableWrite(call -> photo(call, "delete", null)));
@@ -77,6 +79,16 @@ public record ShopApi(CallHandler calls) {
             : call.ask(new ShopQuery.GetShop(id))
                 .thenCompose(seen -> FirstAddress.given(call, seen.answer()));
     return shop.thenApply(found -> reply(call, found));
+  }
+
+  private static CompletableFuture<Reply> showOnly(ClusterCall call) {
+    if (call.level() < FeatureLevel.SIXTH) {
+      return CompletableFuture.completedFuture(Reply.json(200, Map.of()));
+    }
+    return call.askIfKnown(new ShopQuery.GetOnlyShop())
+        .thenApply(
+            only -> only.map(seen -> Map.of("restaurantId", seen.answer().shop().restaurantId())))
+        .thenApply(only -> Reply.json(200, only.orElse(Map.of())));
   }
 
   private static CompletableFuture<Reply> change(ClusterCall call) {

@@ -14,12 +14,16 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.mail.Addressee;
 import grapevine.ordering.mail.AdmitMail;
+import grapevine.ordering.mail.ConfirmAddress;
 import grapevine.ordering.mail.Mail;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.mail.MailPerformer;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.mail.MailSender.Ending;
 import grapevine.ordering.mail.MailSender.Outcome;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderNumber;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.telling.WhenKnown;
@@ -230,6 +234,108 @@ class MailApiTest {
   }
 
   @Test
+  void a_reset_by_address_goes_to_the_last_account_that_has_confirmed_it_and_still_has_it() {
+    Person ann = Person.guest(frontEnd).signUp("Ann", Role.CUSTOMER);
+    String confirming = link(ann, ANN);
+    JsonNode unconfirmed = reset(ANN);
+    assertThat(sent()).isEmpty();
+    done(confirm(confirming, FakeCluster.PASSWORD));
+    Person bob = Person.guest(frontEnd).signUp("Bob", Role.CUSTOMER);
+    done(confirm(link(bob, ANN), FakeCluster.PASSWORD));
+    done(confirm(link(Person.guest(frontEnd), ANN), null));
+
+    assertThat(reset(" Ann@Example.org")).isEqualTo(unconfirmed).isEqualTo(reset("no@example.org"));
+    assertThat(next().text()).contains("account \"Bob\"");
+    done(confirm(link(bob, "bob@example.org"), FakeCluster.PASSWORD));
+    reset(ANN);
+    Mail mail = next();
+    assertThat(mail.to()).isEqualTo(ANN);
+    assertThat(mail.text()).contains("account \"Ann\"");
+  }
+
+  @Test
+  void a_cluster_for_one_restaurant_writes_in_its_name_to_those_who_may_get_its_words() {
+    done(settings("{'business':'MARKETPLACE'}"));
+    assertThat(done(Person.guest(frontEnd).get("/v1/only-restaurant"))).isEmpty();
+    done(settings("{'business':'ONE_RESTAURANT'}"));
+    assertThat(Person.guest(frontEnd).get("/v1/only-restaurant").text("restaurantId"))
+        .isEqualTo(takeaway.id());
+    done(ask(Person.guest(frontEnd).signUp("Ann", Role.CUSTOMER), ANN));
+    Mail unconfirmed = next();
+    assertThat(unconfirmed.fromName()).isEqualTo("shop.example");
+    done(confirm(secretIn(unconfirmed, "confirm"), FakeCluster.PASSWORD));
+
+    reset("Ann");
+    assertThat(next().fromName()).isEqualTo(restaurantName());
+    frontEnd.cluster().give(takeaway.id(), "boss");
+    done(ask(Person.guest(frontEnd), "bob@example.org"));
+    assertThat(next().fromName()).isEqualTo(restaurantName());
+  }
+
+  @Test
+  void the_restaurants_phone_is_on_the_orders_page_and_in_mails_to_a_confirmed_address() {
+    String phone = "0191 498 0000";
+    done(
+        takeaway
+            .owner()
+            .put(
+                takeaway.path() + "/profile",
+                "{'name':'Oak','postcode':'DH1 3LE','cuisines':['pies'],'phone':'" + phone + "'}"));
+    String order = takeaway.place(guest(ANN));
+    Mail placed = next();
+    assertThat(placed.text()).doesNotContain(phone);
+    assertThat(look(secretIn(placed, "order")).text("phone")).isEqualTo(phone);
+
+    done(confirm(secretIn(placed, "confirm"), null));
+    reject(order);
+
+    assertThat(next().text()).contains("Call the restaurant: " + phone);
+  }
+
+  @Test
+  void an_order_that_nobody_answers_is_mailed_as_not_coming() {
+    String order = placedByAnn();
+    frontEnd.skipMillis(Duration.ofHours(1).toMillis());
+    frontEnd.cluster().expire(order, "ann");
+
+    assertThat(next().text())
+        .contains("was not answered in time", "will not come", "nothing to pay");
+  }
+
+  @Test
+  void a_cancellation_by_the_restaurant_is_mailed_with_its_reason() {
+    String order = placedByAnn();
+    takeaway.owner().work(order, "accept");
+    done(takeaway.owner().post("/v1/orders/" + order + "/cancel", "{'reason':'No gas'}"));
+
+    assertThat(next().text())
+        .contains("was cancelled", "will not come", "The reason given: No gas");
+  }
+
+  @Test
+  void a_failed_delivery_is_mailed_with_its_reason() {
+    String order = placedByAnn();
+    Person courier = takeaway.courier("cat");
+    takeaway.owner().work(order, "accept", "prepare", "ready");
+    courier.work(order, "claim", "pick-up");
+    done(courier.post("/v1/orders/" + order + "/fail", "{'reason':'Nobody in'}"));
+
+    assertThat(next().text())
+        .contains("could not be delivered", "The reason given: Nobody in")
+        .doesNotContain("It should");
+  }
+
+  @Test
+  void a_refusal_that_loses_to_the_kitchen_is_taken_back_by_mail() {
+    String order = placedByAnn();
+    concurrently(order, OrderCommandKind.REJECT);
+    assertThat(next().subject()).endsWith("was refused");
+    concurrently(order, OrderCommandKind.PREPARE);
+
+    assertThat(next().text()).contains("goes ahead after all", "had already begun", "at the door");
+  }
+
+  @Test
   void a_stolen_session_cannot_get_a_reset_to_another_address() {
     Person ann = Person.guest(frontEnd).signUp("Ann", Role.CUSTOMER);
     String own = link(ann, ANN);
@@ -312,6 +418,23 @@ class MailApiTest {
     Person guest = Person.guest(frontEnd);
     done(guest.put(EMAIL, body(email)));
     return guest;
+  }
+
+  /** Ann's address is confirmed, and she has had the order's first mail. */
+  private String placedByAnn() {
+    Person ann = Person.account(frontEnd, "ann", Role.CUSTOMER);
+    done(ann.put(EMAIL, body(ANN)));
+    frontEnd.cluster().force(new ConfirmAddress("ann", KEYS.hashes(ANN), frontEnd.nowMillis()));
+    String order = takeaway.place(ann);
+    next();
+    return order;
+  }
+
+  /** As from a front end that has not seen the order's other steps. */
+  private void concurrently(String order, OrderCommandKind kind) {
+    frontEnd
+        .cluster()
+        .make(new OrderCommand(order, "ann", Actor.RESTAURANT, kind, null, frontEnd.nowMillis()));
   }
 
   private static String body(String email) {

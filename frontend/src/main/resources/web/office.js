@@ -7,10 +7,9 @@ import {inviteView} from './office/invite.js';
 import {mailView} from './office/mail.js';
 import {moneyNotices, moneyView} from './office/money.js';
 import {stuckOrders} from './office/orders.js';
-import {setUpView, unfinished} from './office/set-up.js';
+import {fileStep, setUpView, unfinished} from './office/set-up.js';
 import {settingsView} from './office/settings.js';
 import {dishView} from './restaurants/kitchen-dish.js';
-import {fileView} from './restaurants/kitchen-menu-file.js';
 import {account, get, onSession} from './shared/api.js';
 import {startBanner} from './shared/banner.js';
 import {button, fill, h, notice} from './shared/dom.js';
@@ -66,8 +65,8 @@ const VIEWS = {
   settings: settingsView,
   'set-up': setUpView,
   dish: dishView,
-  file: fileView,
-  // The kitchen's forms for dishes lead back to the menu. Here they are a part of the set-up.
+  file: fileStep,
+  // The kitchen's form for a dish leads back to the menu. Here it is a part of the set-up.
   menu: context => setUpView({...context, argument: ''}),
 };
 

@@ -7,6 +7,7 @@ import grapevine.client.endtoend.RunningCluster;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,9 @@ class CustomerCheckoutTest {
     Customer.toCheckout(browser);
     Object height = browser.run("return document.documentElement.scrollHeight");
     assertThat((Long) height).isLessThanOrEqualTo(2L * Browser.PHONE.height);
+    assertThat(browser.find("#deliver-line1").getSize().width)
+        .isEqualTo(browser.find("#deliver-note").getSize().width);
+    assertThat(browser.isShown("#why-not, #pass-on")).isFalse();
     browser.awaitText("#eta", "\u2013");
     for (int at : new int[] {0, Browser.PHONE.height}) {
       browser.run("window.scrollTo(0, arguments[0])", at);
@@ -42,6 +46,62 @@ class CustomerCheckoutTest {
     }
     browser.click("#back");
     browser.find(".dish");
+  }
+
+  @Test
+  void why_it_cannot_be_ordered_stands_beside_the_button_and_at_the_field() {
+    browser.visit(home + "/#/menu/" + Customer.RESTAURANT + "?postcode=DH1+3LE");
+    browser.click("//li[@class='dish']//button[.='Add']");
+    browser.click(".to-basket .button");
+    browser.awaitText("#why-not", "Add \u00a3");
+    Object bottom =
+        browser.run("return document.querySelector('#why-not').getBoundingClientRect().bottom");
+    assertThat(((Number) bottom).intValue()).isBetween(1, Browser.PHONE.height);
+    browser.click("#back");
+    Customer.addDishes(browser);
+    Customer.toCheckout(browser);
+
+    browser.type("#deliver-postcode", "NE1 7RU");
+    browser.awaitText("#deliver-postcode-wrong", "does not deliver to");
+    browser.awaitText("#why-not", "does not deliver to");
+    browser.picture("checkout-outside");
+    assertThat(browser.barriers()).isEmpty();
+    browser.type("#deliver-postcode", Customer.POSTCODE);
+    browser.find("#place:enabled");
+    assertThat(browser.isShown("#why-not, [aria-invalid]")).isFalse();
+    browser.type("#voucher", "NOSUCH", Keys.TAB);
+    browser.awaitText("#voucher-wrong", "No such voucher");
+    browser.awaitText("#why-not", "no such voucher");
+  }
+
+  @Test
+  void one_tap_tells_the_kitchen_of_a_filter_and_a_delay_comes_with_the_new_time() {
+    Workers.owner(home, "Ann");
+    String[] ann = Workers.session(home, "Ann");
+    Customer.fillBasket(browser, home);
+    browser.click("#dish-filters");
+    browser.click("dialog input[value=milk]");
+    browser.click("#filters-done");
+    Customer.toCheckout(browser);
+    Customer.sayWhere(browser);
+    assertThat(browser.property("#deliver-note", "value")).isEmpty();
+    browser.type("#deliver-note", "Well done");
+    browser.picture("checkout-filter");
+    browser.click("#pass-on");
+    browser.awaitGone("#pass-on");
+    browser.click("#place");
+    String order = Customer.placed(browser);
+    JsonNode seen = Workers.seen(home, order, ann);
+    assertThat(seen.path("note").asText()).isEqualTo("Allergy or intolerance: milk.\nWell done");
+    assertThat(seen.path("mentionsAllergy").asBoolean()).isTrue();
+
+    Workers.move(home, order, "accept", ann);
+    String later =
+        "{\"readyAt\":\"%s\"}"
+            .formatted(Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES));
+    Customer.post(home + "/v1/orders/" + order + "/delay", later, ann);
+    browser.awaitText("#delayed", "Sorry, it will take longer.");
+    browser.awaitText("#new-time", "It should now arrive " + browser.text("#arrival strong"));
   }
 
   @Test

@@ -3,6 +3,8 @@ package grapevine.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.endtoend.RunningCluster;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,8 @@ class SetUpPageTest {
   @AutoClose private final Browser browser = Browser.open(Browser.PHONE);
 
   @Test
-  void one_account_sets_up_a_restaurant_and_then_runs_its_kitchen_and_the_office() {
+  void one_account_sets_up_a_restaurant_and_then_runs_its_kitchen_and_the_office(
+      @TempDir Path files) throws IOException {
     String link =
         home
             + Customer.post(home + "/v1/links", "{\"purpose\":\"SET_UP\"}", Workers.OPERATOR)
@@ -44,12 +47,14 @@ class SetUpPageTest {
     browser.awaitText("h1", "Hours and delivery");
     leaveAndGoOn("say when you open");
     giveHoursAndFee();
+    String fromFile = browser.property("#from-file", "href");
     browser.click("#new-dish");
     browser.type("#dish-name", "Leek pie");
     browser.type("#dish-heading", "Pies");
     browser.type("#dish-price", "6.50");
     browser.click("#save-dish");
     browser.awaitText("h1", "Hyde <b>Pies is ready");
+    readTheMenuFrom(files.resolve("menu.csv"), fromFile);
     look("ready");
     takeTheFirstOrder();
 
@@ -94,6 +99,17 @@ class SetUpPageTest {
     browser.awaitText("#hours-read", "all day");
     look("hours");
     browser.click("#save-hours");
+  }
+
+  private void readTheMenuFrom(Path file, String step) throws IOException {
+    Files.writeString(file, "Heading,Name,Price\nPies,Pork pie,6.50\n");
+    browser.visit(step);
+    browser.find("#menu-file").sendKeys(file.toString());
+    browser.click("#save-menu");
+    browser.awaitText("#found", "Saved: 1 added");
+    browser.awaitText("#main", "Step 4 of 5");
+    browser.click("#go-on");
+    browser.awaitText("#main", "Step 5 of 5");
   }
 
   private void takeTheFirstOrder() {

@@ -3,6 +3,7 @@
 import {hoursLine} from '../restaurants/hours-line.js';
 import {driversField} from '../restaurants/kitchen-drivers.js';
 import {saving} from '../restaurants/kitchen-form.js';
+import {fileReading} from '../restaurants/kitchen-menu-file.js';
 import {waysField} from '../restaurants/kitchen-payments.js';
 import {openingForm} from '../restaurants/kitchen-profile.js';
 import {penceOf, pounds} from '../shared/amounts.js';
@@ -22,6 +23,8 @@ const STEPS = new Map([
 
 const pathOf = id => `/v1/restaurants/${encodeURIComponent(id)}`;
 const onward = () => go(address('set-up'));
+const goOn = () => h('a', {class: 'button main', id: 'go-on', href: address('set-up')}, 'Go on with the set-up');
+const stepLine = step => h('p', {class: 'soft'}, `Step ${[...STEPS.keys()].indexOf(step) + 1} of ${STEPS.size}. You can stop here, and go on later from the office.`);
 
 /** What is there: {settings, known, id, step, isDone}. `known` are the first restaurants of a cluster without the demo. */
 async function progress(signal) {
@@ -44,8 +47,7 @@ async function progress(signal) {
 export async function unfinished(leaving) {
   const {settings, step, isDone} = await progress(leaving);
   const next = settings.business === 'MARKETPLACE' ? 'enter your restaurant, or invite an owner' : STEPS.get(step);
-  return isDone ? null : notice('warn', h('p', {}, `The set-up is not finished. Next: ${next}.`),
-    h('p', {}, h('a', {class: 'button main', id: 'go-on', href: address('set-up')}, 'Go on with the set-up')));
+  return isDone ? null : notice('warn', h('p', {}, `The set-up is not finished. Next: ${next}.`), h('p', {}, goOn()));
 }
 
 export async function setUpView({argument, leaving}) {
@@ -57,7 +59,7 @@ export async function setUpView({argument, leaving}) {
   const [title, ...content] = await step(state, leaving);
   // All steps have one address, so the router would stay at the foot of the last form.
   window.scrollTo(0, 0);
-  return [title, step !== business && h('p', {class: 'soft'}, `Step ${[...STEPS.keys()].indexOf(step) + 1} of ${STEPS.size}. You can stop here, and go on later from the office.`), content];
+  return [title, step !== business && stepLine(step), content];
 }
 
 function business({settings}) {
@@ -128,6 +130,9 @@ function dishes({id}) {
     h('p', {class: 'actions'}, h('a', {class: 'button main', id: 'new-dish', href: address('dish', id)}, 'Add a dish'),
       h('a', {class: 'button', id: 'from-file', href: address('file', id)}, 'Menu from a file')))];
 }
+
+/** It waits after saving, so that the owner can read what was left out. */
+export const fileStep = async ({argument: id, leaving}) => [h('h1', {}, 'Menu from a file'), stepLine(dishes), fileReading(id, goOn(), leaving)];
 
 async function firstOrder({id}, signal) {
   const [shown, {postcode}] = await Promise.all([get(pathOf(id), {signal}), get(`${pathOf(id)}/profile`, {signal})]);

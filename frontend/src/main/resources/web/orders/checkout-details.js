@@ -1,8 +1,9 @@
 // The form for name, address and notes. Its content is kept for a reload and the next order.
 
 import {addressChoice} from '../contacts/addresses.js';
+import {needs} from '../restaurants/customer-filters.js';
 import {get} from '../shared/api.js';
-import {field, h} from '../shared/dom.js';
+import {button, field, h} from '../shared/dom.js';
 import {tidyPostcode} from '../shared/format.js';
 import {isBelowLevel} from '../shared/frontends.js';
 import {read, write} from '../shared/store.js';
@@ -37,7 +38,7 @@ function offerSaved(saved) {
 }
 
 /**
- * Has element, postcode(), correct(postcode), service(kind), and read(): {deliverTo, note, doorNote}, or null if something is missing.
+ * Has element, postcode(), correct(postcode), sayAtPostcode(text), service(kind), and read(): {deliverTo, note, doorNote}, or null if something is missing.
  *
  * @param saved the account's addresses; null if none are kept
  */
@@ -56,7 +57,8 @@ export function deliveryForm(service, moved, saved = null) {
   // The sources of the suggestions require this credit.
   const credit = h('p', {class: 'soft small'});
   const legend = h('legend');
-  const where = [postcode, line1, line2];
+  const where = [postcode, line2, line1];
+  line1.classList.add('wide');
   const inputs = {name, line1, line2, phone};
   const keep = () => write('details', Object.fromEntries(
     Object.entries(inputs).map(([key, each]) => [key, each.input.value.trim()])));
@@ -68,8 +70,9 @@ export function deliveryForm(service, moved, saved = null) {
   const choice = saved && savedChoice(saved, {...inputs, postcode, doorNote}, keep);
   let isDelivery = true;
   const form = {
-    element: h('fieldset', {class: 'panel'}, legend, choice, h('div', {class: 'fields recipient'}, name, phone, where, addresses), credit, note, doorNote),
+    element: h('fieldset', {class: 'panel'}, legend, choice, h('div', {class: 'fields'}, name, phone, where, addresses), credit, note, needsOffer(note.input), doorNote),
     postcode: () => postcode.input.value.trim(),
+    sayAtPostcode: postcode.say,
     correct: meant => {
       postcode.input.value = meant;
       postcode.input.dispatchEvent(new Event('input'));
@@ -114,6 +117,23 @@ function noteField(key, label, placeholder) {
   const note = field(label, {tag: 'textarea', id: `deliver-${key}`, rows: 2, placeholder, value: read(key, '')});
   note.input.addEventListener('input', () => write(key, note.input.value));
   return note;
+}
+
+/** The menu's filters reach the kitchen only if the customer says so. The word "Allergy" gets the order its mark there. */
+function needsOffer(note) {
+  const words = [
+    needs.avoided.size > 0 && `Allergy or intolerance: ${[...needs.avoided].join(', ')}.`,
+    needs.diets.size > 0 && `Diet: ${[...needs.diets].join(', ')}.`,
+  ].filter(Boolean).join(' ');
+  const offer = h('p', {}, button(`Add to the note: “${words}”`, () => {
+    note.value = `${words}\n${note.value}`.trim();
+    note.dispatchEvent(new Event('input'));
+    note.focus();
+  }, {id: 'pass-on'}));
+  const show = () => (offer.hidden = note.value.includes(words));
+  note.addEventListener('input', show);
+  show();
+  return words ? offer : null;
 }
 
 /** An empty note for the door is sent too: without one, the courier would get the kitchen's. Before an upgrade has ended, there is only one. */

@@ -59,7 +59,8 @@ class Checkout {
     this.turn = 0;
     this.price = h('section', {class: 'panel quote', 'aria-label': 'Price', 'aria-live': 'polite'});
     this.said = h('div', {'aria-live': 'assertive', id: 'said'});
-    this.placeButton = h('button', {type: 'submit', class: 'main', id: 'place', disabled: true}, 'Place order');
+    this.placeButton = h('button', {type: 'submit', class: 'main', id: 'place', disabled: true, 'aria-describedby': 'why-not'}, 'Place order');
+    this.whyNot = h('p', {id: 'why-not', class: 'small', hidden: true});
     this.details = deliveryForm(this.choice.service, () => {
       this.refresh();
       this.time.refresh();
@@ -106,7 +107,7 @@ class Checkout {
         h('section', {class: 'panel'}, this.lines),
         h('fieldset', {class: 'panel how'}, h('legend', {}, 'How'), service('DELIVERY', 'Deliver it'), service('COLLECTION', 'I collect it'), this.time.element),
         this.details.element, this.email),
-      h('div', {}, this.price, this.extras(), this.way, this.said), h('div', {class: 'pay'},
+      h('div', {}, this.price, this.extras(), this.way, this.said), h('div', {class: 'pay'}, this.whyNot,
         h('p', {}, h('a', {href: address('menu', this.restaurantId), id: 'back'}, '← Menu'), this.eta), this.placeButton)),
     ];
   }
@@ -144,6 +145,7 @@ class Checkout {
       tip.say(tip.input.validationMessage);
       this.choose({tipPence: tip.input.validity.valid ? penceOf(tip) ?? 0 : 0});
     });
+    this.voucher = voucher;
     return h('div', {class: 'fields'}, voucher, tip);
   }
 
@@ -198,6 +200,7 @@ class Checkout {
       if (turn === this.turn && !this.leaving.aborted) {
         this.quote = null;
         this.placeButton.disabled = true;
+        this.showWhyNot([{pointer: problem.code?.startsWith('POSTCODE_') ? '/postcode' : '', detail: problem.message}]);
         fill(this.price, h('h2', {}, 'Price'), notice('bad', h('p', {}, problem.message)),
           suggested(problem, postcode => this.details.correct(postcode)), h('p', {}, button('Try again', () => this.refresh())));
       }
@@ -221,12 +224,24 @@ class Checkout {
       isPriced && this.choice.service === 'DELIVERY' && feeChange(quote),
       // Nobody has made a mistake by not having typed yet.
       quote.issues.map(issue => issue.code === 'POSTCODE_REQUIRED'
-        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, named(issue, read('checkout', {}).voucher)))),
+        ? h('p', {id: 'needs-postcode'}, 'Enter your postcode to get the price with delivery.') : notice('bad', h('p', {}, capital(named(issue, this.choice.voucher))))),
       isPriced && sums(quote));
     if (isPriced) {
       this.way.offer(quote.paymentMethods ?? [], this.choice.service);
     }
+    this.showWhyNot(quote.issues);
     this.showButton();
+  }
+
+  /** On a phone the price is out of view, so the reason also stands beside the button, and at its field. */
+  showWhyNot(issues) {
+    const mistakes = issues.filter(({code}) => code !== 'POSTCODE_REQUIRED');
+    const at = part => capital(mistakes.find(({pointer}) => pointer === part)?.detail ?? '');
+    this.details.sayAtPostcode(at('/postcode'));
+    this.voucher.say(at('/voucher'));
+    this.whyNot.hidden = issues.length === 0;
+    this.whyNot.classList.toggle('wrong', mistakes.length > 0);
+    this.whyNot.textContent = this.whyNot.hidden ? '' : mistakes.length > 0 ? capital(named(mistakes[0], this.choice.voucher)) : 'Enter your postcode to order.';
   }
 
   showButton() {
@@ -282,6 +297,8 @@ function showPlaced(order) {
   saveAddressOf(order);
   go(address('order', order.id));
 }
+
+const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** The fee for a delivery depends on where it goes. */
 const hasPrice = quote => !quote.issues.some(({code}) => code === 'POSTCODE_REQUIRED');

@@ -159,8 +159,17 @@ function trouble(order) {
   return [
     shortened && notice('warn', h('p', {class: 'typed', id: 'shortened'}, `The ${shortened.by} has taken dishes off your order`, shortened.reason ? `: ${shortened.reason}` : '.'),
       mayCancel(order) && h('p', {}, 'You can still cancel it.')),
-    last.status === 'DELAYED' && notice('warn', h('p', {class: 'typed'}, 'It will take longer', last.reason ? `: ${last.reason}` : '.')),
+    last.status === 'DELAYED' && notice('warn', h('p', {class: 'typed', id: 'delayed'}, 'Sorry, it will take longer', last.reason ? `: ${last.reason}` : '.'), newTime(order)),
   ];
+}
+
+/** Without a known way, nobody can say when food that has left will arrive. */
+function newTime({status, arrival, readyAt, service}) {
+  if (!arrival) {
+    return readyAt && STEPS.indexOf(status) < STEPS.indexOf('READY') && h('p', {}, `It should now be ready at about ${when(readyAt)}.`);
+  }
+  const what = arrival.travelUnknown ? status !== 'OUT_FOR_DELIVERY' && 'leave the restaurant' : service === 'DELIVERY' ? 'arrive' : 'be ready';
+  return what && h('p', {id: 'new-time'}, `It should now ${what} ${when(arrival.from)}–${clock(arrival.to)}.`);
 }
 
 const happened = (order, event) => h('li', {class: 'typed'}, h('time', {datetime: event.at}, when(event.at)),

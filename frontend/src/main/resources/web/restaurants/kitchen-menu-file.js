@@ -7,15 +7,20 @@ import {money, plural} from '../shared/format.js';
 import {address, progress} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
 
+const menuOf = id => `/v1/restaurants/${encodeURIComponent(id)}/menu`;
+
+/** @param onward the link that is shown once the menu is saved */
+export const fileReading = (id, onward, leaving) => new Reading(`${menuOf(id)}/import`, onward, leaving).element;
+
 export async function fileView({argument: id, leaving}) {
-  const path = `/v1/restaurants/${encodeURIComponent(id)}/menu`;
-  return [h('h1', {}, 'Menu from a file'), new Reading(`${path}/import`, address('menu', id), leaving).element, asFile(`${path}/export`, id)];
+  const onward = h('a', {href: address('menu', id), class: 'button'}, 'To the menu');
+  return [h('h1', {}, 'Menu from a file'), fileReading(id, onward, leaving), asFile(`${menuOf(id)}/export`, id)];
 }
 
 class Reading {
-  constructor(path, menu, leaving) {
+  constructor(path, onward, leaving) {
     this.path = path;
-    this.menu = menu;
+    this.onward = onward;
     this.leaving = leaving;
     this.content = null;
     this.prices = '';
@@ -121,7 +126,7 @@ class Reading {
   saved({added, changed, removed, unchanged, left, reading}) {
     return [
       notice('good', h('p', {}, `Saved: ${added} added, ${changed} changed, ${removed} taken off the menu, ${unchanged} unchanged.`)),
-      leftOut(left), notUsed(reading), h('p', {}, h('a', {href: this.menu, class: 'button'}, 'To the menu')),
+      leftOut(left), notUsed(reading), h('p', {}, this.onward),
     ];
   }
 }

@@ -99,7 +99,7 @@ public final class ProblemText {
       lines.addAll(screen.wrap(Printable.clean(problem.detail())));
     }
     for (Quote.Issue issue : details.issues()) {
-      lines.add("- " + issue.detail() + " (" + issue.code() + ")");
+      lines.add("- " + screen.withPoundSign(issue.detail()) + " (" + issue.code() + ")");
     }
     if (!details.slots().isEmpty()) {
       lines.addAll(screen.wrap("Free: " + SlotText.times(details.slots())));

@@ -66,7 +66,7 @@ public final class QuoteText {
   public static List<String> issues(Screen screen, Quote quote) {
     List<String> lines = new ArrayList<>();
     for (Quote.Issue issue : quote.issues()) {
-      String text = "! " + issue.detail() + " (" + issue.code() + ")";
+      String text = "! " + screen.withPoundSign(issue.detail()) + " (" + issue.code() + ")";
       screen.wrap(text).forEach(line -> lines.add(screen.bad(line)));
     }
     return lines;

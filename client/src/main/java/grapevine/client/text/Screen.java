@@ -76,6 +76,11 @@ public record Screen(
         : List.of(margin + id, bill(" ".repeat(margin.length()) + label, amount));
   }
 
+  /** A text of the API, with its amounts as this terminal can show them. */
+  String withPoundSign(String text) {
+    return text.replace("\u00a3", poundSign);
+  }
+
   public String money(long pence) {
     return money(pence, poundSign);
   }

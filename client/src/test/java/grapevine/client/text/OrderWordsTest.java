@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.client.json.Answer;
 import grapevine.client.json.Order;
+import grapevine.client.json.Quote;
 import grapevine.client.json.Restaurant;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -25,6 +26,14 @@ class OrderWordsTest {
     return json("{'status':'%s','durability':2,'placedAt':'2026-07-01T18:00:00Z','readyAt':'2026-07-01T18:25:00Z'}"
             .formatted(status))
         .as(Order.class);
+  }
+
+  @Test
+  void an_amount_in_an_issue_has_the_sign_that_the_terminal_can_show() {
+    Quote quote =
+        json("{'issues':[{'code':'BELOW_MINIMUM','detail':'add \u00a32.05'}]}").as(Quote.class);
+    assertThat(QuoteText.issues(new Screen(NOWHERE, NOWHERE, 120, false, "GBP "), quote))
+        .contains("! add GBP 2.05 (BELOW_MINIMUM)");
   }
 
   @Test

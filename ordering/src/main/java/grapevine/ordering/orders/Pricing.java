@@ -134,7 +134,8 @@ public record Pricing(Catalogue catalogue) {
       List<QuoteIssue> issues) {
     long minimum = restaurant.terms().minimumAt(metres);
     if (subtotal < minimum) {
-      String detail = "add " + (minimum - subtotal) + " pence to reach the minimum for delivery";
+      String detail =
+          "add " + Money.pounds(minimum - subtotal) + " to reach the minimum for delivery";
       issues.add(new QuoteIssue(Code.BELOW_MINIMUM, "/lines", detail));
     }
     if (request.postcode() == null) {
@@ -179,7 +180,8 @@ public record Pricing(Catalogue catalogue) {
     }
     Voucher voucher = found.get();
     if (subtotal < voucher.minSpendPence()) {
-      String detail = "add " + (voucher.minSpendPence() - subtotal) + " pence to use this voucher";
+      String detail =
+          "add " + Money.pounds(voucher.minSpendPence() - subtotal) + " to use this voucher";
       issues.add(new QuoteIssue(Code.VOUCHER_MIN_SPEND, "/voucher", detail));
       return 0;
     }

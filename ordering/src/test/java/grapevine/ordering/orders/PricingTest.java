@@ -174,6 +174,14 @@ class PricingTest {
   }
 
   @Test
+  void what_is_lacking_is_said_in_pounds() {
+    Quote small = quote(delivery("DH1 3LE", "FIVER", 0, line("poppadoms-and-pickles", 1)));
+    assertThat(small.issues())
+        .hasSize(2)
+        .allSatisfy(issue -> assertThat(issue.detail()).matches("add £\\d+\\.\\d\\d to .*"));
+  }
+
+  @Test
   void a_closed_restaurant_says_so() {
     assertThat(codes(quote(collection(CHANA), NIGHT))).containsExactly(Code.CLOSED);
   }

@@ -166,7 +166,7 @@ function trouble(order) {
 /** Without a known way, nobody can say when food that has left will arrive. */
 function newTime({status, arrival, readyAt, service}) {
   if (!arrival) {
-    return readyAt && STEPS.indexOf(status) < STEPS.indexOf('READY') && h('p', {}, `It should now be ready at about ${when(readyAt)}.`);
+    return readyAt && ['ACCEPTED', 'PREPARING'].includes(status) && h('p', {}, `It should now be ready at about ${when(readyAt)}.`);
   }
   const what = arrival.travelUnknown ? status !== 'OUT_FOR_DELIVERY' && 'leave the restaurant' : service === 'DELIVERY' ? 'arrive' : 'be ready';
   return what && h('p', {id: 'new-time'}, `It should now ${what} ${when(arrival.from)}–${clock(arrival.to)}.`);

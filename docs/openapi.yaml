@@ -5196,6 +5196,7 @@ components:
             logo: {$ref: '#/components/schemas/Picture'}
             cover: {$ref: '#/components/schemas/Picture'}
         paymentMethods: {$ref: '#/components/schemas/PaymentMethods', description: 'Absent in lists, and if the restaurant has stated none'}
+        feeByDistance: {type: boolean, description: 'Whether a longer way can cost more. Absent in lists, and below feature level 6'}
         opening:
           description: 'The opening hours, in London time. Absent in lists, and below feature level 6.'
           type: object
@@ -5203,6 +5204,7 @@ components:
           required: [line, week, dates]
           properties:
             line: {type: string, description: The week in one line}
+            until: {type: string, description: 'When the hours stop taking orders, like 22:30. Absent outside the hours, and if they go on for 24 hours'}
             week: {type: object, description: 'By day, from mon to sun', additionalProperties: {$ref: '#/components/schemas/Spans'}}
             dates: {$ref: '#/components/schemas/Dates'}
         hygiene:

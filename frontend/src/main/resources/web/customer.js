@@ -12,6 +12,12 @@ import {address, go, place, showAs, start} from './shared/router.js';
 
 const main = document.getElementById('main');
 
+/** In a cluster for one restaurant, its shop is the start page, and all views have its colour. */
+const onlyShop = document.querySelector('header [data-only]') && {
+  id: main.querySelector('.shop').dataset.restaurant, name: main.querySelector('h1').textContent, colour: main.querySelector('shop-colour')?.dataset.colour,
+};
+const toOnlyShop = onlyShop && (() => go(address('menu', onlyShop.id), {replace: true}));
+
 /** The views that load after the first one is shown, so that a shop works sooner on a slow network. */
 const LATER = {
   checkout: async () => (await import('./orders/checkout.js')).checkoutView,
@@ -33,7 +39,7 @@ const later = name => async context => {
 /** Puts the way back to the shop above a view, and keeps the shop's colour unless the view is about another's basket. */
 const belowShop = (view, isWanted = () => true) => async context => {
   const content = await view(context);
-  const shop = shopBefore();
+  const shop = onlyShop ?? shopBefore();
   const hasWayBack = shop && isWanted();
   return [
     shop?.colour && (hasWayBack || basketNow()?.restaurantId === shop.id) ? h('shop-colour', {'data-colour': shop.colour}) : null,
@@ -91,8 +97,6 @@ document.querySelector('.skip').addEventListener('click', event => {
   event.preventDefault();
   main.focus();
 });
-// In a cluster for one restaurant, its shop is the start page.
-const onlyShop = document.querySelector('header [data-only]') && main.querySelector('.shop')?.dataset.restaurant;
 const served = servedShop();
 window.addEventListener('hashchange', () => (leaveShopAddress(), mark(), label()));
 onBasket(label);
@@ -109,14 +113,14 @@ if (!served) {
   loadAll();
 }
 start(main, {
-  '': onlyShop ? () => go(address('menu', onlyShop), {replace: true}) : startView,
+  '': toOnlyShop ?? startView,
   restaurants: restaurantsView,
   menu: context => menuView(context).finally(loadAll),
   // A checkout with dishes has its own way back.
   checkout: belowShop(later('checkout'), () => basketCount() === 0),
   order: belowShop(later('order')),
   orders: belowShop(later('orders')),
-  favourites: favouritesView,
+  favourites: toOnlyShop ?? favouritesView,
   account: belowShop(later('account')),
 }, 'Grapevine', served);
 

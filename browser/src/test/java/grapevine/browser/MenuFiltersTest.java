@@ -9,6 +9,8 @@ import grapevine.ordering.restaurants.Sizes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,17 +63,33 @@ class MenuFiltersTest {
   @Test
   void the_search_minds_neither_case_nor_accents() {
     Map.of(
-            " CREME brul", "creme-brulee",
-            "nonna\u2019s", "sorbet",
-            "mint and l\u00e9mon", "sorbet",
-            "pizzas", "pizza",
-            "sweet", "creme-brulee sorbet",
-            "sushi", "")
+            " CREME brul",
+            "creme-brulee",
+            "nonna\u2019s",
+            "sorbet",
+            "mint and l\u00e9mon",
+            "sorbet",
+            "pizzas",
+            "pizza",
+            "sweet",
+            "creme-brulee sorbet",
+            "sav",
+            "soup pizza chips",
+            "piza",
+            "pizza",
+            "sorbte",
+            "sorbet",
+            "sushi",
+            "")
         .forEach(
             (typed, found) -> {
               browser.type("#dish-search", typed);
               assertThat(shown()).as(typed).isEqualTo(found);
             });
+    browser.type("#dish-search", "sushi");
+    assertThat(browser.text("#shown p")).isEqualTo("Nothing found for \u201csushi\u201d.");
+    browser.type("#dish-search", "suop");
+    browser.awaitText("#shown", "No exact match for \u201csuop\u201d. Showing near spellings.");
     browser.type("#dish-search", "soup");
     browser.awaitText("#shown", "4 of 5 dishes hidden: 4 do not match your search.");
     assertThat(browser.text(".jump")).isEqualTo("Savoury");
@@ -166,6 +184,23 @@ class MenuFiltersTest {
   void the_server_and_the_script_build_the_same_markup() {
     assertKept("open");
     browser.picture("no-photos");
+    browser.awaitText("#reach", "Delivers within ");
+    assertThat(browser.text("#terms")).doesNotContain("From");
+    change(
+        "PUT",
+        "/terms",
+        """
+        {"minimumOrderPence":0,"bands":[{"minimumAmountPence":0,"feePence":250}],
+        "zones":[{"fromMetres":2000,"extraFeePence":100,"minimumOrderPence":0}]}""");
+    change("PUT", "/profile", "{\"outcodes\":[\"DH1\",\"DH7\"]}");
+    LocalTime now = LocalTime.now(ZoneId.of("Europe/London")).truncatedTo(ChronoUnit.HOURS);
+    String week = "{\"hours\":{\"mon-sun\":[[\"%s\",\"%s\"]]}}";
+    change("PUT", "/hours", week.formatted(now.minusHours(2), now.plusHours(3)));
+    assertKept("with districts, hours and a fee by distance");
+    browser.awaitText("#reach", "Open until " + now.plusHours(3) + " \u00b7 Delivers to DH1, DH7");
+    browser.awaitText("#terms", "From \u00a32.50");
+    browser.picture("reach");
+    change("PUT", "/hours", week.formatted("00:00", "00:00"));
     browser.visit(cluster.frontEnd(1) + "/r/dh1-3le-mexican");
     assertKept("a demo");
     browser.picture("demo");

@@ -58,7 +58,7 @@ class ShopPageTest {
 
     assertThat(browser.count(LIVE)).isZero();
     assertThat(browser.count(".dish")).isEqualTo(LongMenu.DISHES);
-    assertThat(browser.text("#terms")).contains("min", "From \u00a3", "minimum order");
+    assertThat(browser.text("#terms")).contains("min", "\u00a3", "minimum order");
     assertThat(number("document.querySelectorAll('.dish')[2].getBoundingClientRect().bottom"))
         .isLessThan(Browser.PHONE.height);
     assertThat(number("document.documentElement.scrollHeight")).isLessThan(15_000);

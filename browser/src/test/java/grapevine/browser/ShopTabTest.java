@@ -40,10 +40,17 @@ class ShopTabTest {
         "window.print = () => { window.printed = [...document.querySelectorAll('.sheet .qr')].filter(code => code.naturalWidth > 0).length; }");
     browser.click("#print-leaflets");
     browser.awaitTrue("window.printed === 4");
+    assertThat(browser.property(".sheet", "textContent")).contains("Mon-Sun all day");
+    assertThat(
+            browser.run("return document.querySelector('.sheet').style.getPropertyValue('--band')"))
+        .isEqualTo("#ffe600");
 
     browser.visit(home + "/r/" + Customer.RESTAURANT);
     browser.awaitTrue(
         "getComputedStyle(document.documentElement).getPropertyValue('--accent').trim() === '#ffe600'");
+    assertThat(browser.find(".shop-kind button").getCssValue("text-decoration-color"))
+        .as("a line of pale yellow is darkened")
+        .isEqualTo("rgb(140, 127, 0)");
     assertThat(browser.url()).startsWith(home + "/r/olgas-burgers");
     assertThat(browser.barriers()).isEmpty();
     assertThat(browser.barriersInTheDark()).isEmpty();

@@ -97,7 +97,7 @@ final class PublicApi {
     DeliveryApi deliveries = new DeliveryApi(calls, openData);
     new WatchApi(calls, streams, deliveries).addTo(router);
     RestaurantRoutes.addTo(router, calls, operators, openData, FirstAddress::giveTo);
-    new ShopApi(calls).addTo(router);
+    new ShopApi(calls, photos).addTo(router);
     OrderRoutes.addTo(router, calls, operators, openData, guests);
     PaymentRoutes.addTo(router, calls, operators, access.stripeEvents(), key.clusterId());
     deliveries.addTo(router);

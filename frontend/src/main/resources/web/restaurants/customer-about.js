@@ -5,17 +5,21 @@ import {reviewList} from '../reviews/review.js';
 import {get} from '../shared/api.js';
 import {call} from '../shared/dish-facts.js';
 import {fill, h} from '../shared/dom.js';
+import {hoursText} from '../shared/opening.js';
 import {failed} from '../shared/states.js';
 import {tags} from './customer-restaurants.js';
+import {areaOf} from './customer-shop.js';
 
 const REVIEWS = 5;
 
-export function about(restaurant, {description, address, phone}, leaving) {
+export function about(restaurant, profile, leaving) {
+  const {description, address, phone} = profile;
   return h('div', {class: 'shop-about'},
     h('section', {'aria-labelledby': 'about'}, h('h2', {id: 'about', tabindex: -1}, `About ${restaurant.name}`),
       description && h('p', {class: 'typed'}, description),
       hours(restaurant),
       (address || phone) && h('p', {id: 'contact', 'data-icon': 'pin'}, address, address && phone && ' · ', phone && call(phone)),
+      areaOf(profile) && h('p', {'data-icon': 'home'}, areaOf(profile)),
       tags(restaurant)),
     reviews(restaurant.id, leaving));
 }
@@ -23,8 +27,8 @@ export function about(restaurant, {description, address, phone}, leaving) {
 /** The week, and the dates that differ from it among those for which orders are taken. */
 function hours({opening}) {
   const written = spans => spans.map(span => span.join('-')).join(', ') || 'closed';
-  return opening && h('p', {id: 'hours', 'data-icon': 'clock'}, `Hours: ${opening.line.replaceAll('00:00-00:00', 'all day')}`,
-    orderDays().map(([date, name]) => opening.dates[date] && `; ${name} ${written(opening.dates[date])}`));
+  return opening && h('p', {id: 'hours', 'data-icon': 'clock'}, hoursText(opening,
+    orderDays().filter(([date]) => opening.dates[date]).map(([date, name]) => `${name} ${written(opening.dates[date])}`)));
 }
 
 /** They come last on the page, so the dishes do not wait for them. */

@@ -2,8 +2,8 @@
 
 import {ALLERGENS, DIETS} from '../shared/dish-facts.js';
 import {answerOf, fill, h} from '../shared/dom.js';
-import {plural, word} from '../shared/format.js';
-import {finds, wordsOf} from '../shared/search-words.js';
+import {plural, typed, word} from '../shared/format.js';
+import {finds, findsNearly, wordsOf} from '../shared/search-words.js';
 import {againstDish} from './customer-needs.js';
 
 /** They last as long as the page. They are not stored, because they tell of somebody's health and faith. */
@@ -52,10 +52,11 @@ export class MenuFilters {
   }
 
   apply() {
-    const typed = wordsOf(this.search.value);
+    const wanted = wordsOf(this.search.value);
+    const match = [finds, findsNearly].find(way => this.dishes.some(({words}) => way(wanted, words)));
     const hidden = new Map();
     for (const {dish, row, words} of this.dishes) {
-      const why = finds(typed, words) ? againstDish(dish, needs) : NOT_FOUND;
+      const why = match?.(wanted, words) ? againstDish(dish, needs) : NOT_FOUND;
       row.hidden = why !== null;
       if (why) {
         hidden.set(why.many, {...why, count: 1 + (hidden.get(why.many)?.count ?? 0)});
@@ -66,10 +67,11 @@ export class MenuFilters {
       section.hidden = chips[index].hidden = !section.querySelector('.dish:not([hidden])');
     });
     this.shown = this.dishes.filter(({row}) => !row.hidden).length;
-    this.tell([...hidden.values()]);
+    this.tell([...hidden.values()], match);
   }
 
-  tell(reasons) {
+  /** @param match the way in which the search has found dishes, if it has */
+  tell(reasons, match) {
     const count = needs.diets.size + needs.avoided.size;
     const button = this.root.querySelector('#dish-filters');
     if (count > 0) {
@@ -83,9 +85,13 @@ export class MenuFilters {
       this.change();
       button.focus({preventScroll: true});
     }}, label);
-    fill(this.root.querySelector('#shown'), reasons.length > 0 && [
-      h('p', {}, h('strong', {}, `${all - this.shown} of ${plural(all, 'dish', 'dishes')} hidden: `),
-        `${reasons.map(why => `${why.count} ${why.count === 1 ? why.one : why.many}`).join('; ')}.`),
+    const sought = `“${typed(this.search.value.trim())}”`;
+    const isNear = match === findsNearly;
+    fill(this.root.querySelector('#shown'), all > 0 && (reasons.length > 0 || isNear) && [
+      h('p', {}, !match && h('strong', {}, `Nothing found for ${sought}.`),
+        isNear && h('strong', {}, `No exact match for ${sought}. Showing near spellings. `),
+        match && reasons.length > 0 ? [h('strong', {}, `${all - this.shown} of ${plural(all, 'dish', 'dishes')} hidden: `),
+          `${reasons.map(why => `${why.count} ${why.count === 1 ? why.one : why.many}`).join('; ')}.`] : null),
       // Two buttons, so that nobody loses the filter for an allergy together with a search.
       this.search.value !== '' && clear('Clear search', 'clear-search', () => (this.search.value = '')),
       count > 0 && clear('Clear filters', 'clear-filters', () => Object.values(needs).forEach(chosen => chosen.clear())),

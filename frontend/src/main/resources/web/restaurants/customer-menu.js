@@ -113,13 +113,15 @@ class ShopPage {
     root.dataset.live = '';
   }
 
-  /** The way back to the list, for those who came from it, and the heart. */
+  /** The way back to the list, for those who came from it, and the heart, if there are other restaurants. */
   async addCorners(postcode) {
     const head = this.root.querySelector('.shop-head');
     if (postcode) {
       head.prepend(h('a', {class: 'button quiet round shop-back', 'data-icon': 'back', 'aria-label': 'Restaurants', href: address('restaurants', '', {postcode})}));
     }
-    head.append(heart(this.restaurant, await favouriteIds()));
+    if (!document.querySelector('header [data-only]')) {
+      head.append(heart(this.restaurant, await favouriteIds()));
+    }
   }
 
   /** Only a search knows the way to a postcode. If it does not find the restaurant, the general terms stay. */

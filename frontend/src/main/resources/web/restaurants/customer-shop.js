@@ -30,7 +30,13 @@ export function shopMarkup({restaurant, profile, menu, shop}) {
       h('aside', {class: 'panel basket', 'aria-label': 'Basket'}, h('h2', {}, 'Basket'))));
 }
 
-function head(restaurant, {description}, {cover, logo}) {
+/** Where a restaurant delivers; null if it does not, or if its profile is not known. */
+export const areaOf = ({delivery, outcodes, radiusMetres}) =>
+  !delivery ? null : outcodes.length > 0 ? `Delivers to ${outcodes.join(', ')}` : `Delivers within ${radiusMetres / 1000} km`;
+
+function head(restaurant, profile, {cover, logo}) {
+  const until = restaurant.openNow && restaurant.opening?.until;
+  const reach = [until && `Open until ${until}`, areaOf(profile)].filter(Boolean).join(' · ');
   return h('div', {class: 'shop-head'},
     cover ? h('picture', {class: 'shop-cover'}, h('source', {media: '(min-width: 45rem)', srcset: pictureUrl(cover, 'large')}), picture(cover, 'medium'))
       : h('div', {class: 'shop-cover plain'}),
@@ -40,8 +46,9 @@ function head(restaurant, {description}, {cover, logo}) {
       h('p', {class: 'shop-kind'},
         h('span', {}, [restaurant.cuisines.map(word).join(', '), restaurant.rating !== null && rating(restaurant.rating, restaurant.reviewCount)].filter(Boolean).join(' · ')),
         h('button', {type: 'button', 'data-do': 'about'}, 'Hours and info')),
-      description && h('p', {class: 'shop-words'}, description)),
+      profile.description && h('p', {class: 'shop-words'}, profile.description)),
     h('ul', {class: 'plain', id: 'terms'}, termsOf(restaurant)),
+    reach ? h('p', {id: 'reach'}, reach) : null,
     !restaurant.openNow && h('p', {class: 'notice warn', id: 'closed'},
       `${openingOf(restaurant)}.${restaurant.opensAt ? '' : ' You cannot order here at the moment.'}`));
 }
@@ -58,7 +65,7 @@ export function termsOf(restaurant, postcode = '') {
     : [`${etaMinutes.join('–')} min`, !delivers(restaurant) ? 'until it is ready' : isMeasured ? `to ${postcode}` : 'plus travel'];
   const terms = !delivers(restaurant) ? [time, ['Collection only', 'no delivery']] : [
     time,
-    postcode ? [fee ? money(fee) : 'Free', 'delivery'] : fee ? [`From ${money(fee)}`, 'delivery'] : ['Free', 'delivery nearby'],
+    postcode || restaurant.feeByDistance === false ? [fee ? money(fee) : 'Free', 'delivery'] : fee ? [`From ${money(fee)}`, 'delivery'] : ['Free', 'delivery nearby'],
     [minimum ? money(minimum) : 'No', 'minimum order'],
   ];
   return terms.map(([value, label]) => h('li', {}, h('strong', {}, value), h('span', {}, label)));

@@ -40,3 +40,7 @@ export function isClosedOn(date, {week, dates}) {
   const noon = Date.parse(`${date}T12:00Z`);
   return spans(noon).length === 0 && !spans(noon - DAY_MILLIS).some(([opens, closes]) => closes <= opens && closes !== '00:00');
 }
+
+/** A line for each run of days with the same hours, and then the other lines. A browser does not break them inside "17:00–22:30". */
+export const hoursText = ({line}, others = []) => [...line.split('; '), ...others].join('\n')
+  .replaceAll('00:00-00:00', 'all day').replace(/(\d)-(\d)/g, '$1\u2060–\u2060$2');

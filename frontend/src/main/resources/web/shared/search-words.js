@@ -13,3 +13,18 @@ export function finds(typed, words) {
   const isIn = (word, other) => /^[a-z\d]{1,3}$/.test(word) ? other.startsWith(word) : other.includes(word);
   return typed.every(word => words.some(other => isIn(word, other) || singulars(word).includes(other)));
 }
+
+/** Like finds, but a word of four letters may have one slip, and one of eight letters two. */
+export const findsNearly = (typed, words) => typed.every(word =>
+  finds([word], words) || words.some(other => isWithin(Math.min(2, Math.floor(word.length / 4)), word, other)));
+
+/** A slip is a letter that is wrong, missing or too many, or two that have changed places. */
+function isWithin(slips, one, other) {
+  if (one === other || slips === 0) {
+    return one === other;
+  }
+  const same = one.split('').findIndex((letter, index) => letter !== other[index]);
+  const [a, b] = [one, other].map(word => word.slice(same < 0 ? one.length : same));
+  return [[1, 1], [1, 0], [0, 1]].some(([fromA, fromB]) => isWithin(slips - 1, a.slice(fromA), b.slice(fromB)))
+    || (a[0] === b[1] && a[1] === b[0] && isWithin(slips - 1, a.slice(2), b.slice(2)));
+}

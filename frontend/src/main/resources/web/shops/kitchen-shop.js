@@ -12,11 +12,12 @@ const usualColour = () => getComputedStyle(document.documentElement).getProperty
 
 export async function shopView({argument: id, leaving}) {
   const restaurant = `/v1/restaurants/${encodeURIComponent(id)}`;
-  const [shop, {name}] = await Promise.all([get(`${restaurant}/shop`, {signal: leaving}), get(restaurant, {signal: leaving})]);
-  const link = h('section', {class: 'panel editor', id: 'shop-link'}, linkOf(shop, name));
+  const [shop, profile, {opening}] = await Promise.all(['/shop', '/profile', ''].map(part => get(restaurant + part, {signal: leaving})));
+  const about = {...profile, opening};
+  const link = h('section', {class: 'panel editor', id: 'shop-link'}, linkOf(shop, about));
   const change = async (changes, key) => {
     const changed = await put(`${restaurant}/shop`, changes, {key});
-    fill(link, linkOf(changed, name));
+    fill(link, linkOf(changed, about));
     return changed;
   };
   const photo = (part, label, hint) => photoField({
@@ -29,12 +30,13 @@ export async function shopView({argument: id, leaving}) {
     h('h1', {}, 'Shop'), link,
     h('section', {class: 'panel editor', id: 'shop-pictures'}, h('h2', {}, 'Pictures'),
       photo('logo', 'Logo', 'A square picture works best. It is saved as soon as you choose it.'),
-      photo('cover', 'Cover', 'A wide photo of your food. It tops your shop, and shows when somebody shares your link.')),
+      h('div', {id: 'cover'}, photo('cover', 'Cover',
+        'A wide photo of your food. It tops your shop, cut as shown here on a screen like this one. It also shows when somebody shares your link.'))),
     colourForm(shop, change), addressForm(shop, change),
   ];
 }
 
-function linkOf(shop, name) {
+function linkOf(shop, about) {
   const link = field('The link to your shop', {id: 'shop-url', readonly: true, value: shop.url, onfocus: () => link.input.select()});
   const [copy, said] = copying(link.input, 'link');
   return [
@@ -43,7 +45,7 @@ function linkOf(shop, name) {
       'This link and its code open only on this computer. Before you print them, an operator must enter the public address in the office, under Settings.')),
     h('p', {class: 'actions'}, copy, h('a', {class: 'button', id: 'to-shop', href: `/r/${shop.address}`, target: '_blank'}, 'Open your shop'), said),
     qrCode(shop),
-    h('p', {class: 'actions'}, printButtons(shop, name),
+    h('p', {class: 'actions'}, printButtons(shop, about),
       h('a', {class: 'button quiet', href: qrPath(shop), download: `${shop.address}.svg`}, 'Download the code')),
   ];
 }

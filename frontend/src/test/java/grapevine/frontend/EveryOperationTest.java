@@ -274,7 +274,8 @@ class EveryOperationTest {
     done(frontEnd.get(RESTAURANT + "/shop"));
     done(frontEnd.get("/v1/only-restaurant"));
     String photo = RESTAURANT + "/menu/items/chana/photo";
-    put(photo, "{\"picture\":\"/photos/" + "0f".repeat(32) + "\"}", owner);
+    String picture = frontEnd.cluster().photos().pretend("/photos/" + "0f".repeat(32));
+    put(photo, "{\"picture\":\"" + picture + "\"}", owner);
     done(frontEnd.send(frontEnd.request(photo, owner).delete().build()));
     done(frontEnd.get(order + "/receipt", owner));
     post(order + "/accept", "", owner);

@@ -5,6 +5,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.takings.BusinessDay;
 import grapevine.ordering.text.TypedHours;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Weekly opening hours as local times in Europe/London, Monday first. A span may run past midnight,
@@ -227,6 +229,20 @@ public record OpeningHours(
       }
     }
     return Optional.empty();
+  }
+
+  /** When orders end, like 22:30. Empty if none are taken now, or if they go on for 24 hours. */
+  public Optional<String> openUntil(long atMillis) {
+    Instant at = Instant.ofEpochMilli(atMillis);
+    LocalDate today = LocalDate.ofInstant(at, LONDON);
+    Duration last = Duration.ofMinutes(lastOrdersMinutes == null ? 0 : lastOrdersMinutes);
+    return Stream.of(today.minusDays(1), today, today.plusDays(1))
+        .flatMap(day -> spans(day).stream().map(span -> Span.instant(day, span.closes).minus(last)))
+        .filter(end -> end.isAfter(at) && end.isBefore(at.plus(Duration.ofDays(1))))
+        // One span may begin where another ends.
+        .filter(end -> isOpenAt(atMillis) && !isOpenAt(end.toEpochMilli()))
+        .min(Comparator.naturalOrder())
+        .map(end -> LocalTime.ofInstant(end, LONDON).toString());
   }
 
   /** The first opening of the next {@link BusinessDay}. */

@@ -45,6 +45,17 @@ class OpeningHoursTest {
   }
 
   @Test
+  void it_is_open_until_the_last_orders_of_the_present_span() {
+    long fridayNoon = Instant.parse("2026-12-18T12:30:00Z").toEpochMilli();
+    long fridayNight = Instant.parse("2026-12-19T00:30:00Z").toEpochMilli();
+    assertThat(SPLIT.openUntil(fridayNoon)).contains("14:30");
+    assertThat(SPLIT.with(Map.of(), 15).openUntil(fridayNoon)).contains("14:15");
+    assertThat(LATE.openUntil(fridayNight)).contains("03:00");
+    assertThat(LATE.openUntil(fridayNoon)).isEmpty();
+    assertThat(OpeningHours.always().openUntil(fridayNoon)).isEmpty();
+  }
+
+  @Test
   void spans_overlap_within_a_day_past_midnight_and_from_sunday_to_monday() {
     assertThat(LATE.overlappingDay()).isEmpty();
     assertThat(OpeningHours.always().overlappingDay()).isEmpty();

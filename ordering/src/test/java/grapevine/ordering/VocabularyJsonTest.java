@@ -536,7 +536,11 @@ class VocabularyJsonTest {
         List.of(
             new RestaurantQuery.FoundRestaurants(new RestaurantPage(List.of(restaurant()), "next")),
             new RestaurantQuery.FoundRestaurant(
-                restaurant(), KitchenJsonTest.PROFILE, OpeningHours.always(), PaymentTerms.NONE),
+                restaurant(),
+                KitchenJsonTest.PROFILE,
+                OpeningHours.always(),
+                PaymentTerms.NONE,
+                true),
             new RestaurantQuery.FoundMenu(menu()),
             new OrderQuery.Quoted(
                 QUOTE, new PaymentTerms(List.of(PaymentMethod.CASH), "acct_1", true)),

@@ -3,6 +3,7 @@ package grapevine.frontend.fake;
 import grapevine.common.photo.PhotoBlob;
 import grapevine.frontend.cluster.PhotoStore;
 import grapevine.frontend.http.ProblemCode;
+import grapevine.ordering.shops.Photo;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,12 @@ public final class FakePhotos implements PhotoStore {
     return isDown
         ? CompletableFuture.failedFuture(ProblemCode.NO_REPLICA_AVAILABLE.refused())
         : CompletableFuture.completedFuture(Optional.ofNullable(blobs.get(hash)));
+  }
+
+  /** Holds an empty blob for this picture, as if it had been uploaded. Returns the picture. */
+  public String pretend(String picture) {
+    blobs.put(Photo.hashIn(picture).orElseThrow(), new byte[0]);
+    return picture;
   }
 
   /** While it is down, every call is refused. */

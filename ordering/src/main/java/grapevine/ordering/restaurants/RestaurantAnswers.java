@@ -154,7 +154,8 @@ public record RestaurantAnswers(
             summary(run.get(), get.atMillis()),
             run.get().restaurant().shownProfile(),
             run.get().restaurant().hours(),
-            PaymentTerms.of(get.restaurantId(), facts));
+            PaymentTerms.of(get.restaurantId(), facts),
+            run.get().restaurant().terms().zones().stream().anyMatch(it -> it.extraFeePence() > 0));
   }
 
   private RestaurantSummary summary(Run run, long atMillis) throws CommittedState.Outdated {

@@ -47,6 +47,7 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
    * @param profile null from a replica manager of feature level 1
    * @param hours null below feature level 6
    * @param payment the same
+   * @param feeByDistance whether a longer way can cost more; null below feature level 6
    */
   record FoundRestaurant(
       RestaurantSummary restaurant,
@@ -55,7 +56,9 @@ public sealed interface RestaurantQuery<A extends Answer> extends Query<A> {
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
           OpeningHours hours,
       @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-          PaymentTerms payment)
+          PaymentTerms payment,
+      @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
+          Boolean feeByDistance)
       implements Answer {}
 
   record GetMenu(String restaurantId, long atMillis) implements RestaurantQuery<FoundMenu> {}

@@ -66,27 +66,36 @@ record RestaurantApi(CallHandler calls, OpenDataQueries openData) {
     RestaurantQuery.GetRestaurant query =
         new RestaurantQuery.GetRestaurant(PathIds.restaurant(request), calls.nowMillis());
     return calls.answer(
-        request, call -> call.show(query, found -> Shown.of(found, calls.isPlayground())));
+        request,
+        call -> call.show(query, found -> Shown.of(found, calls.isPlayground(), query.atMillis())));
   }
 
   /** A restaurant with its hours and its ways of payment, which lists leave out. */
   record Shown(
       @JsonUnwrapped RestaurantSummary restaurant,
       @JsonInclude(JsonInclude.Include.NON_NULL) Opening opening,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PaymentMethod> paymentMethods) {
-    static Shown of(RestaurantQuery.FoundRestaurant found, boolean isPlayground) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PaymentMethod> paymentMethods,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Boolean feeByDistance) {
+    static Shown of(RestaurantQuery.FoundRestaurant found, boolean isPlayground, long nowMillis) {
       return new Shown(
           found.restaurant(),
-          found.hours() == null ? null : Opening.of(found.hours()),
-          found.payment() == null ? List.of() : found.payment().usable(isPlayground));
+          found.hours() == null ? null : Opening.of(found.hours(), nowMillis),
+          found.payment() == null ? List.of() : found.payment().usable(isPlayground),
+          found.feeByDistance());
     }
   }
 
   record Opening(
-      String line, Map<String, List<List<String>>> week, Map<String, List<List<String>>> dates) {
-    static Opening of(OpeningHours hours) {
+      String line,
+      Map<String, List<List<String>>> week,
+      Map<String, List<List<String>>> dates,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String until) {
+    static Opening of(OpeningHours hours, long nowMillis) {
       return new Opening(
-          TypedWeek.written(hours.toTemplate()), hours.toTemplate(), hours.datesToTemplate());
+          TypedWeek.written(hours.toTemplate()),
+          hours.toTemplate(),
+          hours.datesToTemplate(),
+          hours.openUntil(nowMillis).orElse(null));
     }
   }
 

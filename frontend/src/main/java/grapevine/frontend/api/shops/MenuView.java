@@ -6,14 +6,17 @@ import grapevine.ordering.restaurants.Menu;
 import grapevine.ordering.restaurants.RestaurantProfile;
 import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.shops.Photo;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * What the template web/restaurants/menu.html shows. What is not stated is null. The script
  * customer-shop.js makes the same words, and {@code MenuFiltersTest} compares them.
  *
+ * @param reach until when it is open, and where it delivers
  * @param closed what a restaurant says that takes no orders now
  * @param unstated the dishes whose allergens are not stated, as in "3 dishes"
  */
@@ -27,6 +30,7 @@ record MenuView(
     Picture cover,
     Picture logo,
     List<Term> terms,
+    String reach,
     String closed,
     boolean isDemo,
     String unstated,
@@ -70,7 +74,8 @@ record MenuView(
         content.shop().colour(),
         Picture.of(content.shop().cover()),
         Picture.of(content.shop().logo()),
-        terms(restaurant),
+        terms(restaurant, Boolean.FALSE.equals(content.found().feeByDistance())),
+        stated(PageWords.dotted(until(content), content.profile().map(MenuView::area).orElse(""))),
         restaurant.openNow() ? null : closed(restaurant.opensAt(), content.nowMillis()),
         content.menu().demo(),
         unstated(content.menu()),
@@ -90,7 +95,7 @@ record MenuView(
   }
 
   /** The server knows no postcode, so the way may add minutes and pence. */
-  private static List<Term> terms(RestaurantSummary restaurant) {
+  private static List<Term> terms(RestaurantSummary restaurant, boolean isFlat) {
     boolean delivers =
         restaurant.services() == null || restaurant.services().contains(Service.DELIVERY);
     String minutes =
@@ -107,9 +112,27 @@ record MenuView(
     return List.of(
         time,
         fee > 0
-            ? new Term("From " + Money.pounds(fee), "delivery")
-            : new Term("Free", "delivery nearby"),
+            ? new Term((isFlat ? "" : "From ") + Money.pounds(fee), "delivery")
+            : new Term("Free", isFlat ? "delivery" : "delivery nearby"),
         new Term(minimum > 0 ? Money.pounds(minimum) : "No", "minimum order"));
+  }
+
+  private static String until(ShopContent content) {
+    return Optional.ofNullable(content.found().hours())
+        .filter(hours -> content.restaurant().openNow())
+        .flatMap(hours -> hours.openUntil(content.nowMillis()))
+        .map("Open until "::concat)
+        .orElse("");
+  }
+
+  private static String area(RestaurantProfile profile) {
+    if (!profile.delivery()) {
+      return "";
+    }
+    BigDecimal kilometres = BigDecimal.valueOf(profile.radiusMetres(), 3).stripTrailingZeros();
+    return profile.outcodes().isEmpty()
+        ? "Delivers within " + kilometres.toPlainString() + " km"
+        : "Delivers to " + String.join(", ", profile.outcodes());
   }
 
   private static String closed(String opensAt, long nowMillis) {

@@ -9,6 +9,7 @@ import grapevine.frontend.api.CallerRights;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.PathIds;
+import grapevine.frontend.cluster.PhotoStore;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
@@ -31,7 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A restaurant's shop, and the photos of its dishes. Only a new address needs a majority. */
-public record ShopApi(CallHandler calls) {
+public record ShopApi(CallHandler calls, PhotoStore photos) {
   private static final String SHOP = "/v1/restaurants/{id}/shop";
   private static final String PHOTO = "/v1/restaurants/{id}/menu/items/{itemId}/photo";
 
@@ -39,8 +40,8 @@ public record ShopApi(CallHandler calls) {
     router
         .get(SHOP, calls.endpoint(ShopApi::show))
         .get("/v1/only-restaurant", calls.endpoint(ShopApi::showOnly))
-        .put(SHOP, calls.repeatableWrite(ShopApi::change))
-        .put(PHOTO, calls.repeatableWrite(ShopApi::setPhoto))
+        .put(SHOP, calls.repeatableWrite(this::change))
+        .put(PHOTO, calls.repeatableWrite(this::setPhoto))
         .delete(PHOTO, calls.repeatableWrite(call -> photo(call, "delete", null)));
   }
 
@@ -91,7 +92,7 @@ public record ShopApi(CallHandler calls) {
         .thenApply(only -> Reply.json(200, only.orElse(Map.of())));
   }
 
-  private static CompletableFuture<Reply> change(ClusterCall call) {
+  private CompletableFuture<Reply> change(ClusterCall call) {
     String id = PathIds.restaurant(call.request());
     ShopEdit body = call.body(ShopEdit.class);
     return managed(call, id)
@@ -101,13 +102,18 @@ public record ShopApi(CallHandler calls) {
         .thenApply(seen -> reply(call, seen.answer()));
   }
 
-  /** The address comes first, so that nothing has changed if it is refused. */
-  private static CompletableFuture<?> change(ClusterCall call, ShopEdit body, Shop now) {
+  /** The look comes last, so that nothing has changed if a photo or the address is refused. */
+  private CompletableFuture<?> change(ClusterCall call, ShopEdit body, Shop now) {
     Optional<SetLook> look = body.newLook(now, call.nowMillis());
+    Optional<String> address = body.newAddress(now);
     CompletableFuture<Void> moved =
-        body.newAddress(now)
-            .map(wish -> move(call, body, now.restaurantId(), wish))
-            .orElse(CompletableFuture.completedFuture(null));
+        requireUploaded("/logo", look.map(SetLook::logo), now.logo())
+            .thenCompose(known -> requireUploaded("/cover", look.map(SetLook::cover), now.cover()))
+            .thenCompose(
+                known ->
+                    address
+                        .map(wish -> move(call, body, now.restaurantId(), wish))
+                        .orElse(CompletableFuture.completedFuture(null)));
     return look.isEmpty() ? moved : moved.thenCompose(done -> call.update(body, look.get()));
   }
 
@@ -139,12 +145,12 @@ public record ShopApi(CallHandler calls) {
             });
   }
 
-  private static CompletableFuture<Reply> setPhoto(ClusterCall call) {
+  private CompletableFuture<Reply> setPhoto(ClusterCall call) {
     PhotoEdit body = call.body(PhotoEdit.class);
     return photo(call, body, ShopEdit.requireHash("/picture", body.picture()));
   }
 
-  private static CompletableFuture<Reply> photo(ClusterCall call, Object body, String hash) {
+  private CompletableFuture<Reply> photo(ClusterCall call, Object body, String hash) {
     String id = PathIds.restaurant(call.request());
     String dish = call.request().capture(1);
     return managed(call, id)
@@ -154,9 +160,27 @@ public record ShopApi(CallHandler calls) {
               if (seen.answer().kitchen().dishes().stream().noneMatch(it -> it.id().equals(dish))) {
                 throw ProblemCode.ITEM_UNKNOWN.refused();
               }
-              return call.update(body, new SetDishPhoto(id, dish, hash, call.nowMillis()));
+              return requireUploaded("/picture", Optional.ofNullable(hash), null);
             })
+        .thenCompose(known -> call.update(body, new SetDishPhoto(id, dish, hash, call.nowMillis())))
         .thenApply(done -> Reply.json(200, new ShownPhoto(dish, Photo.path(hash))));
+  }
+
+  /** The picture that is in use is not looked up, so that a lost one hinders no other change. */
+  private CompletableFuture<Void> requireUploaded(
+      String pointer, Optional<String> hash, String inUse) {
+    if (hash.isEmpty() || hash.equals(Photo.hashIn(inUse))) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return photos
+        .get(hash.get())
+        .thenAccept(
+            blob -> {
+              if (blob.isEmpty()) {
+                throw ShopEdit.refusal(
+                    pointer, "There is no such photo. Upload it, and give the path that you get.");
+              }
+            });
   }
 
   private static CompletableFuture<Void> managed(ClusterCall call, String id) {

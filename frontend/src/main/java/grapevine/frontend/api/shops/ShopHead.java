@@ -7,6 +7,7 @@ import grapevine.ordering.restaurants.RestaurantProfile;
  *
  * @param image null if the shop has no photo
  * @param colour null if not stated
+ * @param logo null if there is none
  * @param brand what the header shows; null in a marketplace, whose header leads to all restaurants
  */
 record ShopHead(
@@ -15,13 +16,11 @@ record ShopHead(
     String url,
     String image,
     String colour,
+    MenuView.Picture logo,
     boolean hidden,
     Brand brand) {
 
-  /**
-   * @param logo null if there is none
-   */
-  record Brand(String name, String logo) {}
+  record Brand(String name) {}
 
   static ShopHead of(ShopContent content) {
     String name = content.restaurant().name();
@@ -34,7 +33,8 @@ record ShopHead(
         content.url(),
         content.previewUrl().orElse(null),
         content.shop().colour(),
+        MenuView.Picture.of(content.shop().logo()),
         !content.isIndexed(),
-        content.isAlone() ? new Brand(name, content.shop().logo()) : null);
+        content.isAlone() ? new Brand(name) : null);
   }
 }

@@ -44,8 +44,8 @@ class ShopLookTest {
   @Test
   void what_is_left_out_stays_and_an_empty_text_removes() {
     String id = street.open("Oak");
-    done(street.change(id, "{'colour':' #1F7A4D ','logo':'" + Street.photo(1) + "'}"));
-    done(street.change(id, "{'cover':'" + Street.photo(2) + "'}"));
+    done(street.change(id, "{'colour':' #1F7A4D ','logo':'" + street.uploaded(1) + "'}"));
+    done(street.change(id, "{'cover':'" + street.uploaded(2) + "'}"));
 
     JsonNode listed = done(frontEnd.get("/v1/restaurants?postcode=DH13LE&q=oak")).findPath("shop");
     assertThat(listed)
@@ -82,6 +82,22 @@ class ShopLookTest {
   }
 
   @Test
+  void a_photo_that_nobody_has_uploaded_is_refused() {
+    String id = street.open("Oak");
+    String dish = street.addDish(id, "Pie");
+    String unknown = "':'" + Street.photo(9) + "'}";
+
+    for (String part : List.of("logo", "cover")) {
+      assertThat(street.change(id, "{'address':'elm','" + part + unknown).text("pointer"))
+          .isEqualTo("/" + part);
+    }
+    assertThat(street.owner().put(photoOf(id, dish), "{'picture" + unknown).text("pointer"))
+        .isEqualTo("/picture");
+    assertThat(street.address(id)).isEqualTo("oak");
+    assertThat(usedPhotos()).isEmpty();
+  }
+
+  @Test
   void the_pages_of_used_photos_miss_none() {
     List<String> all = IntStream.range(0, 450).mapToObj(Street::photo).toList();
     for (int i = 0; i < all.size(); i++) {
@@ -97,7 +113,7 @@ class ShopLookTest {
   }
 
   private HttpAnswer setPhoto(String id, String dish, int photo) {
-    return street.owner().put(photoOf(id, dish), "{'picture':'" + Street.photo(photo) + "'}");
+    return street.owner().put(photoOf(id, dish), "{'picture':'" + street.uploaded(photo) + "'}");
   }
 
   private static String photoOf(String id, String dish) {

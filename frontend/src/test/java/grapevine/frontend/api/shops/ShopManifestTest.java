@@ -27,6 +27,7 @@ class ShopManifestTest {
     String[] owner = {
       "Authorization", frontEnd.bearer("owner", Role.RESTAURANT), "Idempotency-Key", "look"
     };
+    frontEnd.cluster().photos().pretend(LOGO);
     frontEnd.cluster().give(FakeCluster.RESTAURANT, "owner");
     assertThat(frontEnd.put(RESTAURANT + "/shop", look, owner).status()).isEqualTo(200);
 

@@ -69,7 +69,7 @@ class ShopPageTest {
     String id = street.open("Fish & \"Chips\" <b>");
     done(street.set("{'publicUrl':'" + SITE + "'}"));
     done(street.owner().put(Street.path(id) + "/profile", "{'description':'Since <1950>'}"));
-    done(street.change(id, "{'address':'fish','cover':'" + Street.photo(1) + "'}"));
+    done(street.change(id, "{'address':'fish','cover':'" + street.uploaded(1) + "'}"));
 
     assertThat(street.visit("/r/fish").text())
         .contains(
@@ -134,14 +134,20 @@ class ShopPageTest {
 
   @Test
   void a_cluster_for_one_restaurant_opens_on_its_shop() throws IOException {
-    street.addDish(street.open("Oak"), "Leek pie");
+    String id = street.open("Oak");
+    street.addDish(id, "Leek pie");
+    done(street.change(id, "{'logo':'" + street.uploaded(1) + "'}"));
     assertThat(street.visit("/").text()).doesNotContain("Oak");
-    assertThat(street.visit("/r/oak").text()).contains("<span>Grapevine</span>");
+    assertThat(street.visit("/r/oak").text()).contains("<span>Grapevine</span>", "Favourites");
 
     done(street.set("{'business':'ONE_RESTAURANT'}"));
 
     assertThat(street.visit("/").text())
-        .contains("<title>Oak</title>", ">Leek pie<", "<span>Oak</span>");
+        .contains("<title>Oak</title>", ">Leek pie<", "<span>Oak</span>")
+        .contains(
+            "rel=\"icon\" href=\"" + Street.photo(1) + "/medium",
+            "data-only><img src=\"" + Street.photo(1) + "/medium")
+        .doesNotContain("Favourites");
     String second = street.open("Elm");
     assertThat(street.visit("/").text()).doesNotContain("Oak", "Elm");
     done(street.owner().put(Street.path(second) + "/listed", "{'listed':false}"));

@@ -22,6 +22,10 @@ record Street(RunningFrontEnd frontEnd) {
     return "/photos/" + "%064x".formatted(number);
   }
 
+  String uploaded(int number) {
+    return frontEnd.cluster().photos().pretend(photo(number));
+  }
+
   static String path(String id) {
     return "/v1/restaurants/" + id;
   }

@@ -40,7 +40,8 @@ class ShopTabTest {
         "window.print = () => { window.printed = [...document.querySelectorAll('.sheet .qr')].filter(code => code.naturalWidth > 0).length; }");
     browser.click("#print-leaflets");
     browser.awaitTrue("window.printed === 4");
-    assertThat(browser.property(".sheet", "textContent")).contains("Mon-Sun all day");
+    assertThat((String) browser.run("return document.querySelector('.sheet').textContent"))
+        .contains("Mon-Sun all day");
     assertThat(
             browser.run("return document.querySelector('.sheet').style.getPropertyValue('--band')"))
         .isEqualTo("#ffe600");

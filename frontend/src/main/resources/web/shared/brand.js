@@ -30,6 +30,6 @@ export async function brandAsOnlyShop() {
 
 function show(shop, name) {
   link.href = `/r/${encodeURIComponent(shop.address)}`;
-  fill(link, shop.logo && h('img', {src: pictureUrl(shop.logo, 'small'), alt: '', width: 30, height: 30}), h('span', {}, name));
+  fill(link, shop.logo && h('img', {src: pictureUrl(shop.logo, 'medium'), alt: '', width: 30, height: 30}), h('span', {}, name));
   fill(colour, shop.colour && h('shop-colour', {'data-colour': shop.colour}));
 }

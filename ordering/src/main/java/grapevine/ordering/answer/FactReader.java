@@ -49,6 +49,13 @@ public record FactReader(CommittedState committed, FactMemory memory, boolean is
   /** The longest preparation and way that an order can have. */
   private static final long TODAY_MILLIS_MAX = TimeUnit.HOURS.toMillis(8);
 
+  /**
+   * For a performer or a cause. Nobody tells its memory of new rows, so it serves one state only.
+   */
+  public static FactReader once(CommittedState state, boolean isDemo) {
+    return new FactReader(state, new FactMemory(new LastRows()), isDemo);
+  }
+
   public Answer name(NameKind kind, String name) throws CommittedState.Outdated {
     Optional<UniqueName> unique = UniqueName.parse(name);
     if (unique.isEmpty()) {

@@ -2,7 +2,6 @@ package grapevine.ordering.answer;
 
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.orders.OrderAnswers;
-import grapevine.ordering.orders.OrderMemory;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderView;
 import grapevine.ordering.outbox.Action;
@@ -33,15 +32,7 @@ public record WebhookBody(EventType type, String timestamp, Object data) {
 
   private static Optional<ShownOrder> order(Action delivery, CommittedState state)
       throws CommittedState.Outdated {
-    // Nobody tells these memories of new rows, so they serve this one state only.
-    LastRows none = new LastRows();
-    OrderAnswers orders =
-        new OrderAnswers(
-            state,
-            new OrderReader(state, new OrderReader.Safety(state.timestamps().settled(), 1)),
-            new FactReader(state, new FactMemory(none), false),
-            new OrderMemory(none));
-    return orders
+    return OrderAnswers.once(FactReader.once(state, false))
         .find(delivery.task().subject())
         .map(
             found ->

@@ -4,9 +4,7 @@ import grapevine.ordering.Answer;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.AccountReader;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.answer.FactMemory;
 import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.LastRows;
 import grapevine.ordering.answer.Registers;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.state.CommittedState;
@@ -33,7 +31,7 @@ public record ContactReader(FactReader facts) {
 
   /** For a reader that keeps nothing from one state to the next, such as a performer. */
   public static ContactReader of(CommittedState state) {
-    return new ContactReader(new FactReader(state, new FactMemory(new LastRows()), false));
+    return new ContactReader(FactReader.once(state, false));
   }
 
   public Answer answer(GetContacts get) throws CommittedState.Outdated {

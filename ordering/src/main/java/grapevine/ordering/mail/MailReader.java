@@ -4,14 +4,11 @@ import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Role;
-import grapevine.ordering.answer.FactMemory;
 import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.LastRows;
 import grapevine.ordering.answer.RestaurantMemory;
 import grapevine.ordering.catalogue.Catalogue;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderAnswers;
-import grapevine.ordering.orders.OrderMemory;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Task;
@@ -37,15 +34,12 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
 
   /** For a performer, which keeps nothing from one state to the next. */
   static MailReader of(CommittedState state, Catalogue catalogue) {
-    LastRows none = new LastRows();
-    FactReader facts = new FactReader(state, new FactMemory(none), catalogue.isDemo());
-    OrderReader orders =
-        new OrderReader(state, new OrderReader.Safety(state.timestamps().settled(), 1));
+    FactReader facts = FactReader.once(state, catalogue.isDemo());
     return new MailReader(
         facts,
         new ReceiptReader(
             state,
-            new OrderAnswers(state, orders, facts, new OrderMemory(none)),
+            OrderAnswers.once(facts),
             new KitchenReader(state, new RestaurantMemory(), catalogue),
             catalogue));
   }

@@ -6,6 +6,7 @@ import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.answer.LastRows;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
@@ -26,6 +27,14 @@ public record OrderAnswers(
     CommittedState committed, OrderReader orders, FactReader facts, OrderMemory memory) {
   /** The most orders that one page of a customer's list passes over. */
   private static final int LOOKED_AT_MAX = 500;
+
+  /** As {@link FactReader#once}. */
+  public static OrderAnswers once(FactReader facts) {
+    CommittedState state = facts.committed();
+    OrderReader orders =
+        new OrderReader(state, new OrderReader.Safety(state.timestamps().settled(), 1));
+    return new OrderAnswers(state, orders, facts, new OrderMemory(new LastRows()));
+  }
 
   /** An order, and the roles in which the viewer may act on it. */
   public record Part(Found found, List<Actor> actors, OrderView view) {

@@ -3,14 +3,12 @@ package grapevine.ordering.telling;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.Viewer;
-import grapevine.ordering.answer.LastRows;
 import grapevine.ordering.contacts.ContactReader;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderAnswers;
-import grapevine.ordering.orders.OrderMemory;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderRights;
@@ -102,11 +100,7 @@ public record TellingReader(ContactReader contacts) {
   }
 
   private Optional<OrderReader.Found> order(Telling telling) throws CommittedState.Outdated {
-    CommittedState state = contacts.facts().committed();
-    OrderReader reader =
-        new OrderReader(state, new OrderReader.Safety(state.timestamps().settled(), 1));
-    return new OrderAnswers(state, reader, contacts.facts(), new OrderMemory(new LastRows()))
-        .find(telling.orderId());
+    return OrderAnswers.once(contacts.facts()).find(telling.orderId());
   }
 
   private static boolean isStillTrue(Telling telling, OrderReader.Found found) {

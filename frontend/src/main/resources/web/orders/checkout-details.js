@@ -1,8 +1,8 @@
 // The form for name, address and notes. Its content is kept for a reload and the next order.
 
 import {addressChoice} from '../contacts/addresses.js';
-import {needs} from '../restaurants/customer-filters.js';
 import {get} from '../shared/api.js';
+import {needs} from '../shared/dish-facts.js';
 import {button, field, h} from '../shared/dom.js';
 import {tidyPostcode} from '../shared/format.js';
 import {isBelowLevel} from '../shared/frontends.js';

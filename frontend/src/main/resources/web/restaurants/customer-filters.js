@@ -1,13 +1,10 @@
 // The search of a menu, and its filters for diets and allergens. They hide dishes, and say how many and why.
 
-import {ALLERGENS, DIETS} from '../shared/dish-facts.js';
+import {ALLERGENS, DIETS, needs} from '../shared/dish-facts.js';
 import {answerOf, fill, h} from '../shared/dom.js';
 import {plural, typed, word} from '../shared/format.js';
 import {finds, findsNearly, wordsOf} from '../shared/search-words.js';
 import {againstDish} from './customer-needs.js';
-
-/** They last as long as the page. They are not stored, because they tell of somebody's health and faith. */
-export const needs = {diets: new Set(), avoided: new Set()};
 
 const NOT_FOUND = {one: 'does not match your search', many: 'do not match your search'};
 

@@ -5,7 +5,7 @@ import {add, areLeft, basketNow, headingOf, limitBy, mayFill} from '../orders/ba
 import {restaurantOf, slotsOf} from '../orders/checkout-time.js';
 import {rememberPostcode} from '../places/postcode.js';
 import {get, withQuery} from '../shared/api.js';
-import {call} from '../shared/dish-facts.js';
+import {call, needs} from '../shared/dish-facts.js';
 import {fill, h, notice} from '../shared/dom.js';
 import {plural, tidyPostcode} from '../shared/format.js';
 import {dateOf} from '../shared/opening.js';
@@ -13,7 +13,7 @@ import {address, showAs} from '../shared/router.js';
 import {read} from '../shared/store.js';
 import {about} from './customer-about.js';
 import {showBasket} from './customer-basket.js';
-import {MenuFilters, needs} from './customer-filters.js';
+import {MenuFilters} from './customer-filters.js';
 import {Headings} from './customer-headings.js';
 import {againstChoice} from './customer-needs.js';
 import {favouriteIds, heart} from './customer-restaurants.js';

@@ -61,3 +61,6 @@ export const call = phone => h(dial(phone) ? 'a' : 'span', {href: dial(phone)}, 
 
 /** Tells customers to ask, and where if the restaurant has given its number. */
 export const askBy = phone => isInKitchen ? 'Allergens not stated' : ['Allergens: ask the restaurant', phone && [', ', call(phone)]];
+
+/** What the customer filters menus by. It lasts as long as the page, and is not stored, because it tells of health and faith. */
+export const needs = {diets: new Set(), avoided: new Set()};

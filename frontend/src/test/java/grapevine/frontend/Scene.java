@@ -161,6 +161,9 @@ final class Scene {
     if (path.contains("{hash}")) {
       names.put("hash", frontEnd.cluster().photos().put(Pictures.blob()).join());
     }
+    if (sample.body().has("picture")) {
+      frontEnd.cluster().photos().pretend(sample.body().path("picture").asText());
+    }
     if (path.contains("{code}")) {
       names.put("code", "ENDING" + number);
       frontEnd

@@ -199,8 +199,7 @@ public final class ClusterKey {
 
   /** For the links in mails, and the hashes of addresses. Derived as {@link #webhookKey} is. */
   public MacKey mailKey() {
-    return new MacKey(
-        new MacKey(linkDigest.getBytes(StandardCharsets.UTF_8)).mac("grapevine/mail/1"));
+    return new MacKey(ofEveryProcess("grapevine/mail/1"));
   }
 
   /** The credential that a process sends to open a link. */

@@ -13,11 +13,8 @@ import grapevine.ordering.takings.Receipt;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * How an order is doing, in words for a mail and for the page that its link opens. It has nothing
@@ -45,14 +42,9 @@ public record OrderNews(
       DateTimeFormatter.ofPattern("EEEE d MMMM", Locale.UK).withZone(LONDON);
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("HH:mm", Locale.UK).withZone(LONDON);
-  private static final Set<String> LOST =
-      Arrays.stream(OrderStatus.values())
-          .filter(OrderStatus::isLost)
-          .map(OrderStatus::publicName)
-          .collect(Collectors.toUnmodifiableSet());
 
   static OrderNews of(Order order, Receipt receipt, String phone) {
-    boolean isLost = LOST.contains(order.status());
+    boolean isLost = OrderStatus.namesLost(order.status());
     return new OrderNews(
         order.restaurantId(),
         order.restaurantName(),

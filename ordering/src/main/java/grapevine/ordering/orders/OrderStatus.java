@@ -1,5 +1,6 @@
 package grapevine.ordering.orders;
 
+import java.util.Arrays;
 import java.util.Locale;
 
 /**
@@ -67,5 +68,11 @@ public enum OrderStatus {
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  /** As {@link #isLost}, for a status as clients see it. */
+  public static boolean namesLost(String publicName) {
+    return Arrays.stream(values())
+        .anyMatch(it -> it.isLost() && it.publicName().equals(publicName));
   }
 }

@@ -1,12 +1,11 @@
 package grapevine.ordering.shops;
 
+import grapevine.common.photo.PhotoBlob;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** How photos are named. The state holds only their hashes; pages and the API name their paths. */
 public final class Photo {
   private static final String PATH = "/photos/";
-  private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
   private Photo() {}
 
@@ -20,11 +19,11 @@ public final class Photo {
     return Optional.ofNullable(path)
         .filter(it -> it.startsWith(PATH))
         .map(it -> it.substring(PATH.length()))
-        .filter(HASH.asMatchPredicate());
+        .filter(PhotoBlob::isHash);
   }
 
   static void requireHashOrNull(String field, String hash) {
-    if (hash != null && !HASH.matcher(hash).matches()) {
+    if (hash != null && !PhotoBlob.isHash(hash)) {
       throw new IllegalArgumentException(field + " must be a SHA-256 hash in hex");
     }
   }

@@ -15,7 +15,6 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.Set;
 
 /**
  * What {@code service-worker.js} shows. A lock screen is open to all who pass by, so it never has a
@@ -34,13 +33,10 @@ record PushMessage(String title, String body, String path, String tag, String ap
   /** Of a name or a reason. A lock screen shows no more, and a message may have 3,993 bytes. */
   private static final int TYPED_MAX = 120;
 
-  private static final Set<String> REFUSALS =
-      Set.of("REJECTED", "EXPIRED", "CANCELLED", "DELIVERY_FAILED");
-
   static PushMessage of(Occasion told, Order order, long nowMillis) {
     // Only the first refusal is told, and another one may have won since.
     Occasion occasion =
-        REFUSALS.contains(told.name()) && REFUSALS.contains(order.status())
+        OrderStatus.namesLost(told.name()) && OrderStatus.namesLost(order.status())
             ? Occasion.valueOf(order.status())
             : told;
     String app =

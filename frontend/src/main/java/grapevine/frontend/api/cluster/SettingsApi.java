@@ -7,7 +7,6 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.OperatorRights;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
@@ -82,11 +81,9 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
     return TypedOrigin.parse(typed)
         .orElseThrow(
             () ->
-                Problem.of(
-                        ProblemCode.FIELD_INVALID,
-                        "Give the address of your site, such as https://order.example.org, with nothing behind the host's name.")
-                    .with("pointer", "/publicUrl")
-                    .refused());
+                ProblemCode.FIELD_INVALID.refusedAt(
+                    "/publicUrl",
+                    "Give the address of your site, such as https://order.example.org, with nothing behind the host's name."));
   }
 
   private static String mailFrom(String typed) {

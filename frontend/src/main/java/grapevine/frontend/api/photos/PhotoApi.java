@@ -17,6 +17,7 @@ import grapevine.frontend.photo.PhotoRefused;
 import grapevine.frontend.photo.PhotoSize;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.shops.Photo;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -60,7 +61,7 @@ public final class PhotoApi {
         .thenCompose(allowed -> call.whenOn(FeatureLevel.SIXTH))
         .thenCompose(ready -> blobOf(call.request(), restaurantId))
         .thenCompose(store::put)
-        .thenApply(hash -> Reply.json(200, new Uploaded("/photos/" + hash)));
+        .thenApply(hash -> Reply.json(200, new Uploaded(Photo.path(hash))));
   }
 
   private CompletableFuture<byte[]> blobOf(ApiRequest request, String restaurantId) {

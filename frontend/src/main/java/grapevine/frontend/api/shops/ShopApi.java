@@ -10,7 +10,6 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.cluster.PhotoStore;
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
@@ -135,7 +134,7 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
                 throw taken(wish);
               }
               if (ruled.result() instanceof ForcedResult.NotUnderstood) {
-                throw ShopEdit.refusal(
+                throw ProblemCode.FIELD_INVALID.refusedAt(
                     "/address",
                     "This shop has had "
                         + SetShopAddress.ADDRESSES_MAX
@@ -177,7 +176,7 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
         .thenAccept(
             blob -> {
               if (blob.isEmpty()) {
-                throw ShopEdit.refusal(
+                throw ProblemCode.FIELD_INVALID.refusedAt(
                     pointer, "There is no such photo. Upload it, and give the path that you get.");
               }
             });
@@ -194,10 +193,7 @@ public record ShopApi(CallHandler calls, PhotoStore photos) {
   }
 
   private static RequestRefused taken(String wish) {
-    return Problem.of(
-            ProblemCode.NAME_TAKEN,
-            "Another shop has the address " + wish + ", or had it. Try adding your town.")
-        .with("pointer", "/address")
-        .refused();
+    return ProblemCode.NAME_TAKEN.refusedAt(
+        "/address", "Another shop has the address " + wish + ", or had it. Try adding your town.");
   }
 }

@@ -1,6 +1,5 @@
 package grapevine.frontend.api.shops;
 
-import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
@@ -32,14 +31,16 @@ record ShopEdit(String address, String colour, String logo, String cover) {
       return Optional.empty();
     }
     if (ShopAddress.hasOtherScript(typed)) {
-      throw refusal("/address", "Write the address with the letters a to z, digits and dashes.");
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/address", "Write the address with the letters a to z, digits and dashes.");
     }
     String wish = ShopAddress.of(typed);
     if (wish.length() < ShopAddress.CHARS_MIN || wish.length() > ShopAddress.CHARS_MAX) {
       throw wrongLength();
     }
     if (ShopAddress.isLikeId(wish)) {
-      throw refusal("/address", "This looks like the id of a restaurant. Begin with your name.");
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/address", "This looks like the id of a restaurant. Begin with your name.");
     }
     return Optional.of(wish).filter(other -> !other.equals(now.address()));
   }
@@ -62,17 +63,13 @@ record ShopEdit(String address, String colour, String logo, String cover) {
     return Photo.hashIn(picture == null ? null : picture.strip())
         .orElseThrow(
             () ->
-                refusal(
+                ProblemCode.FIELD_INVALID.refusedAt(
                     pointer,
                     "Upload a photo first, and give the path that you get: /photos/HASH."));
   }
 
-  static RequestRefused refusal(String pointer, String detail) {
-    return Problem.of(ProblemCode.FIELD_INVALID, detail).with("pointer", pointer).refused();
-  }
-
   private static RequestRefused wrongLength() {
-    return refusal(
+    return ProblemCode.FIELD_INVALID.refusedAt(
         "/address",
         "An address has "
             + ShopAddress.CHARS_MIN
@@ -95,7 +92,8 @@ record ShopEdit(String address, String colour, String logo, String cover) {
     }
     Matcher hex = COLOUR.matcher(TypedText.plain(colour).toLowerCase(Locale.ROOT));
     if (!hex.matches()) {
-      throw refusal("/colour", "Give the colour as six hex digits, such as #1f7a4d.");
+      throw ProblemCode.FIELD_INVALID.refusedAt(
+          "/colour", "Give the colour as six hex digits, such as #1f7a4d.");
     }
     String digits = hex.group(1);
     return "#" + (digits.length() == 3 ? digits.replaceAll("[0-9a-f]", "$0$0") : digits);

@@ -316,6 +316,11 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
   private void publish() {
     view =
         new ReadView(
-            timestamps, value.sequence(), writer.writtenSequence(), value.level(), value.recent());
+            timestamps,
+            members,
+            value.sequence(),
+            writer.writtenSequence(),
+            value.level(),
+            value.recent());
   }
 }

@@ -74,7 +74,9 @@ final class ValueTable implements RowsOnDisk {
       if (mayContain(row.callId())) {
         table.delete(row.callId());
       }
-      table.insert(row);
+      if (!row.isRemoved()) {
+        table.insert(row);
+      }
     }
     openWork.write(recent.listings(), state, hasOrphans);
   }

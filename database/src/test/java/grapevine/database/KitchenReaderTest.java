@@ -21,6 +21,7 @@ import grapevine.ordering.state.WrittenRows;
 import grapevine.protocol.Dot;
 import grapevine.protocol.Payload;
 import grapevine.protocol.VectorTimestamp;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a register's words are held against, and what is remembered of them. */
@@ -60,6 +61,7 @@ class KitchenReaderTest {
     ReadView view =
         new ReadView(
             Samples.timestamps(VectorTimestamp.ZERO, VectorTimestamp.ZERO, 0, 0),
+            List.of(),
             sequence,
             0,
             FeatureLevel.KNOWN,

@@ -74,7 +74,7 @@ class OneReplica {
   }
 
   private ReadView view() {
-    return new ReadView(SEEN, value.sequence(), 0, value.level(), value.recent());
+    return new ReadView(SEEN, List.of(), value.sequence(), 0, value.level(), value.recent());
   }
 
   List<String> answers(List<Look> looks) {

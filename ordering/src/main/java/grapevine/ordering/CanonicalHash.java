@@ -40,6 +40,13 @@ public final class CanonicalHash {
     return ACCOUNT_PREFIX + callId.hex();
   }
 
+  /** The call id of the update that created the account. Empty if this is no id of an account. */
+  public static Optional<CallId> callIdOfAccount(String accountId) {
+    return accountId.matches(ACCOUNT_PREFIX + "[0-9a-f]{32}")
+        ? Optional.of(Hash128.ofHex(accountId.substring(ACCOUNT_PREFIX.length())).toCallId())
+        : Optional.empty();
+  }
+
   /** The id of the dish that the update with this call id adds to a menu. */
   public static String dishId(Hash128 callId) {
     return DISH_PREFIX + callId.base32();

@@ -1,5 +1,6 @@
 package grapevine.ordering;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
@@ -11,8 +12,21 @@ public final class ForcedFacts {
 
   private ForcedFacts() {}
 
-  /** How a call id was decided. */
-  public record DecisionFact(long requestHash, ForcedResult result) {}
+  /**
+   * How a call id was decided.
+   *
+   * @param audience as in {@link ForcedRules.Ruling}; null is not written
+   */
+  public record DecisionFact(
+      long requestHash,
+      ForcedResult result,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String audience) {}
+
+  /** The first part of a key. */
+  public static String kindOf(String key) {
+    int slash = key.indexOf('/');
+    return slash < 0 ? key : key.substring(0, slash);
+  }
 
   public static Optional<String> orderOf(String kind, String key) {
     String prefix = key(kind, "");

@@ -1,6 +1,7 @@
 package grapevine.ordering;
 
 import grapevine.protocol.CallId;
+import java.util.List;
 
 /** An operation that is decided in the one sequence of the whole cluster (R23). */
 public interface ForcedOperation extends Operation {
@@ -10,6 +11,16 @@ public interface ForcedOperation extends Operation {
   /** Whether the operation is now an order, or an event of one. */
   default boolean getsRow(ForcedResult result) {
     return false;
+  }
+
+  /** The rows that go through {@link grapevine.ordering.state.Blanks} if it is done (R28). */
+  default List<CallId> erases() {
+    return List.of();
+  }
+
+  /** The account or guest whose personal data is in the request; null if there is none. */
+  default String person() {
+    return null;
   }
 
   /** False for an operation that no front end would make. It is not decided. */

@@ -1,8 +1,10 @@
 package grapevine.ordering;
 
 import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,17 +23,27 @@ public final class ForcedRules {
    * A decision.
    *
    * @param getsRow whether the operation is now an order, or an event of one
+   * @param erases the rows to erase
+   * @param audience under which an erasure finds the decision, if no row leads to it; else null
    */
-  public record Ruling(ForcedResult result, boolean getsRow) {}
+  public record Ruling(
+      ForcedResult result, boolean getsRow, List<CallId> erases, String audience) {}
 
   /** Decides the first operation of a call id, and writes the facts that it changes. */
   public static Ruling decide(CallId callId, Payload payload, ForcedState state) {
     Optional<ForcedOperation> operation = understood(callId, payload);
     if (operation.isEmpty()) {
-      return new Ruling(new ForcedResult.NotUnderstood(), false);
+      return new Ruling(new ForcedResult.NotUnderstood(), false, List.of(), null);
     }
-    ForcedResult result = operation.get().decide(state);
-    return new Ruling(result, operation.get().getsRow(result));
+    ForcedOperation forced = operation.get();
+    ForcedResult result = forced.decide(state);
+    boolean getsRow = forced.getsRow(result);
+    boolean isListed = !getsRow && forced.person() != null && state.level() >= FeatureLevel.SIXTH;
+    return new Ruling(
+        result,
+        getsRow,
+        result instanceof ForcedResult.Done ? forced.erases() : List.of(),
+        isListed ? Erased.audienceOf(forced.person()) : null);
   }
 
   private static Optional<ForcedOperation> understood(CallId callId, Payload payload) {

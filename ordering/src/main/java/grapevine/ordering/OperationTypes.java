@@ -8,6 +8,7 @@ import grapevine.ordering.accounts.AccountOperations;
 import grapevine.ordering.cluster.ClusterOperations;
 import grapevine.ordering.contacts.ContactOperations;
 import grapevine.ordering.deliveries.DeliveryOperations;
+import grapevine.ordering.erasure.ErasureOperations;
 import grapevine.ordering.mail.MailOperations;
 import grapevine.ordering.messages.MessageOperations;
 import grapevine.ordering.orders.OrderOperations;
@@ -50,6 +51,7 @@ public final class OperationTypes extends TypeIdResolverBase {
               List.of(Tell.TYPE),
               MailOperations.TYPES,
               MessageOperations.TYPES,
+              ErasureOperations.TYPES,
               List.of(WriteReview.TYPE, AnswerReview.TYPE),
               ClusterOperations.TYPES,
               List.of(IssueVoucher.TYPE, EndVoucher.TYPE))

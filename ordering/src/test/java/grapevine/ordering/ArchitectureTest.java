@@ -32,7 +32,8 @@ class ArchitectureTest {
           List.of("restaurants"),
           List.of("orders", "shops"),
           List.of("deliveries", "messages", "office", "takings", "telling"),
-          List.of("mail"));
+          List.of("mail"),
+          List.of("erasure"));
 
   @Test
   void a_feature_uses_only_the_features_that_it_is_built_on() {

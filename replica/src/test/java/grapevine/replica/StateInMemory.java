@@ -18,6 +18,7 @@ import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
+import java.util.List;
 
 /** The real state without a disk or a cluster, for single tries of a performer. */
 public final class StateInMemory implements CommittedStates {
@@ -55,7 +56,8 @@ public final class StateInMemory implements CommittedStates {
     long confirmed = isOnOneDisk ? 0 : applied;
     Timestamps timestamps = new Timestamps(all, VectorTimestamp.ZERO, all, confirmed, confirmed, 1);
     ReadView view =
-        new ReadView(timestamps, state.sequence(), 0, FeatureLevel.KNOWN, state.recent());
+        new ReadView(
+            timestamps, List.of(), state.sequence(), 0, FeatureLevel.KNOWN, state.recent());
     try {
       return reading.of(new CommittedState(WrittenRows.NONE, view));
     } catch (CommittedState.Outdated impossible) {

@@ -220,7 +220,7 @@ final class SharedState implements CommittedStates {
     // Everything is settled at once, because all replica managers have the same data.
     Timestamps timestamps =
         new Timestamps(executed, VectorTimestamp.ZERO, executed, made, made, lamport);
-    ReadView view = new ReadView(timestamps, value.sequence(), 0, level, value.recent());
+    ReadView view = new ReadView(timestamps, List.of(), value.sequence(), 0, level, value.recent());
     try {
       return reading.of(new CommittedState(WrittenRows.NONE, view));
     } catch (CommittedState.Outdated impossible) {

@@ -89,6 +89,11 @@ public record CreateAccount(
     return ForcedResult.DONE;
   }
 
+  @Override
+  public String person() {
+    return guestId;
+  }
+
   /** The first account that a guest creates takes over the guest's orders. */
   private String customerOf(ForcedState state) {
     if (guestId == null) {

@@ -48,4 +48,9 @@ public record RegisterName(NameKind kind, String name, String key, String owner)
     state.keep(nameKey, new NameFact(name, owner));
     return ForcedResult.DONE;
   }
+
+  @Override
+  public String person() {
+    return owner;
+  }
 }

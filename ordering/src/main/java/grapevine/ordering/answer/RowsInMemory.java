@@ -17,8 +17,10 @@ import grapevine.ordering.state.WrittenRows;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
+import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -77,8 +79,12 @@ public final class RowsInMemory {
   }
 
   public CommittedState stateAt(Timestamps timestamps) {
+    return stateAt(timestamps, List.of());
+  }
+
+  public CommittedState stateAt(Timestamps timestamps, List<Member> members) {
     return new CommittedState(
-        WrittenRows.NONE, new ReadView(timestamps, sequence, 0, level(), rows));
+        WrittenRows.NONE, new ReadView(timestamps, members, sequence, 0, level(), rows));
   }
 
   private int level() {

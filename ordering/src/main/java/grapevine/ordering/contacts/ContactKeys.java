@@ -5,7 +5,7 @@ import grapevine.ordering.Subjects;
 import java.nio.charset.StandardCharsets;
 
 /** The keys under which contacts are indexed. They are on disks, so they must never change. */
-final class ContactKeys {
+public final class ContactKeys {
   /** The e-mail addresses and subscriptions of all customers. */
   static final long CUSTOMERS = Subjects.of("contacts/customers");
 
@@ -13,7 +13,7 @@ final class ContactKeys {
 
   private ContactKeys() {}
 
-  static long ofPerson(String person) {
+  public static long ofPerson(String person) {
     return Subjects.of("contacts/person/" + person);
   }
 

@@ -35,7 +35,7 @@ public record OrderReader(CommittedState committed, Safety safety) {
 
   /** How safely the shown data is stored. */
   public record Safety(VectorTimestamp settled, int durability) {
-    boolean isSettled(Dot dot) {
+    public boolean isSettled(Dot dot) {
       return dot.origin().equals(MemberId.FORCED)
           ? settled.forced() >= dot.n()
           : settled.covers(dot);

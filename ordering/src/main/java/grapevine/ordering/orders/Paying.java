@@ -1,9 +1,11 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.Json;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.Payload;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -14,8 +16,8 @@ import java.util.Optional;
  * @param book null before its first decision
  * @param bookHash the content hash of the book's row
  * @param atDoor the first choice to pay at the door instead; null without one
- * @param price changes whenever the price does: the total as placed, plus the content hashes of the
- *     rows that have shortened the order
+ * @param price changes whenever the price does: the total as placed, plus a hash of each row that
+ *     has shortened the order
  */
 public record Paying(boolean isOnline, Payment book, long bookHash, PayAtDoor atDoor, long price) {
   private static final Comparator<PayAtDoor> FIRST =
@@ -43,8 +45,14 @@ public record Paying(boolean isOnline, Payment book, long bookHash, PayAtDoor at
         && (atDoor == null || FIRST.compare(choice, atDoor) < 0)) {
       return new Paying(isOnline, book, bookHash, choice, price);
     }
-    return event instanceof ShortenOrder
-        ? new Paying(isOnline, book, bookHash, atDoor, price + row.contentHash())
+    // The reason is left out, so that the book is not behind when it is erased.
+    return event instanceof ShortenOrder shorten
+        ? new Paying(
+            isOnline,
+            book,
+            bookHash,
+            atDoor,
+            price + Payload.of(Json.bytes(shorten.lines())).fingerprint(row.callId().high()))
         : this;
   }
 

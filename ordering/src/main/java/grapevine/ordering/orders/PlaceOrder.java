@@ -205,6 +205,11 @@ public record PlaceOrder(
     return result instanceof ForcedResult.Done;
   }
 
+  @Override
+  public String person() {
+    return customerId;
+  }
+
   // The order id must come from this call id. Otherwise two updates could place the same order.
   @Override
   public boolean isPossible(CallId callId) {

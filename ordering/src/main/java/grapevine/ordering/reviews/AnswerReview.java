@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record AnswerReview(String orderId, String reviewId, String text, long atMillis)
     implements Operation {
-  static final OperationKind KIND = new OperationKind(45, "review_answer");
+  public static final OperationKind KIND = new OperationKind(45, "review_answer");
   public static final OperationType TYPE =
       new OperationType("answer-review", AnswerReview.class, KIND, AnswerReview::index);
 

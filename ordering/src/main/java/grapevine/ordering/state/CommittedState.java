@@ -5,6 +5,7 @@ import grapevine.ordering.Subjects;
 import grapevine.ordering.places.ProviderOperations;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
+import grapevine.protocol.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class CommittedState {
 
   public Optional<OperationRow> operation(CallId callId) throws Outdated {
     Optional<OperationRow> recent = view.recent().find(callId, view.sequence());
-    return recent.isPresent() ? recent : tables().find(callId);
+    return recent.isPresent() ? recent.filter(row -> !row.isRemoved()) : tables().find(callId);
   }
 
   /** A fact that forced updates have left. */
@@ -103,6 +104,11 @@ public final class CommittedState {
   /** The feature level that the cluster had agreed on (R26). */
   public int level() {
     return view.level();
+  }
+
+  /** The members that were met, with the retired ones. */
+  public List<Member> members() {
+    return view.members();
   }
 
   public long sequence() {

@@ -42,7 +42,7 @@ public record Fact(String op, String key, JsonNode value) {
         IndexEntry.ofFact(
             by.dot().n(), key, json.path("courier").textValue(), json.path("audience").textValue()),
         by.update().lamport(),
-        by.update().requestHash(),
+        0, // The hash of the request would outlive an erasure.
         Payload.of(Json.bytes(fact)),
         by.dot());
   }

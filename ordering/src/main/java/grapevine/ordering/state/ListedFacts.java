@@ -1,6 +1,8 @@
 package grapevine.ordering.state;
 
 import grapevine.common.Json;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.payments.Comparison;
 import grapevine.ordering.payments.OrderCases;
@@ -14,6 +16,7 @@ public final class ListedFacts {
       Map.ofEntries(
           Map.entry("action", Action.class),
           Map.entry("comparison", Comparison.class),
+          Map.entry("erasure", Erasure.class),
           Map.entry("money-cases", OrderCases.class));
 
   private ListedFacts() {}
@@ -24,8 +27,7 @@ public final class ListedFacts {
       return List.of();
     }
     String key = Fact.keyIn(row);
-    int slash = key.indexOf('/');
-    Class<? extends ListedFact> type = TYPES.get(slash < 0 ? key : key.substring(0, slash));
+    Class<? extends ListedFact> type = TYPES.get(ForcedFacts.kindOf(key));
     return type == null
         ? List.of()
         : Json.readOwn(Fact.valueIn(row, key), type).listings(row.callId());

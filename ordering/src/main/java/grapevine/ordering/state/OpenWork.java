@@ -65,8 +65,8 @@ public final class OpenWork {
    */
   public void executed(OperationRow row, Optional<OperationRow> replaced, RecentRows recent) {
     relist(
-        replaced.map(ListedFacts::listingsOf).orElse(List.of()),
-        ListedFacts.listingsOf(row),
+        replaced.map(OpenWork::ownListings).orElse(List.of()),
+        ownListings(row),
         row.sequence(),
         recent);
     boolean isVariant = replaced.isPresent() && row.indexEntry().kind() != OperationKind.FACT;
@@ -76,14 +76,34 @@ public final class OpenWork {
       Set<CallId> orders = new TreeSet<>();
       orderOf(replaced.get()).ifPresent(orders::add);
       orderOf(row).ifPresent(orders::add);
-      orders.forEach(order -> readAgain(order, row.sequence(), recent));
+      orders.forEach(order -> readAgain(order, row.sequence() - 1, row.sequence(), recent));
     } else if (row.indexEntry().kind() != OperationKind.ORDER) {
       OrderChange.of(row).ifPresent(change -> advance(change, recent));
     } else if (hasOrphans) {
-      readAgain(row.callId(), row.sequence(), recent);
+      readAgain(row.callId(), row.sequence() - 1, row.sequence(), recent);
     } else {
       relist(Optional.empty(), Optional.of(OrderProgress.ofNew(row)), row.sequence(), recent);
     }
+  }
+
+  /**
+   * These rows of operations were replaced by what is left of them. Each order is read once.
+   *
+   * @param since the sequence number of the last row before that
+   */
+  public void erased(List<OperationRow> rows, long since, long sequence, RecentRows recent) {
+    Set<CallId> orders = new TreeSet<>();
+    for (OperationRow row : rows) {
+      relist(ownListings(row), List.of(), sequence, recent);
+      orderOf(row).ifPresent(orders::add);
+    }
+    orders.forEach(order -> readAgain(order, since, sequence, recent));
+  }
+
+  /** Where a row stands by itself, and not for its order. */
+  public static List<Listing> ownListings(OperationRow row) {
+    List<Listing> ofFact = ListedFacts.listingsOf(row);
+    return ofFact.isEmpty() ? Authored.listingsOf(row) : ofFact;
   }
 
   private static Optional<CallId> orderOf(OperationRow row) {
@@ -95,7 +115,7 @@ public final class OpenWork {
   private void advance(OrderChange change, RecentRows recent) {
     long sequence = change.row().sequence();
     if (change.event() instanceof StartTelling) {
-      readAgain(change.order(), sequence, recent);
+      readAgain(change.order(), sequence - 1, sequence, recent);
       return;
     }
     Optional<OrderProgress> before = takeProgress(change.order(), sequence - 1, recent);
@@ -111,8 +131,8 @@ public final class OpenWork {
     }
   }
 
-  private void readAgain(CallId order, long sequence, RecentRows recent) {
-    Optional<OrderProgress> before = takeProgress(order, sequence - 1, recent);
+  private void readAgain(CallId order, long since, long sequence, RecentRows recent) {
+    Optional<OrderProgress> before = takeProgress(order, since, recent);
     Optional<OrderProgress> after = read(order, sequence, recent);
     hasOrphans |= after.isEmpty();
     relist(before, after, sequence, recent);

@@ -20,6 +20,9 @@ public final class OperationKind {
   /** A fact that forced updates have left: see {@link Fact}. */
   public static final OperationKind FACT = new OperationKind(3, "fact");
 
+  /** Hides an erased fact until the tables are written. No such row is ever on a disk. */
+  public static final OperationKind REMOVED = new OperationKind(4, "removed");
+
   private final int number;
   private final String label;
 

@@ -2,6 +2,7 @@ package grapevine.ordering.state;
 
 import grapevine.common.Json;
 import grapevine.common.Sha256;
+import grapevine.ordering.Erased;
 import grapevine.ordering.Operation;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
@@ -60,6 +61,22 @@ public record OperationRow(
     }
   }
 
+  /** Whether {@link Blanks} has made this row of an operation. */
+  public boolean isErased() {
+    return requestHash == Erased.REQUEST_HASH;
+  }
+
+  /** Whether this only says that its call id has no row any more. */
+  public boolean isRemoved() {
+    return indexEntry.kind() == OperationKind.REMOVED;
+  }
+
+  /** What stands in memory for this row when it is removed. */
+  public OperationRow removedAt(long newSequence) {
+    IndexEntry nowhere = new IndexEntry(OperationKind.REMOVED, null, null, 0);
+    return new OperationRow(newSequence, callId, nowhere, 0, 0, Payload.EMPTY, dot);
+  }
+
   /** The same row with another sequence number. */
   OperationRow at(long newSequence) {
     return new OperationRow(newSequence, callId, indexEntry, lamport, requestHash, body, dot);
@@ -79,8 +96,11 @@ public record OperationRow(
     return new Execution(dot, requestHash, contentHash());
   }
 
-  /** R10: of two variants of a call id the smaller one is kept. */
+  /** R10: of two variants of a call id the smaller one is kept. R30: an erased one comes first. */
   boolean isKeptOver(OperationRow other) {
+    if (isErased() != other.isErased()) {
+      return isErased();
+    }
     return lamport != other.lamport ? lamport < other.lamport : contentHash() < other.contentHash();
   }
 
@@ -89,6 +109,9 @@ public record OperationRow(
    * different parts do not cancel out by accident.
    */
   public long hash() {
+    if (isRemoved()) {
+      return 0;
+    }
     MessageDigest sha256 = Sha256.newDigest();
     sha256.update(indexEntry.kind().label().getBytes(StandardCharsets.UTF_8));
     sha256.update(

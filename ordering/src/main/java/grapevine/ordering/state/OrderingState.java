@@ -17,8 +17,10 @@ import grapevine.protocol.Payload;
 import grapevine.protocol.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,13 +117,15 @@ public final class OrderingState implements Value, ExecutedOperations {
     FactChanges facts = new FactChanges(this::fact);
     ForcedRules.Ruling ruling =
         ForcedRules.decide(record.callId(), record.update().operation(), facts);
-    DecisionFact decision = new DecisionFact(record.update().requestHash(), ruling.result());
+    DecisionFact decision =
+        new DecisionFact(record.update().requestHash(), ruling.result(), ruling.audience());
     facts.put(ForcedFacts.decisionKey(record.callId()), Json.bytes(decision));
     // The order comes before its reservation, which OpenWork would otherwise take for an orphan.
     if (ruling.getsRow()) {
       putDecided(record);
     }
     facts.all().forEach((key, value) -> putFact(key, value, record));
+    erase(ruling.erases(), record);
     executedSinceCommit.add(record);
     return decision(decision);
   }
@@ -164,6 +168,36 @@ public final class OrderingState implements Value, ExecutedOperations {
       put(OperationRow.of(sequence + 1, record), kept);
     } else {
       keepSmaller(kept.get(), record);
+    }
+  }
+
+  /** R28: puts in place of these rows what {@link Blanks} leaves of them. */
+  private void erase(List<CallId> callIds, LogRecord by) {
+    Map<Boolean, List<OperationRow>> byIsFact =
+        callIds.stream()
+            .flatMap(callId -> row(callId).stream())
+            .collect(
+                Collectors.partitioningBy(row -> row.indexEntry().kind() == OperationKind.FACT));
+    long before = sequence;
+    for (OperationRow row : byIsFact.get(false)) {
+      OperationRow left = Blanks.of(sequence + 1, row);
+      digest -= row.hash();
+      listener.accept(row.at(left.sequence()));
+      recent.put(left);
+      stored(left);
+    }
+    openWork.erased(byIsFact.get(false), before, sequence, recent);
+    byIsFact.get(true).forEach(fact -> eraseFact(fact, by));
+  }
+
+  private void eraseFact(OperationRow row, LogRecord by) {
+    String key = Fact.keyIn(row);
+    Optional<byte[]> left = Blanks.ofFact(key, Fact.valueIn(row, key));
+    if (left.isPresent()) {
+      putFact(key, left.get(), by);
+    } else {
+      digest -= row.hash();
+      put(row.removedAt(sequence + 1), Optional.of(row));
     }
   }
 
@@ -221,12 +255,16 @@ public final class OrderingState implements Value, ExecutedOperations {
 
   private Optional<OperationRow> row(CallId callId) {
     Optional<OperationRow> inMemory = recent.newest(callId);
-    return inMemory.isPresent() ? inMemory : disk.find(callId);
+    return inMemory.isPresent() ? inMemory.filter(row -> !row.isRemoved()) : disk.find(callId);
   }
 
   private void put(OperationRow row, Optional<OperationRow> replaced) {
     recent.put(row);
     openWork.executed(row, replaced, recent);
+    stored(row);
+  }
+
+  private void stored(OperationRow row) {
     listener.accept(row);
     sequence = row.sequence();
     digest += row.hash();

@@ -1,6 +1,8 @@
 package grapevine.ordering.state;
 
 import grapevine.protocol.DurableState.Timestamps;
+import grapevine.protocol.Member;
+import java.util.List;
 
 /**
  * One committed state, as readers see it: the tables as they were last written, and the rows that
@@ -11,4 +13,9 @@ import grapevine.protocol.DurableState.Timestamps;
  * @param level the feature level that the cluster had agreed on (R26)
  */
 public record ReadView(
-    Timestamps timestamps, long sequence, long written, int level, RecentRows recent) {}
+    Timestamps timestamps,
+    List<Member> members,
+    long sequence,
+    long written,
+    int level,
+    RecentRows recent) {}

@@ -344,6 +344,6 @@ class ReservationTest {
     Timestamps timestamps = new Timestamps(executed, VectorTimestamp.ZERO, settled, 0, 0, 1);
     return new CommittedState(
         WrittenRows.NONE,
-        new ReadView(timestamps, state.sequence(), 0, state.level(), state.recent()));
+        new ReadView(timestamps, List.of(), state.sequence(), 0, state.level(), state.recent()));
   }
 }

@@ -1,0 +1,20 @@
+package grapevine.ordering;
+
+/** What stands where personal data was. It is on disks, so it must never change. */
+public final class Erased {
+  /** In place of a name, an address or a reason. */
+  public static final String TEXT = "Erased";
+
+  /** In place of the id of an order's customer. */
+  public static final String CUSTOMER = "erased";
+
+  /** In place of the hash of a request, with which anybody could test a guess at its content. */
+  public static final long REQUEST_HASH = 0x455241534544L;
+
+  private Erased() {}
+
+  /** A fact that has this in its field {@code audience} is erased with the person. */
+  public static String audienceOf(String personId) {
+    return "person/" + personId;
+  }
+}

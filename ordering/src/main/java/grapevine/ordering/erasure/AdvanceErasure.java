@@ -1,0 +1,50 @@
+package grapevine.ordering.erasure;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.accounts.DeleteAccount;
+
+/**
+ * Forced: an erasure enters its next stage.
+ *
+ * @param turn of {@link ErasureTurns}, as the member has read it
+ */
+public record AdvanceErasure(String id, long turn, long atMillis) implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("advance-erasure", AdvanceErasure.class);
+
+  public AdvanceErasure {
+    Bounds.required("id", id, Bounds.ID_CHARS);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    ErasureTurns turns = ErasureTurns.in(state);
+    Erasure erasure = state.find(Erasure.key(id), Erasure.class).orElse(null);
+    if (turns.turn() != turn || erasure == null || erasure.stage() == Erasure.Stage.COMPLETE) {
+      return ForcedResult.OVERTAKEN;
+    }
+    Erasure.Stage next =
+        switch (erasure.stage()) {
+          case ASKED -> Erasure.Stage.GATHERING;
+          case GATHERING -> Erasure.Stage.ERASING;
+          case ERASING -> Erasure.Stage.PURGING;
+          case PURGING, COMPLETE -> Erasure.Stage.COMPLETE;
+        };
+    if (next == Erasure.Stage.GATHERING && erasure.scope().accountId() != null) {
+      new DeleteAccount(erasure.scope().accountId(), atMillis).decide(state);
+    }
+    state.keep(
+        ErasureTurns.KEY, next == Erasure.Stage.PURGING ? turns.nextToPurge() : turns.next());
+    state.keep(Erasure.key(id), erasure.in(next, turn + 1, atMillis));
+    return ForcedResult.DONE;
+  }
+}

@@ -1,0 +1,54 @@
+package grapevine.ordering.erasure;
+
+import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.protocol.CallId;
+import java.util.List;
+
+/**
+ * Forced: erases rows of an erasure. They are named one by one and have settled, so every member
+ * has the same rows when it executes this (R28).
+ *
+ * @param turn of {@link ErasureTurns}, as the member has read it
+ * @param rows the call ids of operations and facts
+ * @param orders how many of them are orders
+ */
+public record EraseRows(String id, long turn, List<Hash128> rows, int orders)
+    implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("erase-rows", EraseRows.class);
+
+  /** Each member erases them in one step, during which it answers no call. */
+  public static final int ROWS_MAX = 500;
+
+  public EraseRows {
+    Bounds.required("id", id, Bounds.ID_CHARS);
+    rows = Bounds.list("rows", rows, ROWS_MAX);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    ErasureTurns turns = ErasureTurns.in(state);
+    Erasure erasure = state.find(Erasure.key(id), Erasure.class).orElse(null);
+    if (turns.turn() != turn || erasure == null || erasure.stage() != Erasure.Stage.ERASING) {
+      return ForcedResult.OVERTAKEN;
+    }
+    state.keep(ErasureTurns.KEY, turns.next());
+    state.keep(Erasure.key(id), erasure.plus(orders));
+    return ForcedResult.DONE;
+  }
+
+  @Override
+  public List<CallId> erases() {
+    return rows.stream().map(Hash128::toCallId).distinct().toList();
+  }
+}

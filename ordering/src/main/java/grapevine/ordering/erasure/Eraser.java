@@ -1,0 +1,176 @@
+package grapevine.ordering.erasure;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.Turns;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.Member;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Token;
+import grapevine.protocol.Update;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * One member's part in all erasures (R27 to R29). It is pure, and the simulator runs it too. Each
+ * look reads one committed state and proposes at most one step. A step may be lost or repeated,
+ * because the facts say what is open. One thread owns it.
+ */
+public final class Eraser {
+  /**
+   * Front ends trust a session for five seconds, and a call that they have begun takes two more.
+   */
+  static final long SESSION_MILLIS = 10_000;
+
+  /** How long a member waits for one that is there, is ranked before it, and takes no step. */
+  private static final Turns TURNS = new Turns("grapevine/erasure/1", 5_000);
+
+  /** How many erasures one look reads. The next look goes on behind them. */
+  private static final int LOOKED_AT_MAX = 16;
+
+  private static final ListCursor BEGINNING = ListCursor.endOf(Long.MIN_VALUE);
+
+  private final MemberId me;
+  private ListCursor position = BEGINNING;
+  private long seenTurn;
+  private long seenAtMillis;
+  private long purgedTurn;
+
+  public Eraser(MemberId me) {
+    this.me = me;
+  }
+
+  /**
+   * Returns the forced update to propose, if there is one.
+   *
+   * @param there the members that this one hears; without this one while it must not act
+   */
+  public Optional<Update> look(CommittedState state, List<MemberId> there, long nowMillis)
+      throws CommittedState.Outdated {
+    if (state.level() < FeatureLevel.SIXTH || !there.contains(me) || !isAnyOpen(state)) {
+      return Optional.empty();
+    }
+    ErasureTurns turns = ErasureTurns.in(state::fact);
+    if (turns.turn() != seenTurn || nowMillis < seenAtMillis) {
+      seenTurn = turns.turn();
+      seenAtMillis = nowMillis;
+    }
+    Optional<? extends ForcedOperation> step =
+        TURNS.hasCome(me, "", there, nowMillis - seenAtMillis)
+            ? nextStep(state, turns, nowMillis)
+            : Optional.empty();
+    return (step.isPresent() ? step : confirmation(turns)).map(it -> update(it, state));
+  }
+
+  /**
+   * The turn up to which this member has to purge its files now, if any. It waits for silent
+   * members, which still need the logs. The members take turns, because purging slows them.
+   */
+  public OptionalLong toPurge(CommittedState state, List<MemberId> there)
+      throws CommittedState.Outdated {
+    ErasureTurns turns = ErasureTurns.in(state::fact);
+    List<Member> members = state.members();
+    long wanted = turns.toPurge();
+    boolean isDue =
+        purgedTurn < wanted
+            && isAnyOpen(state)
+            && turns.behind(members, ErasureTurns.Confirmed::executed, wanted).isEmpty();
+    // The one that has purged longest ago comes first, so new erasures keep nobody waiting.
+    Optional<MemberId> next =
+        turns.behind(members, ErasureTurns.Confirmed::purged, wanted).stream()
+            .filter(there::contains)
+            .min(Comparator.comparingLong(member -> turns.by(member).purged()));
+    return isDue && next.equals(Optional.of(me)) ? OptionalLong.of(wanted) : OptionalLong.empty();
+  }
+
+  /** This member's files hold nothing that was erased up to this turn. */
+  public void purged(long turn) {
+    purgedTurn = Math.max(purgedTurn, turn);
+  }
+
+  private static boolean isAnyOpen(CommittedState state) throws CommittedState.Outdated {
+    return !state.listed(ListRange.all(Erasure.OPEN), 1).isEmpty();
+  }
+
+  private Optional<ConfirmErasures> confirmation(ErasureTurns turns) {
+    ErasureTurns.Confirmed known = turns.by(me);
+    ErasureTurns.Confirmed now = known.max(new ErasureTurns.Confirmed(turns.turn(), purgedTurn));
+    return now.equals(known)
+        ? Optional.empty()
+        : Optional.of(new ConfirmErasures(me.toString(), now));
+  }
+
+  /** Each open erasure gets one step in turn, so that a long one holds up no other. */
+  private Optional<? extends ForcedOperation> nextStep(
+      CommittedState state, ErasureTurns turns, long nowMillis) throws CommittedState.Outdated {
+    List<Listing> open = openAfter(position, state);
+    for (Listing entry : open.isEmpty() ? openAfter(BEGINNING, state) : open) {
+      Optional<? extends ForcedOperation> step = step(entry, state, turns, nowMillis);
+      position = entry.place();
+      if (step.isPresent()) {
+        return step;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<Listing> openAfter(ListCursor place, CommittedState state)
+      throws CommittedState.Outdated {
+    return state.listed(new ListRange(Erasure.OPEN, place, Long.MAX_VALUE, false), LOOKED_AT_MAX);
+  }
+
+  private Optional<? extends ForcedOperation> step(
+      Listing entry, CommittedState state, ErasureTurns turns, long nowMillis)
+      throws CommittedState.Outdated {
+    Erasure erasure = state.fact(entry, Erasure.class);
+    PersonRows rows = new PersonRows(erasure.scope(), state);
+    Remains remains = erasure.stage() == Erasure.Stage.ERASING ? rows.remains(nowMillis) : null;
+    if (remains != null && !remains.isNone()) {
+      return remains.toStep(erasure.id(), turns.turn());
+    }
+    boolean isStageOver =
+        switch (erasure.stage()) {
+          case ASKED -> rows.openOrders(nowMillis).isEmpty();
+          case GATHERING -> hasWholeCut(entry, state) && haveSessionsEnded(erasure, nowMillis);
+          case ERASING -> true;
+          case PURGING, COMPLETE -> turns.missing(erasure, state.members()).isEmpty();
+        };
+    return isStageOver
+        ? Optional.of(new AdvanceErasure(erasure.id(), turns.turn(), nowMillis))
+        : Optional.empty();
+  }
+
+  /** R27: this state has every update that any member took before it knew of the erasure. */
+  private static boolean hasWholeCut(Listing erasure, CommittedState state)
+      throws CommittedState.Outdated {
+    long forced = state.operation(erasure.place().callId()).orElseThrow().dot().n();
+    return state.timestamps().settled().forced() >= forced;
+  }
+
+  private static boolean haveSessionsEnded(Erasure erasure, long nowMillis) {
+    return erasure.scope().accountId() == null
+        || Math.abs(nowMillis - erasure.stageAtMillis()) >= SESSION_MILLIS;
+  }
+
+  /** R27: the step depends on all that its member has executed. That is its cut. */
+  private static Update update(ForcedOperation step, CommittedState state) {
+    byte[] json = Json.bytes(step);
+    // The call id is kept for ever, and the id of a name's row would allow a guess at the name.
+    Hash128 hash =
+        Hash128.of(
+            "grapevine/erasure-step/1",
+            step instanceof EraseRows erase
+                ? Json.bytes(new EraseRows(erase.id(), erase.turn(), List.of(), 0))
+                : json);
+    Token cut = new Token(state.timestamps().value(), List.of(), 0);
+    return new Update(hash.toCallId(), cut, 1, hash.low(), Payload.of(json));
+  }
+}

@@ -1,0 +1,81 @@
+package grapevine.ordering.erasure;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListedFact;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
+import java.util.List;
+
+/**
+ * A fact: an immediate update that forgets a person or old orders, and how far it is.
+ *
+ * @param turn of {@link ErasureTurns}, when it entered its stage
+ * @param stageAtMillis when it entered its stage
+ * @param orders how many orders it has erased
+ */
+@JsonIgnoreProperties(value = "audience", allowGetters = true)
+public record Erasure(
+    String id,
+    Scope scope,
+    Stage stage,
+    long turn,
+    long askedAtMillis,
+    long stageAtMillis,
+    long orders)
+    implements ListedFact {
+  /** The key of the erasures that are not complete. */
+  public static final long OPEN = Subjects.of("open-erasures");
+
+  /** The audience of all erasures. The one that has changed last comes first. */
+  public static final String ALL = "erasures";
+
+  /** Each erasure passes through these from top to bottom. */
+  public enum Stage {
+    /** Open orders finish first. */
+    ASKED,
+    /**
+     * The account is closed. The members hand in all updates that they took before they knew that.
+     */
+    GATHERING,
+    /** The rows are erased, some hundreds in each step. */
+    ERASING,
+    /** No row is left. The members clear their files of what was deleted. */
+    PURGING,
+    COMPLETE
+  }
+
+  /** A fact: the last erasure that was asked for an account or a guest. */
+  public record Last(String erasureId) {
+    public static String key(String personId) {
+      return ForcedFacts.key("last-erasure", personId);
+    }
+  }
+
+  public static String key(String id) {
+    return ForcedFacts.key("erasure", id);
+  }
+
+  @JsonProperty
+  public String audience() {
+    return ALL;
+  }
+
+  @Override
+  public List<Listing> listings(CallId row) {
+    return stage == Stage.COMPLETE
+        ? List.of()
+        : List.of(new Listing(OPEN, new ListCursor(askedAtMillis, row), 0, null));
+  }
+
+  Erasure in(Stage next, long nextTurn, long atMillis) {
+    return new Erasure(id, scope, next, nextTurn, askedAtMillis, atMillis, orders);
+  }
+
+  Erasure plus(int moreOrders) {
+    return new Erasure(id, scope, stage, turn, askedAtMillis, stageAtMillis, orders + moreOrders);
+  }
+}

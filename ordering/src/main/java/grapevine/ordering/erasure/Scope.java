@@ -1,0 +1,50 @@
+package grapevine.ordering.erasure;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What an erasure removes. It names nobody: its ids are random, and lead to no person afterwards.
+ *
+ * @param accountId null for none
+ * @param guestIds what these guests have done without a login
+ * @param orderIds single orders, such as those of somebody who has telephoned
+ * @param beforeMillis for retention: all orders that were due before this time; else null
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record Scope(
+    String accountId, List<String> guestIds, List<String> orderIds, Long beforeMillis) {
+  public static final int IDS_MAX = 1_000;
+
+  public Scope {
+    Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
+    guestIds = Bounds.list("guestIds", guestIds, IDS_MAX);
+    guestIds.forEach(id -> Bounds.required("guestIds", id, Bounds.ID_CHARS));
+    orderIds = Bounds.list("orderIds", orderIds, IDS_MAX);
+    orderIds.forEach(CanonicalHash::requireOrderId);
+  }
+
+  public static Scope ofAccount(String accountId) {
+    return new Scope(accountId, null, null, null);
+  }
+
+  public static Scope ofGuest(String guestId) {
+    return new Scope(null, List.of(guestId), null, null);
+  }
+
+  public static Scope ofOrders(List<String> orderIds) {
+    return new Scope(null, null, orderIds, null);
+  }
+
+  public static Scope before(long millis) {
+    return new Scope(null, null, null, millis);
+  }
+
+  /** The ids of its account and its guests. */
+  public List<String> persons() {
+    return Stream.concat(Stream.ofNullable(accountId), guestIds.stream()).toList();
+  }
+}

@@ -1,0 +1,2 @@
+/** Forgets people, by the paper's immediate updates (R27 to R30). */
+package grapevine.ordering.erasure;

@@ -46,7 +46,10 @@ public final class CommittedState {
   }
 
   public Optional<OperationRow> operation(CallId callId) throws Outdated {
-    Optional<OperationRow> recent = view.recent().find(callId, view.sequence());
+    Optional<OperationRow> recent =
+        view.recent()
+            .find(callId, view.sequence())
+            .or(() -> view.recent().facts().find(callId, view.sequence()));
     return recent.isPresent() ? recent.filter(row -> !row.isRemoved()) : tables().find(callId);
   }
 

@@ -10,6 +10,8 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -22,38 +24,69 @@ import java.util.Arrays;
 public record Fact(String op, String key, JsonNode value) {
   public static final String OP = "fact";
 
+  // How this record is written as JSON. Each decision reads and writes many, so no parser does it.
+  private static final byte[] BEFORE_KEY =
+      ("{\"op\":\"" + OP + "\",\"key\":").getBytes(StandardCharsets.UTF_8);
+  private static final byte[] BEFORE_VALUE = ",\"value\":".getBytes(StandardCharsets.UTF_8);
+
   public static CallId callId(String key) {
     return Subjects.ofFact(key);
   }
 
   /**
-   * @param value a JSON object
+   * @param value a JSON object, as {@link Json} writes it
    * @param by the forced record that wrote the fact; its dot shows how new the fact is
    */
   public static OperationRow row(long sequence, String key, byte[] value, LogRecord by) {
     if (!by.origin().equals(MemberId.FORCED)) {
       throw new IllegalArgumentException(by.dot() + " is no forced record");
     }
-    JsonNode json = Json.read(value, JsonNode.class);
-    Fact fact = new Fact(OP, key, json);
+    byte[] quoted = Json.bytes(key);
+    ByteBuffer body =
+        ByteBuffer.allocate(
+            BEFORE_KEY.length + quoted.length + BEFORE_VALUE.length + value.length + 1);
+    body.put(BEFORE_KEY).put(quoted).put(BEFORE_VALUE).put(value).put((byte) '}');
     return new OperationRow(
         sequence,
         callId(key),
-        IndexEntry.ofFact(
-            by.dot().n(), key, json.path("courier").textValue(), json.path("audience").textValue()),
+        indexEntry(by.dot().n(), key, value),
         by.update().lamport(),
         0, // The hash of the request would outlive an erasure.
-        Payload.of(Json.bytes(fact)),
+        Payload.of(body.array()),
         by.dot());
+  }
+
+  private static IndexEntry indexEntry(long forced, String key, byte[] value) {
+    String courier = null;
+    String audience = null;
+    try (JsonParser parser = Json.mapper().createParser(value)) {
+      parser.disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+      parser.nextToken();
+      for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        if (name.equals("courier")) {
+          courier = parser.nextTextValue();
+        } else if (name.equals("audience")) {
+          audience = parser.nextTextValue();
+        } else {
+          parser.nextToken();
+        }
+        parser.skipChildren();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("the fact " + key + " is no JSON", e);
+    }
+    return IndexEntry.ofFact(forced, key, courier, audience);
   }
 
   /** The key in the row of a fact. The value is not read. */
   public static String keyIn(OperationRow row) {
-    try (JsonParser parser = parserAt("key", row.body().bytes())) {
-      return parser.getText();
-    } catch (IOException e) {
-      throw new UncheckedIOException("operation " + row.callId() + " is no fact", e);
-    }
+    byte[] body = row.body().bytes();
+    int end = endOfKey(row);
+    String quoted =
+        new String(body, BEFORE_KEY.length, end - BEFORE_KEY.length, StandardCharsets.UTF_8);
+    return quoted.indexOf('\\') < 0
+        ? quoted.substring(1, quoted.length() - 1)
+        : Json.read(quoted, String.class);
   }
 
   /** The value in the row that was found under the key's call id. */
@@ -62,25 +95,25 @@ public record Fact(String op, String key, JsonNode value) {
       throw new IllegalStateException("operation " + row.callId() + " is not the fact " + key);
     }
     byte[] body = row.body().bytes();
-    try (JsonParser parser = parserAt("value", body)) {
-      // The value is the last field, so only the closing brace follows it.
-      int begin = (int) parser.currentTokenLocation().getByteOffset();
-      return Arrays.copyOfRange(body, begin, body.length - 1);
-    } catch (IOException e) {
-      throw new UncheckedIOException("operation " + row.callId() + " is no fact", e);
-    }
+    // The value is the last field, so only the closing brace follows it.
+    return Arrays.copyOfRange(body, endOfKey(row) + BEFORE_VALUE.length, body.length - 1);
   }
 
-  private static JsonParser parserAt(String field, byte[] body) throws IOException {
-    JsonParser parser = Json.mapper().createParser(body);
-    parser.nextToken();
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-      parser.nextToken();
-      if (name.equals(field)) {
-        return parser;
-      }
-      parser.skipChildren();
+  /** The place after the key's closing quotation mark. */
+  private static int endOfKey(OperationRow row) {
+    byte[] body = row.body().bytes();
+    int at = BEFORE_KEY.length + 1;
+    while (at < body.length && body[at] != '"') {
+      at += body[at] == '\\' ? 2 : 1;
     }
-    throw new IOException("it has no " + field);
+    if (!has(body, 0, BEFORE_KEY) || !has(body, at + 1, BEFORE_VALUE)) {
+      throw new IllegalStateException("operation " + row.callId() + " is no fact");
+    }
+    return at + 1;
+  }
+
+  private static boolean has(byte[] body, int at, byte[] part) {
+    return at + part.length <= body.length
+        && Arrays.equals(body, at, at + part.length, part, 0, part.length);
   }
 }

@@ -23,7 +23,7 @@ import java.util.function.LongConsumer;
  * are no part of the digest. Used by the core's thread.
  */
 public final class OpenWork {
-  /** A busy evening's open orders. The progress of others is read from their rows again. */
+  /** A busy evening's open and unannounced orders. The others are read from their rows again. */
   private static final int REMEMBERED = 20_000;
 
   private final RowsOnDisk disk;
@@ -122,7 +122,7 @@ public final class OpenWork {
     Optional<OrderProgress> after = before.map(progress -> progress.after(change));
     hasOrphans |= before.isEmpty();
     after
-        .filter(progress -> !progress.status().isFinal())
+        .filter(progress -> !progress.status().isFinal() || !progress.news().isEmpty())
         .ifPresent(progress -> remembered.put(change.order(), progress));
     if (change.announced() == null) {
       relist(before, after, sequence, recent);

@@ -141,11 +141,11 @@ public final class OrderingState implements Value, ExecutedOperations {
   }
 
   private Optional<byte[]> fact(String key) {
-    return row(Fact.callId(key)).map(row -> Fact.valueIn(row, key));
+    return factRow(key).map(row -> Fact.valueIn(row, key));
   }
 
   private void putFact(String key, byte[] value, LogRecord by) {
-    Optional<OperationRow> before = row(Fact.callId(key));
+    Optional<OperationRow> before = factRow(key);
     before.ifPresent(replaced -> digest -= replaced.hash());
     put(Fact.row(sequence + 1, key, value, by), before);
     if (key.equals(ClusterFacts.levelKey())) {
@@ -258,8 +258,20 @@ public final class OrderingState implements Value, ExecutedOperations {
     return inMemory.isPresent() ? inMemory.filter(row -> !row.isRemoved()) : disk.find(callId);
   }
 
+  private Optional<OperationRow> factRow(String key) {
+    CallId callId = Fact.callId(key);
+    Optional<OperationRow> known = recent.facts().find(callId, sequence);
+    if (known.isPresent()) {
+      return known.filter(row -> !row.isRemoved());
+    }
+    Optional<OperationRow> row = row(callId);
+    row.ifPresent(recent.facts()::keep);
+    return row;
+  }
+
   private void put(OperationRow row, Optional<OperationRow> replaced) {
     recent.put(row);
+    recent.facts().keep(row);
     openWork.executed(row, replaced, recent);
     stored(row);
   }

@@ -37,33 +37,36 @@ public final class RecentRows {
   private final ConcurrentHashMap<CallId, Version> byCall;
   private final Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexed;
   private final RecentListings listings;
+  private final LastFacts facts;
 
   /** The rows before these, while they are being written to the tables; otherwise null. */
   private final RecentRows older;
 
   public RecentRows() {
-    this(new ConcurrentHashMap<>(), newIndexes(), new RecentListings(), null);
+    this(new ConcurrentHashMap<>(), newIndexes(), new RecentListings(), new LastFacts(), null);
   }
 
   private RecentRows(
       ConcurrentHashMap<CallId, Version> byCall,
       Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexed,
       RecentListings listings,
+      LastFacts facts,
       RecentRows older) {
     this.byCall = byCall;
     this.indexed = indexed;
     this.listings = listings;
+    this.facts = facts;
     this.older = older;
   }
 
   /** Shows these rows too, but keeps new ones apart from them. */
   RecentRows next() {
-    return new RecentRows(new ConcurrentHashMap<>(), newIndexes(), listings.next(), this);
+    return new RecentRows(new ConcurrentHashMap<>(), newIndexes(), listings.next(), facts, this);
   }
 
   /** Only the rows that came after {@link #next}. This object stays as it is, for its readers. */
   RecentRows withoutOlder() {
-    return new RecentRows(byCall, indexed, listings.withoutOlder(), null);
+    return new RecentRows(byCall, indexed, listings.withoutOlder(), facts, null);
   }
 
   private static Map<RowIndex, ConcurrentHashMap<Long, Indexed>> newIndexes() {
@@ -142,6 +145,11 @@ public final class RecentRows {
 
   public int size() {
     return byCall.size() + (older == null ? 0 : older.size());
+  }
+
+  /** They stay when the tables are written. */
+  LastFacts facts() {
+    return facts;
   }
 
   /** What these rows have changed in the lists of open work. */

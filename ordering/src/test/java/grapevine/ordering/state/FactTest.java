@@ -1,0 +1,64 @@
+package grapevine.ordering.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
+import grapevine.ordering.Subjects;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Dot;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Token;
+import grapevine.protocol.Update;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class FactTest {
+  private static final LogRecord BY =
+      new LogRecord(
+          new Dot(MemberId.FORCED, 1),
+          new Update(new CallId(0, 1), Token.EMPTY, 1, 0, Payload.EMPTY));
+
+  /** These bytes are on disks and in digests. */
+  @Test
+  void a_row_has_the_json_of_the_record_whatever_its_key_holds() {
+    for (String text : List.of("", "a/b", "\",\"value\":", "\\", "\\\"", "é\n\uD83C\uDF47")) {
+      byte[] value = Json.bytes(Map.of("name", List.of(text, 1.5, Long.MAX_VALUE)));
+
+      OperationRow row = Fact.row(1, text, value, BY);
+
+      assertThat(row.body().bytes())
+          .isEqualTo(Json.bytes(new Fact(Fact.OP, text, Json.read(value, JsonNode.class))));
+      assertThat(Fact.keyIn(row)).isEqualTo(text);
+      assertThat(Fact.valueIn(row, text)).isEqualTo(value);
+    }
+  }
+
+  @Test
+  void only_a_text_at_the_top_of_the_value_is_its_audience() {
+    assertThat(audience("{'in':{'audience':'x'},'courier':[1],'audience':'y'}"))
+        .isEqualTo(Subjects.of("y"));
+    assertThat(audience("{'audience':{'audience':'x'}}")).isNull();
+    assertThat(audience("{'audience':null}")).isNull();
+  }
+
+  @Test
+  void a_kept_row_is_not_shown_to_a_reader_of_an_earlier_state() {
+    LastFacts facts = new LastFacts();
+    OperationRow newer = Fact.row(5, "k", Json.bytes(Map.of("n", 2)), BY);
+    facts.keep(Fact.row(3, "k", Json.bytes(Map.of("n", 1)), BY));
+    facts.keep(newer);
+
+    assertThat(facts.find(newer.callId(), 5)).contains(newer);
+    assertThat(facts.find(newer.callId(), 4)).isEmpty();
+  }
+
+  private static Long audience(String value) {
+    byte[] json = value.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    return Fact.row(1, "k", json, BY).indexEntry().audience();
+  }
+}

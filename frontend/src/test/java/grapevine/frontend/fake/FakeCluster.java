@@ -252,6 +252,10 @@ public final class FakeCluster implements ReplicaCluster {
     forEach(FakeReplica::loseMajority);
   }
 
+  public void regainMajority() {
+    forEach(FakeReplica::regainMajority);
+  }
+
   public void refuseQueries() {
     forEach(FakeReplica::refuseQueries);
   }

@@ -49,6 +49,10 @@ final class FakeReplica {
   }
 
   /** Refuses forced updates from now on, and takes all else. */
+  synchronized void regainMajority() {
+    hasMajority = true;
+  }
+
   synchronized void loseMajority() {
     hasMajority = false;
   }

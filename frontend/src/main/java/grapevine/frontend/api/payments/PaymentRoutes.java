@@ -16,8 +16,9 @@ public final class PaymentRoutes {
       StripeEvents events,
       String clusterId) {
     new PaymentTermsApi(calls, operators).addTo(router);
-    new WaitingOrderApi(calls).addTo(router);
+    HoldQuestions holds = new HoldQuestions();
+    new WaitingOrderApi(calls, holds).addTo(router);
     new RefundApi(calls).addTo(router);
-    new StripeEventApi(calls, events, clusterId).addTo(router);
+    new StripeEventApi(calls, events, clusterId, holds).addTo(router);
   }
 }

@@ -26,7 +26,8 @@ import java.util.concurrent.CompletableFuture;
  * {@code POST /v1/stripe/events}. An event only makes the cluster ask Stripe. Stripe repeats an
  * event that gets no 200, so every failure here is simply passed on.
  */
-record StripeEventApi(CallHandler calls, StripeEvents events, String clusterId) {
+record StripeEventApi(
+    CallHandler calls, StripeEvents events, String clusterId, HoldQuestions holds) {
   private static final int BYTES_MAX = 512 * 1024;
   private static final Set<Stage> NOT_OPEN = Set.of(Stage.HELD, Stage.TAKEN, Stage.RELEASED);
 
@@ -93,14 +94,14 @@ record StripeEventApi(CallHandler calls, StripeEvents events, String clusterId) 
   }
 
   /** Most events tell of what we have done ourselves. A query costs less than a forced update. */
-  private static CompletableFuture<Void> take(ClusterCall call, StripeEvents.Event event) {
+  private CompletableFuture<Void> take(ClusterCall call, StripeEvents.Event event) {
     return call.whenOn(FeatureLevel.SIXTH)
         .thenCompose(ready -> call.ask(new OrderQuery.GetPaymentStage(event.orderId())))
         .thenCompose(
             seen ->
                 isKnown(event, seen.answer())
                     ? CompletableFuture.completedFuture(null)
-                    : askProvider(call, event.orderId(), occasion(event)));
+                    : ask(call, event));
   }
 
   /** The event of our own capture usually overtakes the try that has made it. */
@@ -109,9 +110,10 @@ record StripeEventApi(CallHandler calls, StripeEvents events, String clusterId) 
         || (book.isBeingTaken() && event.type().equals("payment_intent.succeeded"));
   }
 
-  /** Stripe tells of a hold twice at once. A read after the first event finds all there is. */
-  private static String occasion(StripeEvents.Event event) {
+  private CompletableFuture<Void> ask(ClusterCall call, StripeEvents.Event event) {
     boolean isOfHold = KNOWN_IN.get(event.type()).equals(NOT_OPEN);
-    return "event/" + event.orderId() + "/" + (isOfHold ? "hold" : event.id());
+    return isOfHold
+        ? holds.ask(call, event.orderId())
+        : askProvider(call, event.orderId(), "event/" + event.orderId() + "/" + event.id());
   }
 }

@@ -30,12 +30,14 @@ final class WaitingOrderApi {
   private static final int SPANS_MAX = 10_000;
 
   private final CallHandler calls;
+  private final HoldQuestions holds;
 
   /** How often each order was checked, by order and span of time. */
   private final Map<String, Integer> checks = LastUsed.map(SPANS_MAX);
 
-  WaitingOrderApi(CallHandler calls) {
+  WaitingOrderApi(CallHandler calls, HoldQuestions holds) {
     this.calls = calls;
+    this.holds = holds;
   }
 
   void addTo(Router router) {
@@ -98,7 +100,8 @@ final class WaitingOrderApi {
                   seen.answer().exactStatus() == OrderStatus.AWAITING_PAYMENT
                       ? checks.merge(span, 1, Integer::sum)
                       : 0;
-              return count == 0 || count > CHECKS_MAX
+              boolean isAsked = count == 1 && holds.isAsked(order.id());
+              return count == 0 || count > CHECKS_MAX || isAsked
                   ? CompletableFuture.completedFuture(unchanged(seen))
                   : StripeEventApi.askProvider(call, order.id(), "check/" + span + "/" + count)
                       .thenApply(asked -> unchanged(seen));

@@ -51,6 +51,27 @@ class StripeEventApiTest {
   }
 
   @Test
+  void only_the_first_check_of_the_customer_relies_on_the_event_of_the_hold() {
+    done(send(event("evt_1", HELD, OURS)));
+    assertThat(payments.run()).isOne();
+
+    done(ann.ask("/v1/orders/" + id + "/payment/check", "{}"));
+    assertThat(payments.run()).isZero();
+    done(ann.ask("/v1/orders/" + id + "/payment/check", "{}"));
+    assertThat(payments.run()).isOne();
+  }
+
+  @Test
+  void an_event_of_a_hold_that_was_refused_asks_when_it_is_repeated() {
+    frontEnd.cluster().loseMajority();
+    assertThat(send(event("evt_1", HELD, OURS)).refusal()).isEqualTo("503 NO_MAJORITY");
+    frontEnd.cluster().regainMajority();
+
+    done(send(event("evt_1", HELD, OURS)));
+    assertThat(payments.run()).isOne();
+  }
+
+  @Test
   void a_capture_is_news_only_if_the_book_has_not_decided_it() {
     String undecided = payments.held(ann);
     id = payments.held(ann);

@@ -303,7 +303,7 @@ final class ReplicaParts {
                 : peers.there(view.report()),
         queue,
         owned(database.newReader()),
-        owned(new PerformerThreads(configuration.name(), performers, database.newReader(), clock)),
+        owned(new PerformerThreads(configuration.name(), performers, database::newReader, clock)),
         new OutboxMetrics(process),
         clock);
   }

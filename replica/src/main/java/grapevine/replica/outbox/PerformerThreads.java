@@ -15,28 +15,32 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Runs each action on a thread of its own, so that a slow receiver holds up no other. The outbox
- * bounds their number. They share one connection to the database.
+ * bounds their number. Payments share one connection to the database, and all other actions
+ * another, so no customer waits behind a crowd of webhooks.
  */
 public final class PerformerThreads implements AutoCloseable {
   private static final long IDLE_SECONDS = 30;
   private static final long CLOSE_SECONDS_MAX = 2;
 
   private final Performers performers;
-  private final CommittedStates states;
+  private final CommittedStates ofPayments;
+  private final CommittedStates ofOthers;
   private final HostClock clock;
   private final ExecutorService threads;
   private final Queue<OutboxInput.Performed> performed = new ConcurrentLinkedQueue<>();
 
   /**
-   * @param reader is closed with this
+   * @param readers opens one each time; they are closed with this
    */
   public PerformerThreads(
-      String process, Performers performers, CommittedStates reader, HostClock clock) {
+      String process, Performers performers, Supplier<CommittedStates> readers, HostClock clock) {
     this.performers = performers;
-    this.states = new Shared(reader);
+    this.ofPayments = new Shared(readers.get());
+    this.ofOthers = new Shared(readers.get());
     this.clock = clock;
     // Twice the bound, because a thread is still busy for a moment after it has reported.
     int threadsMax = 2 * OutboxSettings.STANDARD.ofKindMax() * Task.Kind.values().length;
@@ -68,6 +72,7 @@ public final class PerformerThreads implements AutoCloseable {
   }
 
   private void perform(Action action) {
+    CommittedStates states = action.task().kind() == Task.Kind.PAYMENT ? ofPayments : ofOthers;
     // It reports even after an Error. Otherwise the action would keep its place for ever.
     Attempt attempt = Performers.broken(action, clock.millis());
     try {
@@ -86,7 +91,9 @@ public final class PerformerThreads implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    states.close();
+    try (ofPayments) {
+      ofOthers.close();
+    }
   }
 
   private record Shared(CommittedStates reader) implements CommittedStates {

@@ -4181,6 +4181,7 @@ paths:
   /courier: {$ref: '#/components/pathItems/Page'}
   /receipt: {$ref: '#/components/pathItems/Page'}
   /mail: {$ref: '#/components/pathItems/Page'}
+  /privacy: {$ref: '#/components/pathItems/Page'}
   /join: {$ref: '#/components/pathItems/Page'}
   /office: {$ref: '#/components/pathItems/Page'}
   /cluster: {$ref: '#/components/pathItems/Page'}

@@ -6,6 +6,7 @@ import {startBanner} from './shared/banner.js';
 import {brandAsOnlyShop, brandName} from './shared/brand.js';
 import {field, fill, h, notice} from './shared/dom.js';
 import {typed, when} from './shared/format.js';
+import {privacyLink} from './shared/privacy-link.js';
 import {address, start} from './shared/router.js';
 
 const main = document.getElementById('main');
@@ -108,7 +109,7 @@ function withPassword(secret, link, me) {
       await post('/v1/links/use', body, {key});
       await enter(link, body.name ?? link.account, body.password);
     },
-  }, !isReset && h('h2', {}, 'A new account'), name, password,
+  }, !isReset && h('h2', {}, 'A new account'), name, password, !isReset && privacyLink(),
   me && me.name !== link.account && h('p', {class: 'hint'}, `This logs ${typed(me.name)} out in this browser.`));
 }
 

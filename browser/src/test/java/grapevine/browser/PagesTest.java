@@ -17,7 +17,17 @@ class PagesTest {
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
 
   @ParameterizedTest
-  @ValueSource(strings = {"/", "/kitchen", "/courier", "/cluster", "/join", "/office", "/receipt"})
+  @ValueSource(
+      strings = {
+        "/",
+        "/kitchen",
+        "/courier",
+        "/cluster",
+        "/join",
+        "/office",
+        "/receipt",
+        "/privacy"
+      })
   void it_obeys_its_content_policy_and_is_accessible(String path) {
     try (Browser browser = Browser.open(Browser.PHONE)) {
       browser.visit(cluster.frontEnd(1) + path);

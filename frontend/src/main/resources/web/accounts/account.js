@@ -23,7 +23,7 @@ export async function accountView({again, leaving}) {
   }
   const item = ([href, label, icon]) => h('li', {}, h('a', {href, 'data-icon': icon}, label));
   const links = h('ul', {class: 'panel ways-on'},
-    [[address('orders'), 'Your orders', 'receipt'], [address('favourites'), 'Your favourites', 'heart'], WORK[me.role]].filter(Boolean).map(item));
+    [[address('orders'), 'Your orders', 'receipt'], [address('favourites'), 'Your favourites', 'heart'], ['/privacy', 'See or erase your data', 'info'], WORK[me.role]].filter(Boolean).map(item));
   // Not awaited, because logging out must work without a connection.
   recheckRights().then(() => me.role !== 'RESTAURANT' && kitchens().length > 0 && links.append(item(WORK.RESTAURANT)));
   return h('div', {class: 'account'}, h('h1', {}, 'Your account'), whoIsIn(again), links, emailPanel(me, leaving), addressList(leaving));

@@ -3,6 +3,7 @@
 import {signUpEmail} from '../contacts/email.js';
 import {account, logIn, logOut, signUp} from '../shared/api.js';
 import {button, field, h, notice} from '../shared/dom.js';
+import {privacyLink} from '../shared/privacy-link.js';
 import {forgotten} from './forgotten.js';
 import {changePassword} from './password.js';
 
@@ -59,7 +60,7 @@ export function loginForm({role = null, canSignUp = true, done}) {
   const form = h('form', {class: 'panel login', onsubmit: event => {
     event.preventDefault();
     work(logIn);
-  }}, name, password, email, said, h('p', {class: 'actions'}, buttons), forgotten(() => name.input.value));
+  }}, name, password, email, canSignUp && privacyLink(), said, h('p', {class: 'actions'}, buttons), forgotten(() => name.input.value));
   return form;
 }
 

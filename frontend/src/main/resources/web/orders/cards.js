@@ -4,7 +4,7 @@ import {mapLink} from '../places/map.js';
 import {account, newKey, post} from '../shared/api.js';
 import {call, facts} from '../shared/dish-facts.js';
 import {button, confirmed, field, fill, h, notice} from '../shared/dom.js';
-import {addressLines, clock, dishName, typed, when} from '../shared/format.js';
+import {addressLines, clock, dishName, ERASED, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
 
 /** Longer than cooking and delivering usually take. */
@@ -162,7 +162,7 @@ export const doorNoteOf = ({doorNote}) => doorNote ? h('p', {class: 'typed door'
 export function deliverTo(order) {
   const to = order.deliverTo;
   return [
-    to && h('p', {class: 'way'}, 'To: ', h('bdi', {}, to.name), ', ', mapLink([...addressLines(to), order.postcode].filter(Boolean).join(', ')), contact(to.phone)),
+    order.erased ? h('p', {class: 'way'}, ERASED) : to && h('p', {class: 'way'}, 'To: ', h('bdi', {}, to.name), ', ', mapLink([...addressLines(to), order.postcode].filter(Boolean).join(', ')), contact(to.phone)),
     order.doorNote === undefined && order.note ? h('p', {class: 'typed'}, h('strong', {}, order.note)) : doorNoteOf(order),
   ];
 }

@@ -6,6 +6,7 @@ import {needs} from '../shared/dish-facts.js';
 import {button, field, h} from '../shared/dom.js';
 import {tidyPostcode} from '../shared/format.js';
 import {isBelowLevel} from '../shared/frontends.js';
+import {privacyLink} from '../shared/privacy-link.js';
 import {read, write} from '../shared/store.js';
 
 const TYPING_MILLIS = 400;
@@ -70,7 +71,7 @@ export function deliveryForm(service, moved, saved = null) {
   const choice = saved && savedChoice(saved, {...inputs, postcode, doorNote}, keep);
   let isDelivery = true;
   const form = {
-    element: h('fieldset', {class: 'panel'}, legend, choice, h('div', {class: 'fields'}, name, phone, where, addresses), credit, note, needsOffer(note.input), doorNote),
+    element: h('fieldset', {class: 'panel'}, legend, choice, h('div', {class: 'fields'}, name, phone, where, addresses), credit, note, needsOffer(note.input), doorNote, privacyLink()),
     postcode: () => postcode.input.value.trim(),
     sayAtPostcode: postcode.say,
     correct: meant => {

@@ -9,7 +9,7 @@ import {reviewForm} from '../reviews/review.js';
 import {get, newKey, post} from '../shared/api.js';
 import {askBy, call, facts} from '../shared/dish-facts.js';
 import {button, confirmed, fill, h, notice, parts} from '../shared/dom.js';
-import {addressLines, clock, dishName, endedUnpaid, isOver, money, statusOf, when} from '../shared/format.js';
+import {addressLines, clock, dishName, endedUnpaid, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
 import {lastOf} from '../shared/old-browsers.js';
 import {address, failure} from '../shared/router.js';
 import {follow} from '../shared/stream-lists.js';
@@ -211,7 +211,7 @@ function receipt(order, phone) {
         h('span', {class: 'line-facts'}, facts(line.diet, line.allergens, askBy(phone)))),
       h('span', {}, money(line.linePence))))),
     sums(order),
-    to && h('p', {class: 'small'}, order.service === 'DELIVERY' ? ['To ', parts(to.name, ...addressLines(to), order.postcode)] : ['For ', parts(to.name)]),
+    order.erased ? h('p', {class: 'small'}, ERASED) : to && h('p', {class: 'small'}, order.service === 'DELIVERY' ? ['To ', parts(to.name, ...addressLines(to), order.postcode)] : ['For ', parts(to.name)]),
     order.note && h('p', {class: 'small typed'}, order.doorNote === undefined ? 'Note: ' : 'For the kitchen: ', h('bdi', {}, order.note)),
     order.doorNote ? h('p', {class: 'small typed'}, 'For the door: ', h('bdi', {}, order.doorNote)) : null,
     h('p', {class: 'soft small'}, 'Placed ', h('time', {datetime: order.placedAt}, when(order.placedAt)), ' · ', h('code', {id: 'order-id'}, order.id)),

@@ -6,7 +6,7 @@ import {dueMark, moneyTrouble} from '../payments/due.js';
 import {receiptLink, refundList, refundPanel} from '../payments/refunds.js';
 import {call} from '../shared/dish-facts.js';
 import {answerOf, button, fill, h, notice, parts, select} from '../shared/dom.js';
-import {addressLines, isOver, money, plural, statusOf, when} from '../shared/format.js';
+import {addressLines, ERASED, isOver, money, plural, statusOf, when} from '../shared/format.js';
 import {mayRefund} from '../shared/rights.js';
 import {follow} from '../shared/stream-lists.js';
 import {commander, courierOf, doorNoteOf, dueAt, linesOf, roleIn, startCooking, withReason} from './cards.js';
@@ -48,7 +48,7 @@ export function openOrder(first, minutes) {
     now = order;
     fill(state, statusOf(order), order.wantedAt && `, for ${when(order.wantedAt)}`, dueAt(order) && `, to be ready by ${when(dueAt(order))}`,
       courierOf(order) && `. ${courierOf(order)}`);
-    const newer = JSON.stringify([order.lines, order.note, order.doorNote, order.deliverTo]);
+    const newer = JSON.stringify([order.lines, order.note, order.doorNote, order.deliverTo, order.erased]);
     if (details !== newer) {
       details = newer;
       fill(facts, content(order));
@@ -79,8 +79,8 @@ export function openOrder(first, minutes) {
     state, due, actions, delivery, said, facts, refunds,
     h('p', {class: 'actions'}, button('Print for the kitchen', () => print(false), {class: 'quiet', 'data-do': 'print'}),
       button('Print for the bag', () => print(true), {class: 'quiet', 'data-do': 'print-bag'})),
-    first.byTelephone && h('p', {class: 'soft small'}, 'The caller cannot read messages. Ring them if something changes.'),
-    workerTalk(path, leaving.signal, role, message => markHeard(first.id, message)));
+    first.byTelephone && !first.erased && h('p', {class: 'soft small'}, 'The caller cannot read messages. Ring them if something changes.'),
+    !first.erased && workerTalk(path, leaving.signal, role, message => markHeard(first.id, message)));
   const closed = answerOf(dialog).finally(() => leaving.abort());
   return {id: first.id, show, order: () => now, closed};
 }
@@ -91,7 +91,7 @@ function content(order) {
     order.mentionsAllergy && notice('bad', h('p', {}, h('strong', {}, 'The note may speak of an allergy.'))),
     order.note && h('p', {class: 'typed'}, h('strong', {}, 'Note: ', h('bdi', {}, order.note))),
     linesOf(order),
-    to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to), order.postcode) : parts(to.name), to.phone && [' · ', call(to.phone)]),
+    order.erased ? h('p', {class: 'soft'}, ERASED) : to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to), order.postcode) : parts(to.name), to.phone && [' · ', call(to.phone)]),
     doorNoteOf(order),
     h('p', {class: 'soft small'}, `${money(order.totalPence)} · Placed `, h('time', {datetime: order.placedAt}, when(order.placedAt))),
   ];

@@ -2,7 +2,7 @@
 
 import {dueText} from '../payments/due.js';
 import {h, parts} from '../shared/dom.js';
-import {addressLines, clock, isOver, money} from '../shared/format.js';
+import {addressLines, clock, ERASED, isOver, money} from '../shared/format.js';
 import {read, write} from '../shared/store.js';
 import {doorNoteOf, dueAt, isInHouse, linesLeft, takenOff, withChoices} from './cards.js';
 
@@ -55,7 +55,7 @@ const dish = line => `${line.quantity} × ${withChoices(line)}`;
 
 function kitchen(order) {
   return [
-    h('p', {}, h('bdi', {}, order.deliverTo?.name)),
+    h('p', {}, h('bdi', {}, order.erased ? ERASED : order.deliverTo?.name)),
     order.mentionsAllergy && h('p', {class: 'warned'}, 'Allergy'),
     order.note && h('p', {class: 'typed warned'}, order.note),
     order.mentionsAllergy && doorNoteOf(order),
@@ -70,7 +70,7 @@ const isNoteForBag = order => order.service === 'COLLECTION' || (isInHouse(order
 function bag(order) {
   const to = order.deliverTo;
   return [
-    to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to), order.postcode, to.phone) : parts(to.name, to.phone)),
+    order.erased ? h('p', {}, ERASED) : to && h('p', {}, order.service === 'DELIVERY' ? parts(to.name, ...addressLines(to), order.postcode, to.phone) : parts(to.name, to.phone)),
     doorNoteOf(order),
     isNoteForBag(order) && order.note && h('p', {class: 'typed'}, order.note),
     h('table', {}, h('tbody', {}, linesLeft(order).map(line => amount(dish(line), line.linePence)),

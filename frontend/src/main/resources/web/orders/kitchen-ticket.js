@@ -2,7 +2,7 @@
 
 import {dueMark} from '../payments/due.js';
 import {button, fill, h} from '../shared/dom.js';
-import {clockLeft, plural, typed, when} from '../shared/format.js';
+import {clockLeft, ERASED, plural, typed, when} from '../shared/format.js';
 import {cooksAt} from '../shared/rights.js';
 import {commander, courierOf, dueAt, linesLeft, startCooking, takenOff, withChoices} from './cards.js';
 import {WARN_MILLIS} from './kitchen-alarm.js';
@@ -92,7 +92,7 @@ export function ticket(first, board) {
 const dishes = order => `${order.service === 'DELIVERY' ? 'Delivery' : 'Collection'}: ${linesLeft(order).map(line =>
   `${line.quantity}\u00a0×\u00a0${withChoices(line)}${line.note ? `: ${typed(line.note)}` : ''}`).join(', ')}`;
 
-export const nameAndPhone = order => order.deliverTo
+export const nameAndPhone = order => order.erased ? ERASED : order.deliverTo
   ? [h('bdi', {}, order.deliverTo.name), order.deliverTo.phone && h('bdi', {}, order.deliverTo.phone)] : 'No name';
 
 function next(order, command, promised) {

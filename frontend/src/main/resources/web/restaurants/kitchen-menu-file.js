@@ -2,7 +2,7 @@
 
 import {ask, get, post, withQuery} from '../shared/api.js';
 import {facts} from '../shared/dish-facts.js';
-import {button, field, fill, h, notice, select} from '../shared/dom.js';
+import {button, field, fill, h, notice, saveAs, select} from '../shared/dom.js';
 import {money, plural} from '../shared/format.js';
 import {address, progress} from '../shared/router.js';
 import {saving} from './kitchen-form.js';
@@ -136,9 +136,7 @@ function asFile(path, id) {
   const save = (format, label) => button(label, async () => {
     try {
       const file = await get(withQuery(path, {format}), {wantsFile: true});
-      const url = URL.createObjectURL(file);
-      h('a', {href: url, download: `menu-${id}.${format}`}).click();
-      URL.revokeObjectURL(url);
+      saveAs(file, `menu-${id}.${format}`);
       fill(said);
     } catch (problem) {
       fill(said, notice('bad', h('p', {}, problem.message)));

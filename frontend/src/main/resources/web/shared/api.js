@@ -21,7 +21,7 @@ const SAFE = new Set(['GET', 'HEAD']);
 /** In place of a guest who has logged out, so that a cookie that is still there does not bring them back. */
 const LEFT = '';
 /** Stored data that belongs to one person. Logging out removes it. */
-const PERSONAL = ['details', 'note', 'doorNote', 'placing', 'basket', 'checkout', 'missing', 'postcode', 'doorWay', 'unpaid', 'caller', 'caller-basket', 'caller-sent'];
+const PERSONAL = ['details', 'note', 'doorNote', 'placing', 'basket', 'checkout', 'missing', 'postcode', 'doorWay', 'unpaid', 'caller', 'caller-basket', 'caller-sent', 'erasure'];
 
 /** A refusal, or a missing answer. The message is shown to the user. */
 export class Problem extends Error {
@@ -374,6 +374,20 @@ export async function logOut() {
     forget('guestId');
     sessionChanged();
   }
+}
+
+/** After an erasure, which ends the sessions itself. Scripts cannot remove the cookie, so a new guest takes its place. */
+export async function leaveForGood(keepsGuest) {
+  forget('session');
+  if (!keepsGuest) {
+    write('guest', LEFT);
+  }
+  try {
+    await ensureGuest();
+  } finally {
+    sessionChanged();
+  }
+  await renewing;
 }
 
 /** A path with its query parameters, without empty ones. */

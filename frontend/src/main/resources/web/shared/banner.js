@@ -4,6 +4,7 @@ import {onLoss, onSession} from './api.js';
 import {fill, h} from './dom.js';
 import {isElsewhere} from './format.js';
 import {onConnection, startLooking} from './frontends.js';
+import {onChange, read} from './store.js';
 
 const SHOW_MILLIS = 8_000;
 
@@ -46,4 +47,9 @@ export function startBanner(element) {
   });
   onLoss(() => say('warn', 'The service was restored from a backup. Your latest changes may be missing: check your orders.'));
   startLooking();
+  // The page /privacy shows and finishes an erasure itself.
+  const watch = () => read('erasure') && !location.hash.startsWith('#/erasure/')
+    && import('./forgetting.js').then(({watchErasure}) => watchErasure(element), () => {});
+  onChange(['erasure'], watch);
+  watch();
 }

@@ -114,6 +114,13 @@ export async function confirmed(title, text, yes, no) {
   return await answerOf(dialog) === 'yes';
 }
 
+/** Hands a file to the browser's downloads. */
+export function saveAs(file, name) {
+  const url = URL.createObjectURL(file);
+  h('a', {href: url, download: name}).click();
+  URL.revokeObjectURL(url);
+}
+
 /** A message that screen readers read aloud; kind is info, good, warn or bad. */
 export function notice(kind, ...children) {
   return h('div', {class: `notice ${kind}`, role: kind === 'bad' ? 'alert' : 'status'}, ...children);

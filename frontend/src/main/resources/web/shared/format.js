@@ -10,6 +10,14 @@ export const money = pence => POUNDS.format(pence / 100);
 
 export const clock = instant => CLOCK.format(new Date(instant));
 
+const FULL_DATE = new Intl.DateTimeFormat('en-GB', {dateStyle: 'long', timeStyle: 'short', timeZone});
+
+/** With the year, for what is printed or read much later. */
+export const fullDate = instant => FULL_DATE.format(new Date(instant));
+
+/** In place of the name and address of an erased order. */
+export const ERASED = 'Customer’s data erased';
+
 const WEEK_MILLIS = 7 * 86_400_000;
 
 /** Whether the reader's own clock shows another time. */

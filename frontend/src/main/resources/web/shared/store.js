@@ -40,6 +40,18 @@ export function forget(name) {
   }
 }
 
+/** Also empties what only this tab has stored. */
+export function forgetAllBut(kept) {
+  const names = [...fallback.keys()];
+  try {
+    names.push(...Object.keys(localStorage).filter(key => key.startsWith(PREFIX)).map(key => key.slice(PREFIX.length)));
+    sessionStorage.clear();
+  } catch {
+    // Storage is not allowed, so only this page has data.
+  }
+  names.filter(name => !kept.includes(name)).forEach(forget);
+}
+
 /** Calls the listener when another tab changes one of these names, until the signal aborts. */
 export function onChange(names, listener, signal = undefined) {
   window.addEventListener('storage', event => {

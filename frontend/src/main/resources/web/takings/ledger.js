@@ -4,8 +4,8 @@ import {settings} from '../orders/kitchen-accept.js';
 import {openOrder} from '../orders/kitchen-order.js';
 import {refundsInBrief} from '../payments/refunds.js';
 import {get, withQuery} from '../shared/api.js';
-import {button, field, fill, h, notice} from '../shared/dom.js';
-import {dishName, money, plural, statusText, when} from '../shared/format.js';
+import {button, field, fill, h, notice, saveAs} from '../shared/dom.js';
+import {dishName, ERASED, money, plural, statusText, when} from '../shared/format.js';
 import {today} from '../shared/opening.js';
 import {may} from '../shared/rights.js';
 import {progress} from '../shared/router.js';
@@ -60,7 +60,7 @@ function row(first, changed) {
 }
 
 const brief = order => [
-  h('bdi', {}, order.deliverTo?.name ?? 'No name'),
+  h('bdi', {}, order.erased ? ERASED : order.deliverTo?.name ?? 'No name'),
   [when(order.placedAt), money(order.totalPence), statusText(order.status), refundsInBrief(order), order.byTelephone && 'By telephone']
     .filter(Boolean).map(text => ` · ${text}`).join(''),
   h('span', {class: 'soft small'}, ` ${order.lines.map(line => `${line.quantity} × ${dishName(line)}`).join(', ')}`),
@@ -90,9 +90,7 @@ function takings(path, leaving) {
   const download = async () => {
     try {
       const file = await get(withQuery(`${path}/orders/export`, range()), {wantsFile: true, signal: leaving});
-      const link = h('a', {href: URL.createObjectURL(file), download: `orders-${from.input.value}.csv`});
-      link.click();
-      URL.revokeObjectURL(link.href);
+      saveAs(file, `orders-${from.input.value}.csv`);
     } catch (problem) {
       fill(sums, notice('bad', h('p', {}, problem.message)));
     }

@@ -1,16 +1,14 @@
 // A receipt as it is shown and printed, with the styles of receipt.css.
 
 import {button, h} from '../shared/dom.js';
-import {dishName, money, statusText, typed} from '../shared/format.js';
+import {dishName, fullDate, money, statusText, typed} from '../shared/format.js';
 import {WAYS} from './ways.js';
 
 const TITLES = {ORDER_SUMMARY: 'Order summary', RECEIPT: 'Receipt', VAT_RECEIPT: 'VAT receipt'};
 const REFUNDS = {DONE: 'Refunded', BY_HAND: 'Refunded by the restaurant itself', FAILED: 'Refund failed, still owed'};
-const DATE = new Intl.DateTimeFormat('en-GB', {dateStyle: 'long', timeStyle: 'short', timeZone: 'Europe/London'});
 /** With more rows than this, the print is smaller. */
 const ROWS_IN_LARGE_PRINT = 18;
 
-const date = instant => DATE.format(new Date(instant));
 const rate = percent => percent === undefined ? 'Not stated' : `${percent}%`;
 const figure = (text, tag = 'td') => h(tag, {class: 'figure'}, text);
 const sum = (label, pence, attributes) => h('tr', attributes, h('th', {scope: 'row'}, label), figure(money(pence)));
@@ -28,8 +26,8 @@ const head = ({seller, number, orderId, placedAt, suppliedAt, status}) => h('div
   h('div', {id: 'seller'}, h('p', {}, h('strong', {}, h('bdi', {}, seller.name))),
     seller.address && h('p', {class: 'typed'}, seller.address),
     seller.vatNumber && h('p', {}, `VAT number ${seller.vatNumber}`)),
-  h('div', {}, h('p', {}, `Order ${number}`), h('p', {class: 'soft small'}, orderId), h('p', {}, `Placed ${date(placedAt)}`),
-    h('p', {}, suppliedAt ? `Supplied ${date(suppliedAt)}` : statusText(status))));
+  h('div', {}, h('p', {}, `Order ${number}`), h('p', {class: 'soft small'}, orderId), h('p', {}, `Placed ${fullDate(placedAt)}`),
+    h('p', {}, suppliedAt ? `Supplied ${fullDate(suppliedAt)}` : statusText(status))));
 
 function goods({lines, seller}) {
   const hasVat = Boolean(seller.vatNumber);
@@ -59,4 +57,4 @@ const vat = receipt => receipt.vat.length > 0 && h('table', {id: 'vat'},
 
 const paid = receipt => receipt.paid.length + receipt.refunds.length > 0 && h('table', {id: 'paid'}, h('tbody', {},
   receipt.paid.map(({way, pence}) => sum(WAYS[way], pence)),
-  receipt.refunds.map(({state, at, pence}) => sum(`${REFUNDS[state] ?? 'Refund on its way'}, ${date(at)}`, -pence))));
+  receipt.refunds.map(({state, at, pence}) => sum(`${REFUNDS[state] ?? 'Refund on its way'}, ${fullDate(at)}`, -pence))));

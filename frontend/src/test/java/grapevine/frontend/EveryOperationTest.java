@@ -136,6 +136,7 @@ class EveryOperationTest {
           "/join",
           "/receipt",
           "/mail",
+          "/privacy",
           "/office",
           "/cluster",
           "/r/vine",

@@ -26,7 +26,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class WebPagesTest {
   private static final String[] BROWSER = {"Accept", "text/html,application/xhtml+xml,*/*;q=0.8"};
   private static final List<String> PAGES =
-      List.of("/", "/kitchen", "/courier", "/cluster", "/join", "/office", "/receipt", "/mail");
+      List.of(
+          "/",
+          "/kitchen",
+          "/courier",
+          "/cluster",
+          "/join",
+          "/office",
+          "/receipt",
+          "/mail",
+          "/privacy");
   private static final Pattern LINKED = Pattern.compile("(?:href|src)=\"(/assets/[^\"]+)\"");
   private static final Pattern IMPORTED = Pattern.compile("(?:from |import\\()'(\\.[^']+)'");
 
@@ -51,7 +60,8 @@ class WebPagesTest {
           Map.entry("vouchers", Set.of("restaurants")),
           Map.entry("webhooks", Set.of("restaurants")),
           Map.entry("takings", Set.of("orders", "payments")),
-          Map.entry("office", Set.of("contacts", "orders", "restaurants", "payments")),
+          Map.entry("erasure", Set.of()),
+          Map.entry("office", Set.of("erasure", "contacts", "orders", "restaurants", "payments")),
           Map.entry("diagram", Set.of()),
           Map.entry("cluster", Set.of("diagram")));
 
@@ -102,6 +112,13 @@ class WebPagesTest {
       assertThat(page.text()).doesNotContainPattern("<script(?![^>]* src=\"/assets/)");
       assertThat(page.text()).doesNotContain("<style").doesNotContainPattern(" on[a-z]+=");
       assertThat(page.text()).doesNotContainPattern("(?:src|href)=\"(?:https?:)?//");
+    }
+  }
+
+  @Test
+  void every_page_leads_to_the_privacy_page() throws IOException {
+    for (String path : PAGES.stream().filter(page -> !page.equals("/privacy")).toList()) {
+      assertThat(get(path, BROWSER).text()).as(path).contains("href=\"/privacy\"");
     }
   }
 

@@ -31,6 +31,8 @@ public final class WebPages {
           "receipt.html",
           "/mail",
           "mail.html",
+          "/privacy",
+          "privacy.html",
           "/office",
           "office.html");
 

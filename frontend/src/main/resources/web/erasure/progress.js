@@ -1,0 +1,86 @@
+// How far an erasure is. Its address needs no login, because the account is gone before the end.
+
+import {account, get, wait} from '../shared/api.js';
+import {fill, h, notice} from '../shared/dom.js';
+import {forgetIfDue, progressUrl} from '../shared/forgetting.js';
+import {fullDate, plural} from '../shared/format.js';
+import {address} from '../shared/router.js';
+
+export {progressUrl};
+
+const REFRESH_MILLIS = 3_000;
+
+/** In the order in which an erasure passes through them. */
+export const STAGES = {
+  ASKED: 'Open orders finish',
+  GATHERING: 'The servers gather all that they have',
+  ERASING: 'The data is erased',
+  PURGING: 'The servers clear their files',
+  COMPLETE: 'Complete',
+};
+
+export async function progressView({argument: id, leaving}) {
+  const news = h('div', {id: 'progress', role: 'status'});
+  const live = h('p', {class: 'soft small'});
+  let shown = '';
+  /** Returns whether it is complete. */
+  const look = async () => {
+    const erasure = await get(`/v1/erasures/${encodeURIComponent(id)}`, {signal: leaving});
+    const isGuestLeft = await forgetIfDue(erasure) && await hasOrders();
+    if (shown !== JSON.stringify(erasure)) {
+      fill(news, summary(erasure), steps(erasure, await Promise.all(erasure.openOrders.map(openOrder))));
+      shown = JSON.stringify(erasure);
+    }
+    if (isGuestLeft) {
+      live.after(guestLeft());
+    }
+    live.textContent = erasure.stage === 'COMPLETE' ? '' : 'This page updates by itself. You can close it: the erasure goes on.';
+    return erasure.stage === 'COMPLETE';
+  };
+  const view = h('div', {}, h('h1', {}, 'Erasing your data'), news, live,
+    h('p', {}, 'Bookmark this page to look again later. It needs no login, and names nobody.'));
+  const follow = async isComplete => {
+    while (!isComplete && !leaving.aborted) {
+      await wait(REFRESH_MILLIS, leaving);
+      isComplete = await look().catch(() => {
+        live.textContent = 'No updates at the moment: trying again …';
+        return false;
+      });
+    }
+  };
+  follow(await look());
+  return view;
+}
+
+const summary = ({stage, askedAt, completedAt, orders}) => stage === 'COMPLETE'
+  ? notice('good', h('p', {}, h('strong', {}, 'Your data is erased.'), ` Every server had confirmed it on ${fullDate(completedAt)}.`,
+    orders > 0 && ` It was removed from ${plural(orders, 'order')}.`))
+  : notice('info', h('p', {}, h('strong', {}, 'It is not complete yet.'), ` It was asked for on ${fullDate(askedAt)}.`));
+
+function steps(erasure, openOrders) {
+  const now = Object.keys(STAGES).indexOf(erasure.stage);
+  return h('ol', {class: 'stages'}, Object.values(STAGES).map((words, index) => index < now || erasure.stage === 'COMPLETE'
+    ? h('li', {}, words, ' ', h('span', {class: 'tag good'}, 'Done'))
+    : index === now ? h('li', {'aria-current': 'step'}, h('strong', {}, words), ' ', h('span', {class: 'tag warn'}, 'Now'), awaited(erasure, openOrders))
+      : h('li', {class: 'soft'}, words)));
+}
+
+const awaited = ({openOrderCount, missing}, openOrders) => [
+  openOrderCount > 0 && h('div', {id: 'open-orders'},
+    h('p', {}, `It waits for ${plural(openOrderCount, 'open order')}. An order that is placed in the meantime is waited for and erased too.`),
+    h('ul', {}, openOrders.map(link => h('li', {}, link)))),
+  missing.length > 0 && h('p', {id: 'missing'},
+    `It waits for ${missing.length === 1 ? 'this server' : 'these servers'}: ${missing.join(', ')}. A server that is switched off does its part when it is back.`),
+];
+
+async function openOrder(id) {
+  const order = await get(`/v1/orders/${encodeURIComponent(id)}`, {patience: 0}).catch(() => null);
+  const isDelivery = Boolean(order?.courier) && order.courier === account()?.id;
+  return h('a', {href: isDelivery ? '/courier' : `/${address('order', id)}`},
+    order ? [`Order ${order.number} at `, h('bdi', {}, order.restaurantName)] : `Order ${id}`);
+}
+
+const hasOrders = () => get('/v1/orders?limit=1', {patience: 0}).then(({items}) => items.length > 0, () => false);
+
+const guestLeft = () => notice('warn', h('p', {id: 'guest-left'},
+  'This browser has also placed orders without the account. They are not part of this erasure. ', h('a', {href: address('erase')}, 'Erase them too'), '.'));

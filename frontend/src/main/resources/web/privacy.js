@@ -1,0 +1,50 @@
+// The page /privacy: what this cluster keeps, and where people see or erase their own data.
+
+import {loginForm} from './accounts/login.js';
+import {eraseView} from './erasure/erase.js';
+import {personalData} from './erasure/personal-data.js';
+import {progressView} from './erasure/progress.js';
+import {statement} from './erasure/statement.js';
+import {whoseData} from './erasure/whose.js';
+import {get, onSession} from './shared/api.js';
+import {startBanner} from './shared/banner.js';
+import {brandAsOnlyShop, brandName} from './shared/brand.js';
+import {h} from './shared/dom.js';
+import {address, go, place, start} from './shared/router.js';
+
+/** Thousands of orders take longer than other answers. */
+const EXPORT_MILLIS = 60_000;
+
+async function statementView({leaving}) {
+  return [
+    h('h1', {}, 'Privacy'),
+    h('section', {class: 'panel'}, h('h2', {}, 'Your own data'), whoseData(''),
+      h('p', {class: 'actions'}, h('a', {href: address('data'), class: 'button main', id: 'see'}, 'See my data'),
+        h('a', {href: address('erase'), class: 'button', id: 'erase'}, 'Erase my data'))),
+    statement(await get('/v1/privacy', {signal: leaving})),
+  ];
+}
+
+async function dataView({leaving}) {
+  const data = await get('/v1/personal-data', {signal: leaving, millis: EXPORT_MILLIS});
+  return [h('h1', {}, 'Your data'), whoseData('data'), personalData(data, {fileName: 'my-data.json'})];
+}
+
+/** The argument is the view that comes after the login. */
+const loginView = ({argument}) =>
+  [h('h1', {}, 'Log in'), loginForm({canSignUp: false, done: () => go(address(argument), {replace: true})})];
+
+const withWayBack = view => async context =>
+  [h('p', {class: 'screen-only'}, h('a', {href: address(''), 'data-icon': 'back'}, 'Privacy')), await view(context)];
+
+startBanner(document.getElementById('banner'));
+brandAsOnlyShop();
+start(document.getElementById('main'), {
+  '': statementView,
+  data: withWayBack(dataView),
+  erase: withWayBack(eraseView),
+  erasure: withWayBack(progressView),
+  login: withWayBack(loginView),
+}, brandName);
+// Nobody may read or erase under a name that is not theirs any more.
+onSession((_, why) => why && place().name !== 'erasure' && go(location.hash || address(''), {replace: true}));

@@ -1,0 +1,6 @@
+// The link to /privacy beside a form. It opens another tab, so that nothing that was typed is lost.
+
+import {h} from './dom.js';
+
+export const privacyLink = () =>
+  h('p', {class: 'soft small privacy-link'}, h('a', {href: '/privacy', target: '_blank'}, 'What happens to your data'));

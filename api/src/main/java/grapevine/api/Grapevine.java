@@ -277,6 +277,14 @@ public final class Grapevine implements AutoCloseable {
     return new Response(ask(frontEnds::logOut));
   }
 
+  /**
+   * Forgets the login and the guest, also in the session file, and sends nothing. It is meant for
+   * the end of an erasure: this object then acts for a new guest, and cannot reach the old orders.
+   */
+  public void forgetSession() {
+    frontEnds.forgetSession();
+  }
+
   /** Sends any request of the HTTP API, and returns the JSON of the answer. */
   public String send(Request request) {
     return exchange(request).json();

@@ -159,7 +159,7 @@ public final class ClientFixture implements BeforeEachCallback, AfterEachCallbac
             () -> LineSource.of(input),
             false,
             screen,
-            Map.of("GRAPEVINE_FRONT_ENDS", frontEnds),
+            Map.of("GRAPEVINE_FRONT_ENDS", frontEnds, "HOME", folder.get().toString()),
             new WaitDisplay(screen.err(), false));
     int exitCode = RootCommand.run(terminal, all.toArray(String[]::new));
     out = outBytes.toString(StandardCharsets.UTF_8);

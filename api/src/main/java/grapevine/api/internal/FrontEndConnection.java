@@ -32,6 +32,10 @@ final class FrontEndConnection {
   private static final MediaType JSON = MediaType.get("application/json");
 
   static final long BODY_LIMIT_BYTES = 4L * 1024 * 1024;
+
+  /** A file can hold all orders of a person. */
+  private static final long FILE_LIMIT_BYTES = 64 * BODY_LIMIT_BYTES;
+
   private static final long CONNECT_LIMIT_MILLIS = 2_000;
 
   /** Front ends take eight, and a stream also sends the id of its last event. */
@@ -226,9 +230,9 @@ final class FrontEndConnection {
   }
 
   private static Attempt judge(HttpUrl frontEnd, Call call, Response response) throws IOException {
-    ByteString bytes = boundedBytes(response);
     int status = response.code();
     boolean isFile = call.isDownload() && response.isSuccessful();
+    ByteString bytes = boundedBytes(response, isFile ? FILE_LIMIT_BYTES : BODY_LIMIT_BYTES);
     String text = isFile ? "" : bytes.utf8();
     JsonNode json = isFile ? MissingNode.getInstance() : parse(text);
     if (json == null || status < 200 || (status >= 300 && status < 400)) {
@@ -254,7 +258,7 @@ final class FrontEndConnection {
 
   /** Why a stream was refused. */
   static Problem refusal(HttpUrl frontEnd, Response response) throws IOException {
-    String text = boundedBytes(response).utf8();
+    String text = boundedBytes(response, BODY_LIMIT_BYTES).utf8();
     JsonNode json = parse(text);
     return json == null
         ? notFromFrontEnd(frontEnd, response.code())
@@ -268,9 +272,9 @@ final class FrontEndConnection {
         frontEnd + " answered " + status + ", but not with JSON as a front end does");
   }
 
-  private static ByteString boundedBytes(Response response) throws IOException {
-    if (response.body().source().request(BODY_LIMIT_BYTES + 1)) {
-      throw new IOException("the answer is longer than " + BODY_LIMIT_BYTES + " bytes");
+  private static ByteString boundedBytes(Response response, long limitBytes) throws IOException {
+    if (response.body().source().request(limitBytes + 1)) {
+      throw new IOException("the answer is longer than " + limitBytes + " bytes");
     }
     return response.body().source().getBuffer().readByteString();
   }

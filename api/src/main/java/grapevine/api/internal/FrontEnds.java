@@ -81,6 +81,11 @@ public final class FrontEnds implements AutoCloseable {
     return answer;
   }
 
+  /** Keeps the causal token, which names nobody, so that no answer shows what was erased. */
+  public void forgetSession() {
+    session.change(known -> Session.EMPTY.withCausalToken(known.causalToken()));
+  }
+
   private void keepLogin(String login) {
     session.change(known -> known.withLogin(login));
   }

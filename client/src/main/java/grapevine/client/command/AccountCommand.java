@@ -21,7 +21,7 @@ final class AccountCommand {
 
   @Command(
       name = "account",
-      description = "Create, list or delete accounts, or set the owner of a restaurant.",
+      description = "Manage accounts and owners, or see and erase personal data.",
       footer = {
         "  grapevine account create ann",
         "  grapevine account create boss --role operator --cluster-key data/cluster.key",
@@ -29,7 +29,7 @@ final class AccountCommand {
       })
   static void account(@Mixin Invocation user) {
     user.askForSubcommand(
-        "choose create, list, delete or own, as in: grapevine account create ann");
+        "choose create, list, delete, own, export, erase or erasure, as in: grapevine account create ann");
   }
 
   @Command(
@@ -104,7 +104,12 @@ final class AccountCommand {
       name = "delete",
       description = "Delete your account; operators can delete any account.",
       footerHeading = "%nExample:%n",
-      footer = {"  grapevine account delete ann", "", "Nobody can use its name again."})
+      footer = {
+        "  grapevine account delete ann",
+        "",
+        "Nobody can log in with it or use its name again. Its orders and other data",
+        "stay. To remove those too, use: grapevine account erase"
+      })
   static void delete(
       @Parameters(index = "0", paramLabel = "NAME", description = "The account's name.")
           String name,

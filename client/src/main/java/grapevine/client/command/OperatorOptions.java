@@ -13,6 +13,10 @@ final class OperatorOptions {
       description = "The cluster's key, instead of logging in as an operator.")
   private Path clusterKey;
 
+  boolean isGiven() {
+    return clusterKey != null;
+  }
+
   /** Adds the key's credential, if the option was given. */
   Request authorise(Request request) {
     return read().apply(request);

@@ -21,6 +21,10 @@ final class PasswordOptions {
       description = "The password is its first line. Default: $" + VARIABLE + ", else a prompt.")
   private Path file;
 
+  boolean hasFile() {
+    return file != null;
+  }
+
   /**
    * @param isNew a new password, which has to be typed twice
    */

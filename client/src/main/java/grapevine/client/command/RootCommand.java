@@ -39,6 +39,7 @@ import picocli.CommandLine.ScopeType;
       "5:conflict",
       "6:unreachable; nothing was changed",
       "7:outcome unknown: repeat with the same key",
+      "8:an erasure has begun, but is not complete yet",
       "130:interrupted"
     })
 public final class RootCommand implements Runnable {
@@ -73,7 +74,9 @@ public final class RootCommand implements Runnable {
           new Entry(TermsCommand.class, "terms"),
           new Entry(PaymentCommands.class, "payments"),
           new Entry(LimitCommands.class, "voucher"),
-          new Entry(AccountCommand.class, "account").with("create", "list", "delete", "own"),
+          new Entry(AccountCommand.class, "account")
+              .with("create", "list", "delete", "own")
+              .with(PersonalDataCommands.class, "export", "erase", "erasure"),
           new Entry(AccountCommand.class, "login"),
           new Entry(AccountCommand.class, "logout"),
           new Entry(AccountCommand.class, "whoami"),

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
@@ -65,6 +66,13 @@ public record UserTerminal(
     Screen plain =
         new Screen(screen.out(), screen.err(), screen.width(), false, screen.poundSign());
     return new UserTerminal(stdin, input, inputIsTerminal, plain, environment, waitDisplay);
+  }
+
+  /** The same terminal for a command that asks several questions, since each input reads ahead. */
+  UserTerminal withOneInput() {
+    AtomicReference<LineSource> opened = new AtomicReference<>();
+    Supplier<LineSource> one = () -> opened.updateAndGet(it -> it == null ? input.get() : it);
+    return new UserTerminal(stdin, one, inputIsTerminal, screen, environment, waitDisplay);
   }
 
   static boolean allowsColour(Map<String, String> environment) {

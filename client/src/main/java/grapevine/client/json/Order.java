@@ -31,6 +31,7 @@ public record Order(
     FreeText doorNote,
     boolean mentionsAllergy,
     boolean byTelephone,
+    boolean erased,
     String placedAt,
     String readyAt,
     String wantedAt,

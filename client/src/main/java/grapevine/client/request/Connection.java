@@ -73,6 +73,10 @@ public final class Connection implements AutoCloseable {
     return answer(display.during(grapevine::closeSession));
   }
 
+  public void forgetSession() {
+    grapevine.forgetSession();
+  }
+
   public Subscription follow(Request request, Watcher<String> watcher) {
     return grapevine.follow(request, watcher);
   }

@@ -13,6 +13,7 @@ public enum ExitCode {
   CONFLICT(5),
   UNREACHABLE(6),
   OUTCOME_UNKNOWN(7),
+  UNDER_WAY(8),
   INTERRUPTED(130);
 
   private final int number;

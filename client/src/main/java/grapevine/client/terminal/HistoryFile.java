@@ -8,11 +8,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 
 /** The file with the lines typed earlier. Only its owner can read it. */
-final class HistoryFile {
+public final class HistoryFile {
   static final int LINES_MAX = 500;
   private static final String FILE_MODE = "rw-------";
 
   private HistoryFile() {}
+
+  public static void delete(Map<String, String> environment) throws IOException {
+    Files.deleteIfExists(in(environment, HomeFolder.of(environment)));
+  }
 
   /** {@code $XDG_STATE_HOME/grapevine/history}, or the session's folder if that is not set. */
   static Path in(Map<String, String> environment, Path home) {

@@ -127,7 +127,9 @@ public final class OrderText {
     }
     parts.add(to.phone().toString());
     parts.removeIf(String::isEmpty);
-    if (!parts.isEmpty()) {
+    if (order.erased()) {
+      lines.add("The customer's data is erased");
+    } else if (!parts.isEmpty()) {
       lines.add("For " + String.join(", ", parts));
     }
     if (order.byTelephone()) {

@@ -1,0 +1,44 @@
+package grapevine.client.text;
+
+import grapevine.client.json.Erasure;
+import java.util.List;
+
+/** Says what an erasure does, and how far it is. */
+public final class ErasureText {
+  private ErasureText() {}
+
+  /** For the question before it. */
+  public static List<String> warning(String whose) {
+    return List.of(
+        "This erases " + whose + ". Nobody can undo it. Open orders finish first.",
+        "It removes names, addresses, phone numbers, notes and messages. Dishes, amounts and VAT"
+            + " stay. It cannot reach backups, printed tickets, or what others have received.");
+  }
+
+  public static String progress(Erasure erasure) {
+    if (erasure.isComplete()) {
+      return "Erased on every server, with " + orders(erasure.orders(), "order") + ".";
+    }
+    if (erasure.openOrderCount() > 0) {
+      String ids = String.join(", ", erasure.openOrders());
+      return "Waiting for "
+          + orders(erasure.openOrderCount(), "open order")
+          + (ids.isEmpty() ? "." : ": " + ids);
+    }
+    String doing =
+        switch (erasure.stage()) {
+          case "ASKED" -> "It is about to begin.";
+          case "GATHERING" -> "The servers gather all that they have.";
+          case "ERASING" -> "The data is being erased.";
+          case "PURGING" -> "The servers clear their files.";
+          default -> erasure.stage() + ".";
+        };
+    return erasure.missing().isEmpty()
+        ? doing
+        : doing + " Waiting for " + String.join(", ", erasure.missing()) + ".";
+  }
+
+  private static String orders(long count, String one) {
+    return count + " " + one + (count == 1 ? "" : "s");
+  }
+}

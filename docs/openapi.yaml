@@ -75,6 +75,7 @@ tags:
   - {name: accounts, description: 'Accounts, sessions, staff and links'}
   - {name: webhooks, description: 'Telling tills and fleets what happens to orders'}
   - {name: mail, description: 'E-mail addresses, and the links in mails'}
+  - {name: privacy, description: 'Seeing and erasing personal data'}
   - {name: office, description: 'What operators look for in the whole cluster'}
   - {name: operation, description: 'For operators, scripts and load balancers'}
 paths:
@@ -3730,6 +3731,124 @@ paths:
         '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/erasures:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    post:
+      tags: [privacy]
+      summary: Erase your personal data, or somebody else's (operators)
+      x-roles: [anybody]
+      description: >-
+        A guest sends `{}`, and an account its password. An operator names an account or orders. Open orders finish first; then the account is
+        closed. Amounts, dishes and VAT stay. Asking twice gives the open erasure. A retry works even when the session has ended.
+      security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ErasureRequest'}
+            examples:
+              account: {value: {account: Ann Lee}, x-roles: [OPERATOR]}
+      responses:
+        '202':
+          description: The erasure has begun.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Erasure'}}}
+        '400': {$ref: '#/components/responses/BadWrite'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchPerson'}
+        '409': {$ref: '#/components/responses/ErasureBlocked'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJson'}
+        '422': {$ref: '#/components/responses/KeyReused'}
+        '429': {$ref: '#/components/responses/TooManyAttempts'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+    get:
+      tags: [privacy]
+      summary: All erasures, last changed first (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
+      responses:
+        '200':
+          description: A page of erasures.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ErasurePage'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  '/v1/erasures/{erasureId}':
+    parameters: [{name: erasureId, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}},
+      {$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [privacy]
+      summary: How far an erasure is
+      x-roles: [anybody]
+      description: It needs no login, because the account is closed on the way. A session that has ended is ignored.
+      security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
+      responses:
+        '200':
+          description: The erasure.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Erasure'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoCredential'}
+        '404': {$ref: '#/components/responses/NoSuchErasure'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/personal-data:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [privacy]
+      summary: All that is known of you, or of somebody else (operators)
+      x-roles: [anybody]
+      security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
+      parameters:
+        - {name: account, in: query, description: 'For operators: a name or an id', schema: {$ref: '#/components/schemas/ShortText'}}
+        - {name: order, in: query, description: 'For operators: the guest, caller or account of this order', schema: {$ref: '#/components/schemas/Id'}}
+      responses:
+        '200':
+          description: A file to save.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'},
+            Content-Disposition: {required: true, description: The name of the file, schema: {type: string}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PersonalData'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchPerson'}
+        '409': {$ref: '#/components/responses/ExportTooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/privacy:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [privacy]
+      summary: How long this cluster keeps personal data, and who else gets it
+      x-roles: [anybody]
+      responses:
+        '200':
+          description: The facts.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Privacy'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoSession'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/settings:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
@@ -4528,6 +4647,30 @@ components:
         Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
       content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
         {properties: {code: {enum: [MAIL_OFF]}}}]}}}
+    NoSuchPerson:
+      description: No such account or order.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ACCOUNT_UNKNOWN, ORDER_UNKNOWN]}}}]}}}
+    NoSuchErasure:
+      description: No such erasure.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ERASURE_UNKNOWN]}}}]}}}
+    ErasureBlocked:
+      description: The account owns a restaurant that takes orders, or is the last operator.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [ERASURE_BLOCKED]}}}]}}}
+    ExportTooLarge:
+      description: The file would have more than 32 MiB.
+      headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+        Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+      content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'},
+        {properties: {code: {enum: [EXPORT_TOO_LARGE]}}}]}}}
     StaffFull:
       description: The restaurant has 200 people, or the person 50 jobs.
       headers: {Causal-Token: {$ref: '#/components/headers/CausalTokenPerhaps'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
@@ -5981,6 +6124,7 @@ components:
         doorNote: {type: string, description: 'Absent if the order has only one note. The kitchen sees it only if it delivers itself, or if it may speak of an allergy'}
         drivers: {$ref: '#/components/schemas/Drivers', description: 'As the restaurant had chosen when the order was placed. Absent for PUBLIC'}
         handedOver: {const: true, description: 'Present while the courier is one whom the restaurant has chosen'}
+        erased: {const: true, description: 'Present if its personal data is erased. Name, first line and reasons then read Erased; postcode, phone and notes are null'}
         byTelephone: {const: true, description: 'Present if the restaurant has entered the order for a caller'}
         mentionsAllergy: {type: boolean, description: 'Whether a note, for the order or for a dish, may speak of an allergy'}
         placedAt: {$ref: '#/components/schemas/Time'}
@@ -6662,6 +6806,163 @@ components:
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
         looked: {$ref: '#/components/schemas/Looked'}
         restaurantsLeft: {type: integer, minimum: 0, description: 'How many are still to be looked at. For UNANSWERED, all count as one'}
+    ErasureRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        password: {type: string, maxLength: 500, description: 'Of the account that is logged in'}
+        account: {type: string, maxLength: 100, description: 'For operators: a name or an id, also of a deleted account'}
+        orderIds: {type: array, minItems: 1, maxItems: 1000, description: For operators, items: {$ref: '#/components/schemas/Id'}}
+        wholeCustomer: {type: boolean, default: false, description: 'Also all else of the guests, the callers and the one account that these orders belong to'}
+    Erasure:
+      type: object
+      additionalProperties: false
+      required: [id, kind, stage, askedAt, completedAt, orders, missing, openOrderCount, openOrders]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        kind: {enum: [PERSON, RETENTION]}
+        stage: {enum: [ASKED, GATHERING, ERASING, PURGING, COMPLETE]}
+        askedAt: {$ref: '#/components/schemas/Time'}
+        completedAt: {$ref: '#/components/schemas/TimeOrNull'}
+        orders: {type: integer, minimum: 0, description: 'How many it has erased so far'}
+        missing: {type: array, description: 'The replica managers that it waits for', items: {type: string}}
+        openOrderCount: {type: integer, minimum: 0, description: 'How many orders have to finish first'}
+        openOrders: {type: array, description: 'Their ids; empty for all but the person and operators', items: {$ref: '#/components/schemas/Id'}}
+    ErasurePage:
+      type: object
+      additionalProperties: false
+      required: [items, nextCursor]
+      properties:
+        items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Erasure'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+    PersonalData:
+      type: object
+      additionalProperties: false
+      required: [exportedAt, account, names, orders, deliveries, messages, notices, reviews, reviewAnswers, favourites, emails, devices, addresses, mails]
+      properties:
+        exportedAt: {$ref: '#/components/schemas/Time'}
+        account:
+          type: [object, 'null']
+          additionalProperties: false
+          required: [id, name, role, createdAt, deleted, approval, jobs, restaurants]
+          properties:
+            id: {$ref: '#/components/schemas/Id'}
+            name: {type: string}
+            role: {$ref: '#/components/schemas/Role'}
+            createdAt: {$ref: '#/components/schemas/Time'}
+            deleted: {type: boolean}
+            approval: {enum: [APPROVED, WAITING, WITHDRAWN, null]}
+            jobs: {$ref: '#/components/schemas/Jobs'}
+            restaurants: {type: array, description: 'Those that it owns', items: {$ref: '#/components/schemas/Id'}}
+        names: {type: array, items: {type: string}}
+        orders: {type: array, items: {$ref: '#/components/schemas/Order'}}
+        deliveries: {type: array, description: 'Made as a courier; without their customers', items: {$ref: '#/components/schemas/Order'}}
+        messages:
+          type: array
+          description: Written and received
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, kind, about, from, role, text, at, written]
+            properties:
+              id: {$ref: '#/components/schemas/Id'}
+              kind: {enum: [ORDER, DIRECT, BROADCAST]}
+              about: {type: [string, 'null']}
+              from: {type: string}
+              role: {type: string}
+              text: {type: string}
+              at: {$ref: '#/components/schemas/Time'}
+              written: {type: boolean}
+        notices: {type: array, items: {$ref: '#/components/schemas/Notice'}}
+        reviews: {type: array, description: 'Every version', items: {$ref: '#/components/schemas/Review'}}
+        reviewAnswers:
+          type: array
+          description: What restaurants have said to them
+          items:
+            type: object
+            additionalProperties: false
+            required: [orderId, text, at]
+            properties:
+              orderId: {$ref: '#/components/schemas/Id'}
+              text: {type: string}
+              at: {$ref: '#/components/schemas/Time'}
+        favourites:
+          type: array
+          description: Every change
+          items:
+            type: object
+            additionalProperties: false
+            required: [restaurantId, 'on', at]
+            properties:
+              restaurantId: {$ref: '#/components/schemas/Id'}
+              'on': {type: boolean}
+              at: {$ref: '#/components/schemas/Time'}
+        emails:
+          type: array
+          description: Every change; null removes the address
+          items:
+            type: object
+            additionalProperties: false
+            required: [email, at]
+            properties:
+              email: {type: [string, 'null']}
+              at: {$ref: '#/components/schemas/Time'}
+        devices:
+          type: array
+          description: Every change of a push subscription, without its keys
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, kind, restaurantId, service, area, removed, at]
+            properties:
+              id: {$ref: '#/components/schemas/Id'}
+              kind: {enum: [CUSTOMER, KITCHEN, COURIER]}
+              restaurantId: {type: [string, 'null']}
+              service: {type: [string, 'null'], description: 'The host of the push service'}
+              area: {type: [object, 'null'], description: 'Where a courier works'}
+              removed: {type: boolean}
+              at: {$ref: '#/components/schemas/Time'}
+        addresses:
+          type: array
+          description: All that were ever saved
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, line1, line2, postcode, phone, doorNote, at]
+            properties:
+              name: {type: string}
+              line1: {type: string}
+              line2: {type: [string, 'null']}
+              postcode: {type: string}
+              phone: {type: [string, 'null']}
+              doorNote: {type: [string, 'null']}
+              at: {$ref: '#/components/schemas/Time'}
+        mails:
+          type: array
+          description: Those that were to be sent
+          items:
+            type: object
+            additionalProperties: false
+            required: [about, state, at]
+            properties:
+              about: {type: string, description: 'CONFIRM, RESET, TEST, or the id of an order'}
+              state: {enum: [WANTED, TAKEN, DONE, GIVEN_UP]}
+              at: {$ref: '#/components/schemas/Time'}
+    Privacy:
+      type: object
+      additionalProperties: false
+      required: [retentionMonths, postcodeLookups, openData, stripe, mail, push, webhooks, sessionHours, guestCookieDays, tokenCookieDays]
+      properties:
+        retentionMonths: {type: [integer, 'null'], description: 'Null if personal data stays until somebody asks'}
+        postcodeLookups: {type: boolean, description: 'Whether postcodes go to postcodes.io'}
+        openData: {type: boolean, description: 'Whether OpenStreetMap and the Food Standards Agency are asked about areas'}
+        stripe: {type: boolean}
+        mail: {type: boolean}
+        push: {type: boolean, description: 'Whether devices can subscribe to push messages'}
+        webhooks: {type: boolean, description: 'Whether any restaurant or operator has a webhook that gets orders'}
+        sessionHours: {type: integer}
+        guestCookieDays: {type: integer}
+        tokenCookieDays: {type: integer}
     AccountPage:
       type: object
       additionalProperties: false
@@ -7321,5 +7622,5 @@ components:
         MENU_FULL, MENU_FILE_REFUSED, ADDRESSES_FULL, FAVOURITES_FULL, CURSOR_EXPIRED, BODY_TOO_LARGE, URI_TOO_LONG, UNSUPPORTED_MEDIA_TYPE, POSTCODE_INVALID, NAME_INVALID,
         EDIT_INVALID, NOT_ORDERABLE, IDEMPOTENCY_KEY_REUSED, TOO_MANY_REQUESTS, HTTPS_REQUIRED, HEADERS_TOO_LARGE, INTERNAL_ERROR, NO_REPLICA_AVAILABLE, OVERLOADED,
         NOT_COVERED, NO_MAJORITY, PROVIDER_UNAVAILABLE, UPGRADE_UNDER_WAY, OUTCOME_UNKNOWN, INSUFFICIENT_STORAGE, CREDENTIALS_WRONG, ACCOUNT_UNKNOWN, TOO_MANY_ATTEMPTS,
-        WEBHOOK_UNKNOWN, WEBHOOKS_FULL, WEBHOOK_OFF,
+        WEBHOOK_UNKNOWN, WEBHOOKS_FULL, WEBHOOK_OFF, ERASURE_UNKNOWN, ERASURE_BLOCKED, EXPORT_TOO_LARGE,
         NOT_APPROVED, MAIL_OFF, STAFF_FULL, LINK_GONE]

@@ -26,6 +26,7 @@ class ArchitectureTest {
           Map.entry("cluster", List.of("orders")),
           Map.entry("contacts", List.of("deliveries", "places")),
           Map.entry("deliveries", List.of("orders", "places")),
+          Map.entry("erasure", List.of("accounts")),
           Map.entry("events", List.of("deliveries", "orders")),
           Map.entry("mail", List.of("accounts", "contacts")),
           Map.entry("messages", List.of()),

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 import org.junit.jupiter.api.Test;
@@ -62,12 +63,13 @@ class EveryOperationTest {
     beSomebody();
     tellTills();
     mail();
+    forget();
     operate();
 
     TreeSet<String> never = new TreeSet<>();
     for (Operation operation : Contract.shipped().operations()) {
       boolean isDone =
-          frontEnd.coverage().has(operation, 200) || frontEnd.coverage().has(operation, 201);
+          Stream.of(200, 201, 202).anyMatch(status -> frontEnd.coverage().has(operation, status));
       if (!isDone) {
         never.add(operation.toString());
       }
@@ -412,6 +414,16 @@ class EveryOperationTest {
     done(frontEnd.get("/v1/mails", OPERATOR));
   }
 
+  private void forget() {
+    String[] guest = {
+      "Grapevine-Guest", post("/v1/orders", Basket.order()).header("Grapevine-Guest")
+    };
+    done(frontEnd.get("/v1/privacy"));
+    done(frontEnd.get("/v1/personal-data", guest));
+    done(frontEnd.get("/v1/erasures/" + post("/v1/erasures", "{}", guest).text("id")));
+    done(frontEnd.get("/v1/erasures", OPERATOR));
+  }
+
   private void beSomebody() {
     String ann = "{\"name\":\"Ann\",\"password\":\"correct horse\"}";
     post("/v1/accounts", ann);
@@ -474,7 +486,7 @@ class EveryOperationTest {
   }
 
   private static HttpAnswer done(HttpAnswer answer) {
-    assertThat(answer.status()).as(answer.json().toString()).isBetween(200, 201);
+    assertThat(answer.status()).as(answer.json().toString()).isBetween(200, 202);
     return answer;
   }
 

@@ -24,6 +24,8 @@ import grapevine.ordering.accounts.SessionSigner;
 import grapevine.ordering.accounts.SetJob;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.Scope;
 import grapevine.ordering.mail.MailKeys;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -157,6 +159,10 @@ final class Scene {
     }
     if (path.contains("{webhookId}")) {
       registerWebhook(sample.operation().method().equals("DELETE") ? "own" + number : "shared");
+    }
+    if (path.contains("{erasureId}")) {
+      names.put("erasureId", "e-" + number);
+      frontEnd.cluster().force(new AskErasure("e-" + number, Scope.ofGuest(guestId), 1));
     }
     if (path.contains("{hash}")) {
       names.put("hash", frontEnd.cluster().photos().put(Pictures.blob()).join());

@@ -13,8 +13,8 @@ public final class Erased {
 
   private Erased() {}
 
-  /** A fact that has this in its field {@code audience} is erased with the person. */
-  public static String audienceOf(String personId) {
-    return "person/" + personId;
+  /** A fact that has this in its field {@code audience} is erased with the person or order. */
+  public static String audienceOf(String id) {
+    return "person/" + id;
   }
 }

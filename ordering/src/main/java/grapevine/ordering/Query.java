@@ -6,6 +6,7 @@ import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.erasure.ErasureQuery;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.messages.MessageQuery;
 import grapevine.ordering.office.OfficeQuery;
@@ -49,6 +50,7 @@ import grapevine.ordering.webhooks.WebhookQuery;
   WebhookQuery.class,
   GetContacts.class,
   OfficeQuery.class,
+  ErasureQuery.class,
   ReadWatched.class
 })
 public interface Query<A extends Answer> {

@@ -675,6 +675,7 @@ class VocabularyJsonTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

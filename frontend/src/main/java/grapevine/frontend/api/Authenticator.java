@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 public final class Authenticator {
   static final String GUEST = "Grapevine-Guest";
-  private static final Duration COOKIE_LIFE = Duration.ofDays(365);
+  public static final Duration COOKIE_LIFE = Duration.ofDays(365);
 
   private static final Pattern BEARER = Pattern.compile("(?i:Bearer) +(\\S+)");
 

@@ -13,6 +13,7 @@ import grapevine.ordering.accounts.Session;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -92,6 +93,42 @@ public final class CallHandler {
     return request -> answerFirst(request, IdempotencyKey.ofOrFresh(request), work);
   }
 
+  /**
+   * Like {@link #firstWrite}, for a write that ends the caller's session.
+   *
+   * @param retry answers if the write was made already. It runs before the session is checked
+   */
+  public Endpoint lastWrite(
+      Function<ClusterCall, CompletableFuture<Optional<Reply>>> retry, Work work) {
+    return request -> {
+      IdempotencyKey key = IdempotencyKey.of(request);
+      return run(
+          request,
+          authenticator.identify(request, key),
+          Optional.of(key),
+          call ->
+              retry
+                  .apply(call)
+                  .thenCompose(
+                      known ->
+                          known
+                              .map(CompletableFuture::completedFuture)
+                              .orElseGet(() -> whenValid(call, work))));
+    };
+  }
+
+  /** An endpoint that takes a caller whose session has ended for a guest. */
+  public Endpoint anybody(Work work) {
+    return request ->
+        begin(() -> answer(request, work))
+            .exceptionally(failure -> Failures.toProblem(failure).toReply(request.path()))
+            .thenCompose(
+                reply ->
+                    reply.status() == ProblemCode.SESSION_INVALID.status()
+                        ? answerGuest(request, work)
+                        : CompletableFuture.completedFuture(reply));
+  }
+
   /** For an endpoint that checks its path or parameters before the sender is identified. */
   public CompletableFuture<Reply> answer(ApiRequest request, Work work) {
     return answer(request, authenticator.identify(request), Optional.empty(), work);
@@ -136,12 +173,17 @@ public final class CallHandler {
 
   private CompletableFuture<Reply> answer(
       ApiRequest request, Customer customer, Optional<IdempotencyKey> key, Work work) {
+    return run(request, customer, key, call -> whenValid(call, work));
+  }
+
+  private CompletableFuture<Reply> run(
+      ApiRequest request, Customer customer, Optional<IdempotencyKey> key, Work work) {
     ClusterCall call =
         new ClusterCall(request, customer, key, tokens.of(request), loop, forcedSeen);
     if (!admission.enterCustomer(customer.id())) {
       throw ProblemCode.TOO_MANY_REQUESTS.refused();
     }
-    return begin(() -> whenValid(call, work))
+    return begin(() -> work.on(call))
         .whenComplete((reply, failure) -> admission.leaveCustomer(customer.id()))
         .exceptionally(failure -> Failures.toProblem(failure).toReply(request.path()))
         .thenApply(reply -> close(call, reply));

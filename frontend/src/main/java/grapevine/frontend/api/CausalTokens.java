@@ -22,7 +22,7 @@ public final class CausalTokens {
   static final String NAME = "Causal-Token";
   private static final String LAST_EVENT = "Last-Event-ID";
   private static final int TOKENS_MAX = 8;
-  private static final Duration COOKIE_LIFE = Duration.ofDays(7);
+  public static final Duration COOKIE_LIFE = Duration.ofDays(7);
 
   private final TokenSigner signer;
   private final LongSupplier nowMillis;

@@ -26,6 +26,7 @@ import grapevine.protocol.FrontEndEffect.Refused;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -118,6 +119,14 @@ public final class ClusterCall {
    */
   public Hash128 requestHash(Object body) {
     return CanonicalHash.requestHash(request.path(), Json.bytes(body));
+  }
+
+  /**
+   * For a body with a person's name, if no erasure can find its hash. The hash of what this returns
+   * allows no guess, because the client's key is stored nowhere.
+   */
+  public Object salted(Object body) {
+    return List.of(callIdOfStep("salt"), body);
   }
 
   /** The sender, with the rights that the check of the session has found. */

@@ -27,6 +27,7 @@ final class CallerFilter extends Handler.Wrapper {
   private static final Set<List<String>> ENTRIES =
       Set.of(
           List.of("v1", "accounts"),
+          List.of("v1", "erasures"),
           List.of("v1", "names"),
           List.of("v1", "notices"),
           List.of("v1", "links"),

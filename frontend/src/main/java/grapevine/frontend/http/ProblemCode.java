@@ -135,6 +135,13 @@ public enum ProblemCode {
   WEBHOOKS_FULL(409, "No more webhooks can be added", "There are 10 already. Remove one first."),
   WEBHOOK_OFF(409, "The webhook is not on", "Switch it on, or register a new one."),
   MAIL_OFF(409, "This site sends no e-mail", "Its operator can switch mail on in the office."),
+  ERASURE_UNKNOWN(404, "No such erasure", "Take the id from the answer to POST /v1/erasures."),
+  ERASURE_BLOCKED(
+      409, "This account cannot be erased yet", "Nothing was changed. Hand its duties over first."),
+  EXPORT_TOO_LARGE(
+      409,
+      "The personal data does not fit into one file",
+      "Read the orders page by page from GET /v1/orders."),
   STAFF_FULL(
       409,
       "No more staff can be added",

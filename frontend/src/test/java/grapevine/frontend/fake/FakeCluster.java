@@ -48,6 +48,7 @@ import grapevine.ordering.places.ProviderFact;
 import grapevine.ordering.restaurants.KitchenEdit;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
@@ -73,6 +74,7 @@ public final class FakeCluster implements ReplicaCluster {
   /** Of the accounts that {@link #signUp} creates. */
   public static final String PASSWORD = "correct horse";
 
+  private static final int STEPS_MAX = 10_000;
   private static final HeldPort UNUSED_PORT = new HeldPort();
 
   /** The URL of a replica manager that does not answer HTTP. */
@@ -417,6 +419,11 @@ public final class FakeCluster implements ReplicaCluster {
     force(RaiseLevel.ofNewCluster(FeatureLevel.KNOWN));
   }
 
+  /** Makes a causal update with a call id that others know. */
+  public void make(CallId callId, Operation operation) {
+    state.make(callId, operation);
+  }
+
   /** Makes a causal update as if it came from another front end. */
   public void make(Operation operation) {
     state.make(operation);
@@ -438,6 +445,20 @@ public final class FakeCluster implements ReplicaCluster {
     if (!(result instanceof ForcedResult.Done)) {
       throw new IllegalStateException(operation + " was refused: " + result);
     }
+  }
+
+  /** Takes all steps of erasures that are due now. */
+  public void erase() {
+    for (int steps = 0; state.erase(nowMillis.getAsLong()); steps++) {
+      if (steps == STEPS_MAX) {
+        throw new AssertionError("the eraser does not come to rest");
+      }
+    }
+  }
+
+  /** All rows of the state. */
+  public List<OperationRow> rows() {
+    return state.rows();
   }
 
   /** An outbox with these performers. It works only when the test runs it. */

@@ -10,6 +10,7 @@ import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.answer.QueryAnswering;
 import grapevine.ordering.answer.RestaurantMemory;
 import grapevine.ordering.catalogue.CatalogueQueries;
+import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.places.ProviderFact;
 import grapevine.ordering.places.ProviderFact.PostcodeResolved;
 import grapevine.ordering.places.ProviderMode;
@@ -33,7 +34,10 @@ import grapevine.protocol.Update;
 import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -48,6 +52,7 @@ final class SharedState implements CommittedStates {
   private static final int PATIENCE = 3;
 
   private final OrderingState value = new OrderingState(RowsOnDisk.NONE, 0, 0, this::executed);
+  private final Eraser eraser = new Eraser(ELSEWHERE);
   private final ChangedKeys changed = new ChangedKeys();
   private RestaurantMemory memory = new RestaurantMemory();
   private CatalogueQueries catalogue = SmallCatalogue.WITH_CHOICES;
@@ -213,6 +218,24 @@ final class SharedState implements CommittedStates {
     ProviderMode providers = told == null ? ProviderMode.OFFLINE : ProviderMode.AUTO;
     QueryAnswering answering = new QueryAnswering(ELSEWHERE, catalogue, memory, providers);
     return newest(state -> answering.answer(query, state)).answer();
+  }
+
+  /** Lets the eraser of a member without peers propose one step. Returns false if it has none. */
+  synchronized boolean erase(long nowMillis) {
+    Optional<Update> step = newest(state -> eraser.look(state, List.of(ELSEWHERE), nowMillis));
+    step.ifPresent(this::decide);
+    return step.isPresent();
+  }
+
+  /** The newest row of each call id, as the disk would hold it. */
+  synchronized List<OperationRow> rows() {
+    Map<CallId, OperationRow> newest = new TreeMap<>();
+    value
+        .recent()
+        .all()
+        .forEach(
+            row -> newest.merge(row.callId(), row, (a, b) -> a.sequence() > b.sequence() ? a : b));
+    return newest.values().stream().filter(row -> !row.isRemoved()).toList();
   }
 
   @Override

@@ -57,7 +57,8 @@ public record AccountReader(CommittedState committed, FactReader facts) {
     return new AccountQuery.FoundOwned(accountId, List.copyOf(owned.restaurantIds()));
   }
 
-  private Optional<Account> named(String name) throws CommittedState.Outdated {
+  /** It can be a deleted account. */
+  public Optional<Account> named(String name) throws CommittedState.Outdated {
     Optional<UniqueName> unique = UniqueName.parse(name);
     if (unique.isEmpty()) {
       return Optional.empty();

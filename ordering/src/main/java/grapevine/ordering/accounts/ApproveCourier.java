@@ -33,4 +33,9 @@ public record ApproveCourier(String accountId, boolean approved) implements Forc
     state.keep(AccountFacts.accountKey(accountId), account.get().with(standing));
     return ForcedResult.DONE;
   }
+
+  @Override
+  public String person() {
+    return accountId;
+  }
 }

@@ -31,4 +31,9 @@ public record DeleteAccount(String accountId, long atMillis) implements ForcedOp
     }
     return ForcedResult.DONE;
   }
+
+  @Override
+  public String person() {
+    return accountId;
+  }
 }

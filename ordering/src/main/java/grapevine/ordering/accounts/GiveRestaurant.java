@@ -50,4 +50,9 @@ public record GiveRestaurant(String restaurantId, String accountId) implements F
   private static OwnedFact owned(ForcedState state, String accountId) {
     return state.find(AccountFacts.ownedKey(accountId), OwnedFact.class).orElse(OwnedFact.NONE);
   }
+
+  @Override
+  public String person() {
+    return accountId;
+  }
 }

@@ -29,4 +29,9 @@ public record IssueLink(String linkId, Link link) implements ForcedOperation {
     }
     return ForcedResult.DONE;
   }
+
+  @Override
+  public String person() {
+    return link.accountId();
+  }
 }

@@ -56,4 +56,9 @@ public record SetJob(String restaurantId, String accountId, Job job) implements 
             .orElse(AccountFacts.StaffFact.NONE)
             .accountIds());
   }
+
+  @Override
+  public String person() {
+    return accountId;
+  }
 }

@@ -15,6 +15,8 @@ import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.deliveries.AreaAnswers;
 import grapevine.ordering.deliveries.DeliveryAnswers;
 import grapevine.ordering.deliveries.DeliveryQuery;
+import grapevine.ordering.erasure.ErasureQuery;
+import grapevine.ordering.erasure.ErasureReader;
 import grapevine.ordering.mail.MailQuery;
 import grapevine.ordering.mail.MailReader;
 import grapevine.ordering.messages.MessageAnswers;
@@ -127,6 +129,9 @@ record QueryAnswers(
       return new OfficeAnswers(
               committed, facts, orders, kitchens, memory.profiled(), catalogue.catalogue())
           .answer(asked);
+    }
+    if (query instanceof ErasureQuery<?> asked) {
+      return new ErasureReader(orders, kitchens, providers).answer(asked);
     }
     if (query instanceof PlaceQuery<?> asked) {
       return places.answer(asked);

@@ -2,6 +2,7 @@ package grapevine.ordering.contacts;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
@@ -23,7 +24,8 @@ public record DropSubscription(String person, String id, long subscribedAtMillis
     Bounds.required("id", id, Bounds.ID_CHARS);
   }
 
-  record Dropped(long subscribedAtMillis) {}
+  /** Its key has a hash of the device's address, so it is erased with the person. */
+  record Dropped(long subscribedAtMillis, String audience) {}
 
   public static DropSubscription of(SetSubscription gone) {
     return new DropSubscription(gone.person(), gone.id(), gone.atMillis());
@@ -40,7 +42,7 @@ public record DropSubscription(String person, String id, long subscribedAtMillis
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    state.keep(key(person, id), new Dropped(subscribedAtMillis));
+    state.keep(key(person, id), new Dropped(subscribedAtMillis, Erased.audienceOf(person)));
     return ForcedResult.DONE;
   }
 }

@@ -6,17 +6,19 @@ import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.contacts.ContactKeys;
 import grapevine.ordering.contacts.SetAddress;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
+import grapevine.ordering.messages.MarkRead;
 import grapevine.ordering.messages.MessageKeys;
 import grapevine.ordering.messages.PostMessage;
-import grapevine.ordering.messages.ThreadKind;
 import grapevine.ordering.messages.Threads;
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.RefundOrder;
+import grapevine.ordering.orders.StartTelling;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.restaurants.RestaurantKeys;
 import grapevine.ordering.restaurants.SetFavourite;
@@ -26,8 +28,6 @@ import grapevine.ordering.state.Authored;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
-import grapevine.ordering.state.ListRange;
-import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
@@ -40,11 +40,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/** Finds the rows that hold personal data of the people and orders in a scope. */
+/**
+ * Finds the rows that hold personal data of the people and orders in a scope. Erasures and exports
+ * both read them here, so neither can miss what the other finds.
+ */
 public record PersonRows(Scope scope, CommittedState state) {
-  private static final int PAGE = 200;
-
   /** Gets rows one by one, and returns false when it has enough. */
   public interface Visitor {
     boolean visit(OperationRow row) throws CommittedState.Outdated;
@@ -58,9 +60,14 @@ public record PersonRows(Scope scope, CommittedState state) {
           remains.addOrder(order);
           return !remains.isFull();
         });
-    eachOther(
+    each(
+        others(),
         row -> {
-          if (row.indexEntry().kind() != WriteReview.KIND || addAnswers(row, remains)) {
+          boolean areAnswersAdded = true;
+          for (OperationRow answer : answersTo(row)) {
+            areAnswersAdded &= remains.add(answer);
+          }
+          if (areAnswersAdded) {
             remains.add(row);
           }
           return !remains.isFull();
@@ -81,63 +88,66 @@ public record PersonRows(Scope scope, CommittedState state) {
         };
     eachOrder(note);
     if (scope.accountId() != null) {
-      eachListed(Subjects.ofCourier(scope.accountId()), note);
+      each(List.of(RowList.listed(state, Subjects.ofCourier(scope.accountId()))), note);
     }
     return remains.openOrders();
   }
 
   /** Visits the orders. Those of one id come with the newest first. */
   public void eachOrder(Visitor visitor) throws CommittedState.Outdated {
-    for (String orderId : scope.orderIds()) {
-      Optional<OperationRow> order =
-          state
-              .operation(CanonicalHash.callIdOf(orderId).orElseThrow())
-              .filter(row -> row.indexEntry().kind() == OperationKind.ORDER);
-      if (order.isPresent() && !visitor.visit(order.get())) {
-        return;
-      }
-    }
-    for (String id : ids()) {
-      each(
-          RowIndex.SUBJECT,
-          Subjects.ofCustomer(id),
-          OperationKind.ORDER,
-          row ->
-              row.as(PlaceOrder.class)
-                      .filter(
-                          order -> isOwn(id, order.customerId(), order.privacyOrNone().byAccount()))
-                      .isEmpty()
-                  || visitor.visit(row));
-    }
+    each(orders(), visitor);
   }
 
-  /** Visits all else: messages, notices, reviews, contacts, favourites, and facts. */
-  public void eachOther(Visitor visitor) throws CommittedState.Outdated {
+  List<RowList> orders() throws CommittedState.Outdated {
+    List<RowList> lists = new ArrayList<>();
+    for (String orderId : scope.orderIds()) {
+      lists.add(
+          RowList.of(state, CanonicalHash.callIdOf(orderId).orElseThrow())
+              .filter(row -> row.indexEntry().kind() == OperationKind.ORDER));
+    }
     for (String id : ids()) {
-      eachListed(Authored.by(id), visitor);
-      each(
-          RowIndex.AUDIENCE,
-          Subjects.ofInbox(Threads.inboxOf(id)),
-          PostMessage.KIND,
-          row -> !isDirect(row) || visitor.visit(row));
-      for (OperationKind kind : List.of(SetEmail.KIND, SetSubscription.KIND, SetAddress.KIND)) {
-        each(RowIndex.SUBJECT, ContactKeys.ofPerson(id), kind, visitor);
+      lists.add(
+          bySubject(Subjects.ofCustomer(id), OperationKind.ORDER)
+              .filter(
+                  is(
+                      PlaceOrder.class,
+                      order -> isOwn(id, order.customerId(), order.privacyOrNone().byAccount()))));
+    }
+    return lists;
+  }
+
+  /** All else: messages, notices, reviews, names, contacts, favourites, mails, and facts. */
+  List<RowList> others() throws CommittedState.Outdated {
+    List<RowList> lists = new ArrayList<>();
+    for (String id : ids()) {
+      // Names and their messages pass to the account that takes a guest over.
+      boolean hasNames =
+          !scope.guestIds().contains(id)
+              || state.fact(AccountFacts.guestKey(id), AccountFacts.GuestFact.class).isEmpty();
+      lists.add(RowList.listed(state, Authored.by(id)).filter(row -> hasNames || !isName(row)));
+      String inbox = Threads.inboxOf(id);
+      if (hasNames) {
+        lists.add(
+            byAudience(Subjects.ofInbox(inbox), PostMessage.KIND)
+                .filter(is(PostMessage.class, message -> inbox.equals(message.inbox()))));
       }
-      each(
-          RowIndex.AUDIENCE,
-          RestaurantKeys.favouritesOf(id),
-          SetFavourite.KIND,
-          row ->
-              row.as(SetFavourite.class)
-                      .filter(set -> isOwn(id, set.customerId(), set.byAccount() != null))
-                      .isEmpty()
-                  || visitor.visit(row));
-      each(RowIndex.AUDIENCE, Subjects.of(Erased.audienceOf(id)), OperationKind.FACT, visitor);
+      lists.add(bySubject(Subjects.ofReads(inbox), MarkRead.KIND));
+      for (OperationKind kind : List.of(SetEmail.KIND, SetSubscription.KIND, SetAddress.KIND)) {
+        lists.add(bySubject(ContactKeys.ofPerson(id), kind));
+      }
+      lists.add(
+          byAudience(RestaurantKeys.favouritesOf(id), SetFavourite.KIND)
+              .filter(
+                  is(
+                      SetFavourite.class,
+                      set -> isOwn(id, set.customerId(), set.byAccount() != null))));
+      lists.add(factsOf(id, state));
     }
     for (String orderId : scope.orderIds()) {
       long order = Subjects.ofOrder(CanonicalHash.callIdOf(orderId).orElseThrow());
-      each(RowIndex.SUBJECT, order, WriteReview.KIND, visitor);
+      lists.add(bySubject(order, WriteReview.KIND));
     }
+    return lists;
   }
 
   /** The rows of an order that can hold personal data, apart from its own. */
@@ -145,54 +155,60 @@ public record PersonRows(Scope scope, CommittedState state) {
       throws CommittedState.Outdated {
     String id = placed.orderId();
     List<OperationRow> rows = new ArrayList<>();
+    List<RowList> lists = new ArrayList<>(List.of(messagesOf(id, state)));
     List<String> facts =
         new ArrayList<>(
             List.of(
                 ForcedFacts.decisionKey(order.callId()),
                 OrderFacts.reservationKey(id),
                 Payment.key(id)));
-    for (OperationRow event :
+    boolean isTold = placed.announced() != null;
+    for (OperationRow row :
         state.ofSubject(Subjects.ofOrder(order.callId()), OperationKind.ORDER_EVENT)) {
+      Operation event = row.as(Operation.class).orElse(null);
       // Two orders can have the same first half of their call ids.
-      if (event.as(Operation.class).filter(it -> it.orderId().equals(id)).isPresent()) {
-        rows.add(event);
-        if (event.as(RefundOrder.class).isPresent()) {
-          facts.add(ForcedFacts.decisionKey(event.callId()));
+      if (event != null && event.orderId().equals(id)) {
+        rows.add(row);
+        isTold |= event instanceof StartTelling;
+        if (event instanceof RefundOrder) {
+          facts.add(ForcedFacts.decisionKey(row.callId()));
         }
       }
     }
-    rows.addAll(state.ofSubject(MessageKeys.thread(Threads.ofOrder(id)), PostMessage.KIND));
+    if (isTold) {
+      lists.add(RowList.listed(state, Authored.by(id)));
+      lists.add(factsOf(id, state));
+    }
     // A caller's id is made from the phone number.
     if (placed.byTelephone() != null && !order.isErased()) {
       VoucherCode.parse(Objects.toString(placed.voucher(), ""))
           .ifPresent(code -> facts.add(VoucherFacts.usesKey(code, placed.customerId())));
-      long refusals = Subjects.of(Erased.audienceOf(placed.customerId()));
-      rows.addAll(
-          state.newest(RowIndex.AUDIENCE, refusals, OperationKind.FACT, ListCursor.START, PAGE));
+      lists.add(factsOf(placed.customerId(), state));
     }
+    each(lists, rows::add);
     for (String key : facts) {
       state.operation(Fact.callId(key)).ifPresent(rows::add);
     }
     return rows;
   }
 
-  /** The restaurant's answers to a review may name its author. Returns whether all are added. */
-  private boolean addAnswers(OperationRow review, Remains remains) throws CommittedState.Outdated {
-    String orderId = review.as(WriteReview.class).map(WriteReview::orderId).orElse("");
-    boolean isAll = true;
-    for (OperationRow answer :
-        state.ofSubject(AnswerReview.KIND.register(orderId), AnswerReview.KIND)) {
-      isAll &= remains.add(answer);
-    }
-    return isAll;
+  static RowList messagesOf(String orderId, CommittedState state) {
+    long thread = MessageKeys.thread(Threads.ofOrder(orderId));
+    return RowList.indexed(state, RowIndex.SUBJECT, thread, PostMessage.KIND);
   }
 
-  private static void addAccount(String accountId, Remains remains) throws CommittedState.Outdated {
-    remains.addFact(AccountFacts.accountKey(accountId));
-    Optional<CallId> created = CanonicalHash.callIdOfAccount(accountId);
-    if (created.isPresent()) {
-      remains.addFact(ForcedFacts.decisionKey(created.get()));
-    }
+  /** The restaurant's answers to a review may name its author. Empty for all other rows. */
+  List<OperationRow> answersTo(OperationRow row) throws CommittedState.Outdated {
+    Optional<WriteReview> review =
+        row.indexEntry().kind() == WriteReview.KIND ? row.as(WriteReview.class) : Optional.empty();
+    return review.isEmpty()
+        ? List.of()
+        : state.ofSubject(AnswerReview.KIND.register(review.get().orderId()), AnswerReview.KIND);
+  }
+
+  static boolean isName(OperationRow row) {
+    return row.indexEntry().kind() == OperationKind.FACT
+        && Fact.keyIn(row).startsWith(AccountFacts.nameKey(NameKind.ACCOUNT, ""));
   }
 
   /** The ids of its people, with that of the guest from which the account was made. */
@@ -206,45 +222,42 @@ public record PersonRows(Scope scope, CommittedState state) {
     return List.copyOf(ids);
   }
 
+  private static void addAccount(String accountId, Remains remains) throws CommittedState.Outdated {
+    remains.addFact(AccountFacts.accountKey(accountId));
+    Optional<CallId> created = CanonicalHash.callIdOfAccount(accountId);
+    if (created.isPresent()) {
+      remains.addFact(ForcedFacts.decisionKey(created.get()));
+    }
+  }
+
   /** A guest's id does not open what was done with the account that was made from it. */
   private boolean isOwn(String id, String customerId, boolean isByAccount) {
     return id.equals(customerId) && !(isByAccount && scope.guestIds().contains(id));
   }
 
-  /** An inbox also has the messages about other people's orders. */
-  private static boolean isDirect(OperationRow message) {
-    return message.as(PostMessage.class).filter(it -> it.kind() == ThreadKind.DIRECT).isPresent();
+  private static <T extends Operation> Predicate<OperationRow> is(
+      Class<T> type, Predicate<T> isWanted) {
+    return row -> row.as(type).filter(isWanted).isPresent();
   }
 
-  private void each(RowIndex index, long key, OperationKind kind, Visitor visitor)
-      throws CommittedState.Outdated {
-    List<OperationRow> page = state.newest(index, key, kind, ListCursor.START, PAGE);
-    while (true) {
-      for (OperationRow row : page) {
-        if (!visitor.visit(row)) {
-          return;
-        }
-      }
-      if (page.size() < PAGE) {
-        return;
-      }
-      page = state.newest(index, key, kind, ListCursor.at(page.get(PAGE - 1)), PAGE);
-    }
+  private static RowList factsOf(String id, CommittedState state) {
+    long audience = Subjects.of(Erased.audienceOf(id));
+    return RowList.indexed(state, RowIndex.AUDIENCE, audience, OperationKind.FACT);
   }
 
-  private void eachListed(long list, Visitor visitor) throws CommittedState.Outdated {
-    List<Listing> page = state.listed(ListRange.all(list), PAGE);
-    while (true) {
-      for (Listing entry : page) {
-        if (!visitor.visit(state.operation(entry.place().callId()).orElseThrow())) {
-          return;
-        }
-      }
-      if (page.size() < PAGE) {
+  private RowList bySubject(long key, OperationKind kind) {
+    return RowList.indexed(state, RowIndex.SUBJECT, key, kind);
+  }
+
+  private RowList byAudience(long key, OperationKind kind) {
+    return RowList.indexed(state, RowIndex.AUDIENCE, key, kind);
+  }
+
+  private static void each(List<RowList> lists, Visitor visitor) throws CommittedState.Outdated {
+    for (RowList list : lists) {
+      if (list.visit(ListCursor.START, visitor).isPresent()) {
         return;
       }
-      page =
-          state.listed(new ListRange(list, page.get(PAGE - 1).place(), Long.MIN_VALUE, true), PAGE);
     }
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.CanonicalHash;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -46,5 +47,11 @@ public record Scope(
   /** The ids of its account and its guests. */
   public List<String> persons() {
     return Stream.concat(Stream.ofNullable(accountId), guestIds.stream()).toList();
+  }
+
+  /** Whether this has all people and orders of another scope. */
+  public boolean covers(Scope other) {
+    return persons().containsAll(other.persons())
+        && Set.copyOf(orderIds).containsAll(other.orderIds);
   }
 }

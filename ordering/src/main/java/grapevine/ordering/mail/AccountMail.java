@@ -14,9 +14,12 @@ public enum AccountMail {
   RESET,
   TEST;
 
+  /** Of the ids of its tasks. */
+  public static final String PREFIX = "mail_";
+
   /** The same for each retry of the call. */
   public static String taskId(Hash128 call) {
-    return "mail_" + call.hex();
+    return PREFIX + call.hex();
   }
 
   /** Empty for a mail about an order. */

@@ -24,7 +24,9 @@ public record Addressee(String personId, MailKeys.Hashes hashes, String network)
     Map<MailLimit, String> subjects = new EnumMap<>(MailLimit.class);
     subjects.put(MailLimit.MAILBOX, hashes.mailbox());
     subjects.put(MailLimit.PERSON, personId);
-    subjects.put(MailLimit.NETWORK, Objects.requireNonNullElse(network, ""));
+    // This count has to outlive an erasure. So many thousands of networks share it, and it names
+    // none.
+    subjects.put(MailLimit.NETWORK, Integer.toHexString(Objects.hashCode(network) & 0xffff));
     subjects.put(MailLimit.CLUSTER, "");
     Optional<Hindrance> hindrance =
         MailFacts.<RuntimeException>isStopped(hashes.mailbox(), state::find)
@@ -34,7 +36,7 @@ public record Addressee(String personId, MailKeys.Hashes hashes, String network)
                 .map(limit -> limit.hindrance)
                 .findFirst();
     if (hindrance.isEmpty()) {
-      subjects.forEach((limit, subject) -> limit.count(subject, atMillis, state));
+      subjects.forEach((limit, subject) -> limit.count(subject, personId, atMillis, state));
     }
     new NoteKeptBack(personId, hashes.address(), hindrance.orElse(null), atMillis).decide(state);
     return hindrance;

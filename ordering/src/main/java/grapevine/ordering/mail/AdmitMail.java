@@ -2,6 +2,7 @@ package grapevine.ordering.mail;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -38,10 +39,11 @@ public record AdmitMail(String taskId, String orderId, String occasion, Addresse
             state.find(key, MailFacts.Admitted.class).orElse(MailFacts.Admitted.NONE).tasks());
     Optional<Hindrance> hindrance = tasks.isEmpty() ? to.admit(atMillis, state) : Optional.empty();
     if (hindrance.isPresent()) {
-      state.keep(key, new MailFacts.Admitted(tasks, taskId, hindrance.get()));
+      state.keep(
+          key, new MailFacts.Admitted(tasks, taskId, hindrance.get(), Erased.audienceOf(orderId)));
     } else {
       tasks.putIfAbsent(occasion, taskId);
-      state.keep(key, new MailFacts.Admitted(tasks, null, null));
+      state.keep(key, new MailFacts.Admitted(tasks, null, null, Erased.audienceOf(orderId)));
     }
     return ForcedResult.DONE;
   }

@@ -2,13 +2,12 @@ package grapevine.ordering.mail;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Forced: the reader of an address has said that it is this person's, and so wants mail again. For
@@ -30,16 +29,18 @@ public record ConfirmAddress(String personId, MailKeys.Hashes hashes, long atMil
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    state.keep(MailFacts.confirmedKey(personId), new MailFacts.Confirmed(hashes.address()));
+    state.keep(
+        MailFacts.confirmedKey(personId),
+        new MailFacts.Confirmed(hashes.address(), Erased.audienceOf(personId)));
     if (AccountFacts.<RuntimeException>living(state::find, personId).isPresent()) {
-      List<String> accounts =
-          Stream.concat(Stream.of(personId), MailFacts.holders(hashes.address(), state))
-              .distinct()
-              .limit(MailFacts.Holders.ACCOUNTS_MAX)
-              .toList();
-      state.keep(MailFacts.holdersKey(hashes.address()), new MailFacts.Holders(accounts));
+      MailFacts.addHolder(hashes.address(), personId, state);
     }
     new NoteKeptBack(personId, hashes.address(), null, atMillis).decide(state);
     return new StopMail(hashes.mailbox(), false).decide(state);
+  }
+
+  @Override
+  public String person() {
+    return personId;
   }
 }

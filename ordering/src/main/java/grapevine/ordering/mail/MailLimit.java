@@ -1,5 +1,6 @@
 package grapevine.ordering.mail;
 
+import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedState;
 import java.time.Duration;
@@ -29,15 +30,19 @@ enum MailLimit {
 
   /**
    * @param fullAtMillis when the bucket has all its tokens again
+   * @param audience that of the last sender, with whom it is erased; null if it names nobody
    */
-  record Bucket(long fullAtMillis) {}
+  record Bucket(long fullAtMillis, String audience) {}
 
   boolean allows(String subject, long atMillis, ForcedState state) {
     return fullAtMillis(subject, atMillis, state) - atMillis <= (atOnceMax - 1) * intervalMillis;
   }
 
-  void count(String subject, long atMillis, ForcedState state) {
-    state.keep(key(subject), new Bucket(fullAtMillis(subject, atMillis, state) + intervalMillis));
+  void count(String subject, String personId, long atMillis, ForcedState state) {
+    String audience = this == NETWORK || this == CLUSTER ? null : Erased.audienceOf(personId);
+    state.keep(
+        key(subject),
+        new Bucket(fullAtMillis(subject, atMillis, state) + intervalMillis, audience));
   }
 
   private long fullAtMillis(String subject, long atMillis, ForcedState state) {

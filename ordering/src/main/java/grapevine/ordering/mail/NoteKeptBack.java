@@ -2,6 +2,7 @@ package grapevine.ordering.mail;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -26,7 +27,8 @@ public record NoteKeptBack(String personId, String address, Hindrance hindrance,
   public ForcedResult decide(ForcedState state) {
     String key = MailFacts.keptBackKey(personId);
     if (hindrance != null || state.get(key).isPresent()) {
-      state.keep(key, new MailFacts.KeptBack(address, hindrance, atMillis));
+      state.keep(
+          key, new MailFacts.KeptBack(address, hindrance, atMillis, Erased.audienceOf(personId)));
     }
     return ForcedResult.DONE;
   }

@@ -35,4 +35,9 @@ public record RequestMail(Hash128 call, Addressee to, boolean test, long atMilli
     }
     return ForcedResult.DONE;
   }
+
+  @Override
+  public String person() {
+    return to.personId();
+  }
 }

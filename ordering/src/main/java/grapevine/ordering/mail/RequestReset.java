@@ -61,10 +61,13 @@ public record RequestReset(
   }
 
   private static Stream<String> holders(String address, ForcedState state) {
-    Optional<MailFacts.Confirmed> same = Optional.of(new MailFacts.Confirmed(address));
     return MailFacts.holders(address, state)
         .filter(
-            id -> state.find(MailFacts.confirmedKey(id), MailFacts.Confirmed.class).equals(same));
+            id ->
+                state
+                    .find(MailFacts.confirmedKey(id), MailFacts.Confirmed.class)
+                    .filter(last -> last.address().equals(address))
+                    .isPresent());
   }
 
   private void mail(Account account, ForcedState state) {
@@ -73,7 +76,7 @@ public record RequestReset(
     if (confirmed.isEmpty() || !MailLimit.RESET.allows(account.id(), atMillis, state)) {
       return;
     }
-    MailLimit.RESET.count(account.id(), atMillis, state);
+    MailLimit.RESET.count(account.id(), account.id(), atMillis, state);
     int turn = account.standingOrFirst().passwordTurn();
     long expiry = atMillis + LINK_LIFE.toMillis();
     new IssueLink(

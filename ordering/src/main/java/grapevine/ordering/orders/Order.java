@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.Erased;
 import grapevine.ordering.Money;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Service;
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
  * @param drivers null, and then not written, if the delivery is offered to all couriers at once
  * @param handedOver true if the restaurant has chosen the courier; else null, and not written
  * @param payment null, and then not written, if all that is known is that it is paid at the door
+ * @param erased true if its personal data is erased; else null, and not written
  */
 public record Order(
     String id,
@@ -65,7 +67,8 @@ public record Order(
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
         Boolean handedOver,
     @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL)
-        OrderPayment payment) {
+        OrderPayment payment,
+    @JsonView(FeatureLevel.Sixth.class) @JsonInclude(JsonInclude.Include.NON_NULL) Boolean erased) {
   static final String BY_CUSTOMER = "customer";
   static final String BY_RESTAURANT = "restaurant";
 
@@ -142,7 +145,8 @@ public record Order(
         privacy.doorNote(),
         privacy.drivers() == Drivers.PUBLIC ? null : privacy.drivers(),
         null,
-        OrderPayment.of(facts, paying, status));
+        OrderPayment.of(facts, paying, status),
+        Erased.CUSTOMER.equals(facts.customerId()) ? true : null);
   }
 
   /** The same order with new values of {@code settled} and {@code durability}. */
@@ -255,7 +259,8 @@ public record Order(
         doorNote,
         drivers,
         handedOver,
-        payment);
+        payment,
+        erased);
   }
 
   /** The same order when its food was handed over because it was shown as paid online. */
@@ -431,7 +436,8 @@ public record Order(
         newDoorNote,
         drivers,
         handedOver,
-        payment);
+        payment,
+        erased);
   }
 
   /** The same order without refunds and disputes; see {@link OrderView}. */
@@ -472,7 +478,8 @@ public record Order(
         doorNote,
         drivers,
         handedOver,
-        newPayment);
+        newPayment,
+        erased);
   }
 
   private Order copy(
@@ -513,6 +520,7 @@ public record Order(
         doorNote,
         drivers,
         newHandedOver,
-        payment);
+        payment,
+        erased);
   }
 }

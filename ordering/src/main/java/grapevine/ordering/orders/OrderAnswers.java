@@ -1,6 +1,7 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Answer;
+import grapevine.ordering.Erased;
 import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Account;
@@ -49,7 +50,8 @@ public record OrderAnswers(
     return findAny(orderId).filter(found -> !found.paying().isHidden());
   }
 
-  private Optional<Found> findAny(String orderId) throws CommittedState.Outdated {
+  /** The same, also for an order that only its customer sees. */
+  public Optional<Found> findAny(String orderId) throws CommittedState.Outdated {
     Optional<Found> known = memory.findWatched(orderId, committed, orders.safety());
     return known.isPresent() ? known : read(orderId);
   }
@@ -155,8 +157,12 @@ public record OrderAnswers(
     if (courier == null) {
       return found;
     }
-    String name = facts.account(courier).map(Account::name).orElse(null);
-    return found.withCourier(courier, name, claim.map(FactReader.Claim::forced).orElse(0L));
+    Optional<Account> account = facts.account(courier);
+    String name = account.map(Account::name).orElse(null);
+    // Front ends keep an order until its version changes, and the courier's name with it.
+    boolean isErased = account.filter(Account::deleted).isPresent() && Erased.TEXT.equals(name);
+    return found.withCourier(
+        courier, name, claim.map(FactReader.Claim::forced).orElse(0L) + (isErased ? 1 : 0));
   }
 
   /**

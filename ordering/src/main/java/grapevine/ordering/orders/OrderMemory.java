@@ -2,7 +2,6 @@ package grapevine.ordering.orders;
 
 import grapevine.common.LastUsed;
 import grapevine.ordering.Answer;
-import grapevine.ordering.Watched;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.answer.LastRows;
 import grapevine.ordering.orders.OrderReader.Safety;
@@ -89,12 +88,21 @@ public final class OrderMemory {
   /** A watched order is read after each change: for each of its lists, and for the next command. */
   void keepWatched(OrderReader.Found found, CommittedState state) {
     String id = found.order().id();
-    watched.put(id, new Assembled(found, new Watched.OneOrder(id).keys(), state.sequence()));
+    watched.put(id, new Assembled(found, rowsOf(found.order()), state.sequence()));
   }
 
   private static List<Long> rowsOf(OrderQuery.FoundOrder found) {
-    List<Long> keys = new ArrayList<>(OrderFacts.keysOf(found.order().id()));
+    List<Long> keys = rowsOf(found.order());
     keys.add(Fact.callId(AccountFacts.ownerKey(found.order().restaurantId())).high());
+    return keys;
+  }
+
+  private static List<Long> rowsOf(Order order) {
+    List<Long> keys = new ArrayList<>(OrderFacts.keysOf(order.id()));
+    if (order.courier() != null) {
+      // The courier's name can be erased.
+      keys.add(Fact.callId(AccountFacts.accountKey(order.courier())).high());
+    }
     return keys;
   }
 }

@@ -6,6 +6,7 @@ import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.payments.Comparison;
 import grapevine.ordering.payments.OrderCases;
+import grapevine.ordering.webhooks.Webhook;
 import java.util.List;
 import java.util.Map;
 
@@ -17,7 +18,8 @@ public final class ListedFacts {
           Map.entry("action", Action.class),
           Map.entry("comparison", Comparison.class),
           Map.entry("erasure", Erasure.class),
-          Map.entry("money-cases", OrderCases.class));
+          Map.entry("money-cases", OrderCases.class),
+          Map.entry("webhook", Webhook.class));
 
   private ListedFacts() {}
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /**
  * Keeps the lists of open work as rows are executed. The lists are derived from the rows, so they
@@ -103,7 +104,8 @@ public final class OpenWork {
   /** Where a row stands by itself, and not for its order. */
   public static List<Listing> ownListings(OperationRow row) {
     List<Listing> ofFact = ListedFacts.listingsOf(row);
-    return ofFact.isEmpty() ? Authored.listingsOf(row) : ofFact;
+    List<Listing> ofPeople = Authored.listingsOf(row);
+    return ofFact.isEmpty() ? ofPeople : Stream.concat(ofFact.stream(), ofPeople.stream()).toList();
   }
 
   private static Optional<CallId> orderOf(OperationRow row) {

@@ -14,7 +14,8 @@ import java.nio.charset.StandardCharsets;
  */
 public record Telling(
     String person, String subscriptionId, String orderId, Occasion occasion, long atMillis) {
-  private static final String PREFIX = "tell_";
+  /** Of the ids of its tasks. */
+  public static final String PREFIX = "tell_";
 
   /** All mail goes to one server. */
   public static final String MAIL_SERVER = "mail";

@@ -2,6 +2,11 @@ package grapevine.ordering.webhooks;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.Hash128;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListedFact;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
 import java.util.List;
 
 /**
@@ -23,7 +28,11 @@ public record Webhook(
     List<EventType> types,
     String clusterId,
     State state,
-    long createdAtMillis) {
+    long createdAtMillis)
+    implements ListedFact {
+  /** The key of those that are switched on. */
+  static final long SWITCHED_ON = Subjects.of("webhooks-on");
+
   /** Of one restaurant, and likewise of those for all restaurants. */
   public static final int COUNT_MAX = 10;
 
@@ -55,6 +64,13 @@ public record Webhook(
 
   public static String idOf(Hash128 callId) {
     return "wh_" + callId.base32();
+  }
+
+  @Override
+  public List<Listing> listings(CallId row) {
+    return state == State.ON
+        ? List.of(new Listing(SWITCHED_ON, new ListCursor(createdAtMillis, row), 0, null))
+        : List.of();
   }
 
   boolean canBeSwitched() {

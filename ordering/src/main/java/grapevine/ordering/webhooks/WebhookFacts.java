@@ -5,6 +5,7 @@ import grapevine.ordering.ForcedState;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -46,6 +47,11 @@ public record WebhookFacts<E extends Exception>(AccountFacts.Source<E> facts) {
     WebhookFacts<CommittedState.Outdated> remembered =
         new WebhookFacts<CommittedState.Outdated>(facts::remembered);
     return !remembered.ids(restaurantId).isEmpty() || !remembered.ids(null).isEmpty();
+  }
+
+  /** Whether any restaurant or operator has switched a webhook on. */
+  public static boolean isAnyOn(CommittedState state) throws CommittedState.Outdated {
+    return !state.listed(ListRange.all(Webhook.SWITCHED_ON), 1).isEmpty();
   }
 
   static String key(String webhookId) {

@@ -101,7 +101,8 @@ record JoinApi(CallHandler calls, Passwords passwords, LoginAttempts attempts) {
                 operation(call, id, found.link(), body)
                     .thenCompose(
                         operation ->
-                            ForcedCall.decide(call, new Shape(id, body.name()), operation)
+                            ForcedCall.decide(
+                                    call, call.salted(new Shape(id, body.name())), operation)
                                 .thenRun(() -> forget(operation, found)))
                     .thenCompose(
                         done ->

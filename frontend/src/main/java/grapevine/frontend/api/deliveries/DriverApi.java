@@ -94,7 +94,7 @@ record DriverApi(CallHandler calls) {
                     .thenCompose(
                         driver ->
                             call.update(
-                                body,
+                                call.salted(body),
                                 new HandOver(
                                     order.id(), driver, Actor.RESTAURANT, call.nowMillis()))))
         .thenCompose(acknowledged -> OrderApi.changed(call));

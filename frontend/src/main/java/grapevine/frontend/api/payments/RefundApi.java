@@ -54,7 +54,10 @@ record RefundApi(CallHandler calls) {
     return order(call)
         .thenCompose(
             order ->
-                call.force(call.callId(), call.requestHash(wish), toOperation(call, wish, order)))
+                call.force(
+                    call.callId(),
+                    call.requestHash(call.salted(wish)),
+                    toOperation(call, wish, order)))
         .thenCompose(
             ruled -> {
               if (ruled.result() instanceof ForcedResult.RefundTooLarge large) {

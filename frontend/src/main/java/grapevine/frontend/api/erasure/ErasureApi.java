@@ -1,0 +1,252 @@
+package grapevine.frontend.api.erasure;
+
+import grapevine.common.FieldRefused;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
+import grapevine.frontend.api.ForcedCall;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.api.accounts.PasswordCheck;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Session;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.Erasure;
+import grapevine.ordering.erasure.ErasureQuery;
+import grapevine.ordering.erasure.ErasureQuery.FoundErasure;
+import grapevine.ordering.erasure.Scope;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** {@code /v1/erasures}: asking to forget a person, and seeing how far that is. */
+public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCheck passwords) {
+  public void addTo(Router router) {
+    router
+        .post("/v1/erasures", calls.lastWrite(this::repeat, this::ask))
+        .get("/v1/erasures", this::list, "limit", "cursor")
+        .get("/v1/erasures/{id}", calls.anybody(this::show));
+  }
+
+  /** Without an account and without orders, the caller is meant. */
+  record Wish(String password, String account, List<String> orderIds, Boolean wholeCustomer) {
+    Wish {
+      Bounds.optional("password", password, Bounds.NOTE_CHARS);
+      if (account != null) {
+        account = Bounds.required("account", account.strip(), Bounds.NAME_CHARS);
+      }
+      if (orderIds != null) {
+        orderIds =
+            Bounds.list("orderIds", orderIds, Scope.IDS_MAX).stream()
+                .map(id -> Bounds.required("orderIds", id, Bounds.ID_CHARS).strip())
+                .toList();
+        if (orderIds.isEmpty()) {
+          throw new FieldRefused("orderIds", "Name at least one order.");
+        }
+      } else if (wholeCustomer != null) {
+        throw new FieldRefused("orderIds", "wholeCustomer needs orderIds.");
+      }
+      if (Stream.of(password, account, orderIds).filter(Objects::nonNull).count() > 1) {
+        throw new IllegalArgumentException("Send only one of password, account and orderIds.");
+      }
+    }
+
+    boolean isOwn() {
+      return account == null && orderIds == null;
+    }
+
+    ErasureQuery.FindScope toQuery() {
+      return new ErasureQuery.FindScope(account, orderIds, Boolean.TRUE.equals(wholeCustomer));
+    }
+
+    @Override
+    public String toString() {
+      return "a wish for an erasure";
+    }
+  }
+
+  private record Shown(
+      String id,
+      String kind,
+      Erasure.Stage stage,
+      String askedAt,
+      String completedAt,
+      long orders,
+      List<String> missing,
+      int openOrderCount,
+      List<String> openOrders) {}
+
+  private record Page(List<Shown> items, String nextCursor) {}
+
+  /** What the caller's own guest id or session opens. */
+  static Scope ownScope(ClusterCall call) {
+    Viewer viewer = call.viewer();
+    return viewer.accountId() == null
+        ? Scope.ofGuest(viewer.customerId())
+        : Scope.ofAccount(viewer.accountId());
+  }
+
+  /** Answers a retry. By then the session can have ended, and the name can be gone. */
+  private CompletableFuture<Optional<Reply>> repeat(ClusterCall call) {
+    Wish wish = wish(call);
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.askIfKnown(query(call, idOf(call))))
+        .thenCompose(
+            seen ->
+                seen.isEmpty()
+                    ? CompletableFuture.completedFuture(Optional.<Reply>empty())
+                    : repeat(call, wish, seen.get().answer()).thenApply(Optional::of));
+  }
+
+  private CompletableFuture<Reply> repeat(ClusterCall call, Wish wish, FoundErasure first) {
+    return isSame(call, wish, first.erasure().scope())
+        .thenApply(
+            isSame -> {
+              if (!isSame) {
+                throw ProblemCode.IDEMPOTENCY_KEY_REUSED.refused();
+              }
+              return Reply.json(202, shown(call, first));
+            });
+  }
+
+  /** No hash of the request is kept, because it would allow a guess at the name. */
+  private CompletableFuture<Boolean> isSame(ClusterCall call, Wish wish, Scope first) {
+    if (wish.isOwn()) {
+      return CompletableFuture.completedFuture(first.equals(ownScope(call)));
+    }
+    operators.require(call);
+    return call.askIfKnown(wish.toQuery())
+        .thenApply(
+            now ->
+                now.isEmpty()
+                    ? wish.account() != null && first.accountId() != null
+                    : first.covers(now.get().answer().scope()));
+  }
+
+  private CompletableFuture<Reply> ask(ClusterCall call) {
+    return scope(call, wish(call))
+        .thenCompose(
+            scope ->
+                call.ask(new ErasureQuery.CheckScope(scope, call.nowMillis()))
+                    .thenCompose(seen -> begin(call, scope, seen.answer())))
+        .thenApply(found -> Reply.json(202, shown(call, found)));
+  }
+
+  private static Wish wish(ClusterCall call) {
+    return call.body(Wish.class);
+  }
+
+  private CompletableFuture<Scope> scope(ClusterCall call, Wish wish) {
+    if (!wish.isOwn()) {
+      operators.require(call);
+      return call.ask(wish.toQuery()).thenApply(seen -> seen.answer().scope());
+    }
+    Optional<Session> session = call.customer().session();
+    if (session.isEmpty()) {
+      // Otherwise somebody whose login is lost would take the account for erased.
+      if (wish.password() != null) {
+        throw ProblemCode.LOGIN_REQUIRED.refused("Log in to erase your account.");
+      }
+      if (operators.hasCredential(call)) {
+        throw ProblemCode.FIELD_INVALID.refusedAt("/account", "Name an account, or orderIds.");
+      }
+      return CompletableFuture.completedFuture(ownScope(call));
+    }
+    if (wish.password() == null) {
+      throw ProblemCode.FIELD_INVALID.refusedAt("/password", "Enter the password of your account.");
+    }
+    return passwords
+        .require(call, session.get().name(), wish.password())
+        .thenApply(right -> ownScope(call));
+  }
+
+  private CompletableFuture<FoundErasure> begin(
+      ClusterCall call, Scope scope, ErasureQuery.Checked checked) {
+    if (checked.open() != null) {
+      return CompletableFuture.completedFuture(checked.open());
+    }
+    if (!checked.takingOrders().isEmpty()) {
+      throw ProblemCode.ERASURE_BLOCKED.refused(
+          "This account owns "
+              + String.join(", ", checked.takingOrders())
+              + ", which would go on taking orders. Take it off the lists first, or let an"
+              + " operator give it to another owner.");
+    }
+    // Whoever has the cluster's credential can create the next operator.
+    if (checked.lastOperator()
+        && scope.accountId().equals(call.viewer().accountId())
+        && !operators.hasCredential(call)) {
+      throw ProblemCode.ERASURE_BLOCKED.refused(
+          "No other operator was found. Invite one first, or let another operator erase you.");
+    }
+    return force(call, scope)
+        .thenCompose(done -> call.readBack(query(call, idOf(call))))
+        .thenApply(ClusterCall.Seen::answer);
+  }
+
+  private static CompletableFuture<Void> force(ClusterCall call, Scope scope) {
+    return ForcedCall.decide(call, scope, new AskErasure(idOf(call), scope, call.nowMillis()));
+  }
+
+  private CompletableFuture<Reply> show(ClusterCall call) {
+    String id = call.request().capture(0);
+    if (id.isBlank() || id.length() > Bounds.ID_CHARS) {
+      throw ProblemCode.ERASURE_UNKNOWN.refused();
+    }
+    return call.whenOn(FeatureLevel.SIXTH)
+        .thenCompose(ready -> call.show(query(call, id), found -> shown(call, found)));
+  }
+
+  private CompletableFuture<Reply> list(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    ErasureQuery.ListErasures query =
+        new ErasureQuery.ListErasures(
+            Paging.limit(parameters), Paging.cursor(parameters), calls.nowMillis());
+    return calls.answer(
+        request,
+        call -> {
+          operators.require(call);
+          return call.whenOn(FeatureLevel.SIXTH)
+              .thenCompose(ready -> call.show(query, found -> page(call, found)));
+        });
+  }
+
+  private Page page(ClusterCall call, ErasureQuery.FoundErasures found) {
+    return new Page(
+        found.items().stream().map(each -> shown(call, each)).toList(), found.nextCursor());
+  }
+
+  private Shown shown(ClusterCall call, FoundErasure found) {
+    Erasure erasure = found.erasure();
+    boolean seesOrders = operators.isOperator(call) || erasure.scope().equals(ownScope(call));
+    return new Shown(
+        erasure.id(),
+        erasure.scope().beforeMillis() == null ? "PERSON" : "RETENTION",
+        erasure.stage(),
+        Rfc3339.ofMillis(erasure.askedAtMillis()),
+        erasure.stage() == Erasure.Stage.COMPLETE
+            ? Rfc3339.ofMillis(erasure.stageAtMillis())
+            : null,
+        erasure.orders(),
+        found.missing(),
+        found.openOrders().size(),
+        seesOrders ? found.openOrders() : List.of());
+  }
+
+  private static String idOf(ClusterCall call) {
+    return "e-" + call.callId().base32();
+  }
+
+  private static ErasureQuery.GetErasure query(ClusterCall call, String id) {
+    return new ErasureQuery.GetErasure(id, call.nowMillis());
+  }
+}

@@ -1,0 +1,102 @@
+package grapevine.ordering.erasure;
+
+import grapevine.ordering.Answer;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.Query;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.places.ProviderMode;
+import java.util.List;
+
+/** Queries about erasures and personal data, and their answers. All need feature level 6. */
+public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
+  /**
+   * Whom an operator means.
+   *
+   * @param account an id or a name, also of a deleted account; null if orders are named
+   * @param wholeCustomer whether all else of the orders' guests, callers and account is meant too
+   */
+  record FindScope(String account, List<String> orderIds, boolean wholeCustomer)
+      implements ErasureQuery<FoundScope> {
+    public FindScope {
+      Bounds.optional("account", account, Bounds.NAME_CHARS);
+      orderIds = Bounds.list("orderIds", orderIds, Scope.IDS_MAX);
+    }
+  }
+
+  record FoundScope(Scope scope) implements Answer {}
+
+  /** What speaks against a new erasure of this scope. */
+  record CheckScope(Scope scope, long atMillis) implements ErasureQuery<Checked> {
+    public CheckScope {
+      Bounds.present("scope", scope);
+    }
+  }
+
+  /**
+   * @param open the erasure that is at it already; null if there is none
+   * @param takingOrders the names of the account's restaurants that are on the lists
+   * @param lastOperator whether the account is an operator, and no other was found
+   */
+  record Checked(FoundErasure open, List<String> takingOrders, boolean lastOperator)
+      implements Answer {
+    public Checked {
+      takingOrders = List.copyOf(takingOrders);
+    }
+  }
+
+  record GetErasure(String id, long atMillis) implements ErasureQuery<FoundErasure> {
+    public GetErasure {
+      Bounds.required("id", id, Bounds.ID_CHARS);
+    }
+  }
+
+  /**
+   * @param missing the names of the members that it waits for (R29)
+   * @param openOrders those that have to finish first
+   */
+  record FoundErasure(Erasure erasure, List<String> missing, List<String> openOrders)
+      implements Answer {
+    public FoundErasure {
+      missing = List.copyOf(missing);
+      openOrders = List.copyOf(openOrders);
+    }
+  }
+
+  /** The one that has changed last comes first. */
+  record ListErasures(int limit, String cursor, long atMillis)
+      implements ErasureQuery<FoundErasures> {
+    public ListErasures {
+      Bounds.page(limit, cursor);
+    }
+  }
+
+  record FoundErasures(List<FoundErasure> items, String nextCursor) implements Answer {
+    public FoundErasures {
+      items = List.copyOf(items);
+    }
+  }
+
+  /**
+   * One page of all that is known of the people in a scope.
+   *
+   * @param after null for the first page
+   */
+  record GetPersonalData(Scope scope, PersonalData.Place after)
+      implements ErasureQuery<FoundPersonalData> {
+    public GetPersonalData {
+      Bounds.present("scope", scope);
+    }
+  }
+
+  record FoundPersonalData(PersonalData page) implements Answer {}
+
+  /** Who outside the cluster gets personal data. */
+  record GetPrivacy() implements ErasureQuery<FoundPrivacy> {}
+
+  /**
+   * @param providers as the member that answers uses them
+   * @param webhooks whether any webhook is on
+   */
+  record FoundPrivacy(Settings settings, ProviderMode providers, boolean webhooks)
+      implements Answer {}
+}

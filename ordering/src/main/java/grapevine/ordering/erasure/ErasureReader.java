@@ -1,0 +1,160 @@
+package grapevine.ordering.erasure;
+
+import grapevine.common.Json;
+import grapevine.ordering.Answer;
+import grapevine.ordering.Query;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.AccountReader;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.answer.FactReader;
+import grapevine.ordering.cluster.Settings;
+import grapevine.ordering.erasure.ErasureQuery.FoundErasure;
+import grapevine.ordering.orders.OrderAnswers;
+import grapevine.ordering.places.ProviderMode;
+import grapevine.ordering.restaurants.KitchenReader;
+import grapevine.ordering.restaurants.Restaurant;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.webhooks.WebhookFacts;
+import grapevine.protocol.MemberId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Answers each {@link ErasureQuery} from one committed state. */
+public record ErasureReader(OrderAnswers orders, KitchenReader kitchens, ProviderMode providers) {
+  /** Among so many accounts, an operator who erases their own has to have a successor. */
+  private static final int ACCOUNTS_MAX = 20_000;
+
+  public Answer answer(ErasureQuery<?> query) throws CommittedState.Outdated {
+    FactReader facts = orders.facts();
+    if (query instanceof ErasureQuery.FindScope find) {
+      return new ScopeReader(facts).answer(find);
+    }
+    if (query instanceof ErasureQuery.CheckScope check) {
+      return check(check.scope(), check.atMillis());
+    }
+    if (query instanceof ErasureQuery.GetErasure get) {
+      Optional<Erasure> erasure = facts.find(Erasure.key(get.id()), Erasure.class);
+      return erasure.isEmpty()
+          ? new Answer.NotFound("ERASURE_UNKNOWN", "No erasure has this id.")
+          : found(erasure.get(), get.atMillis());
+    }
+    if (query instanceof ErasureQuery.ListErasures list) {
+      return list(list);
+    }
+    if (query instanceof ErasureQuery.GetPersonalData get) {
+      PersonalData.Place from = Objects.requireNonNullElse(get.after(), PersonalData.Place.START);
+      return new ErasureQuery.FoundPersonalData(new ExportPage(get.scope(), orders).read(from));
+    }
+    Settings settings = facts.settings();
+    return new ErasureQuery.FoundPrivacy(
+        settings, providers.with(settings), WebhookFacts.isAnyOn(state()));
+  }
+
+  private FoundErasure found(Erasure erasure, long atMillis) throws CommittedState.Outdated {
+    List<MemberId> missing =
+        ErasureTurns.<CommittedState.Outdated>in(state()::fact).missing(erasure, state().members());
+    // A guest can order again while the erasure runs, and then it waits again.
+    boolean mayWait = erasure.stage().compareTo(Erasure.Stage.PURGING) < 0;
+    return new FoundErasure(
+        erasure,
+        missing.stream().map(MemberId::name).toList(),
+        mayWait ? new PersonRows(erasure.scope(), state()).openOrders(atMillis) : List.of());
+  }
+
+  private Answer list(ErasureQuery.ListErasures list) throws CommittedState.Outdated {
+    ListCursor after = ListCursor.decodeOrStart(list.cursor());
+    long all = Subjects.of(Erasure.ALL);
+    List<OperationRow> rows =
+        state().newest(RowIndex.AUDIENCE, all, OperationKind.FACT, after, list.limit() + 1);
+    List<FoundErasure> items = new ArrayList<>();
+    for (OperationRow row : rows.subList(0, Math.min(list.limit(), rows.size()))) {
+      Erasure erasure = Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Erasure.class);
+      items.add(found(erasure, list.atMillis()));
+    }
+    String next =
+        rows.size() > list.limit() ? ListCursor.at(rows.get(list.limit() - 1)).encode() : null;
+    return new ErasureQuery.FoundErasures(items, next);
+  }
+
+  private Answer check(Scope scope, long atMillis) throws CommittedState.Outdated {
+    Optional<Erasure> open = open(scope, atMillis);
+    String account = scope.accountId();
+    return new ErasureQuery.Checked(
+        open.isEmpty() ? null : found(open.get(), atMillis),
+        account == null ? List.of() : takingOrders(account),
+        account != null && isLastOperator(account));
+  }
+
+  /** The open erasure that has this scope, unless it would leave rows that have come since. */
+  private Optional<Erasure> open(Scope scope, long atMillis) throws CommittedState.Outdated {
+    for (Erasure erasure : lastErasures(scope)) {
+      if (erasure.stage() != Erasure.Stage.COMPLETE
+          && erasure.scope().covers(scope)
+          && (erasure.stage() != Erasure.Stage.PURGING
+              || new PersonRows(scope, state()).remains(atMillis).isNone())) {
+        return Optional.of(erasure);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The last one of the scope's first person. Without a person, the newest open ones. */
+  private List<Erasure> lastErasures(Scope scope) throws CommittedState.Outdated {
+    List<Erasure> erasures = new ArrayList<>();
+    if (scope.persons().isEmpty()) {
+      for (Listing open : state().listed(ListRange.all(Erasure.OPEN), Query.MAX_LIMIT)) {
+        erasures.add(state().fact(open, Erasure.class));
+      }
+      return erasures;
+    }
+    Optional<Erasure.Last> last =
+        state().fact(Erasure.Last.key(scope.persons().get(0)), Erasure.Last.class);
+    if (last.isPresent()) {
+      state().fact(Erasure.key(last.get().erasureId()), Erasure.class).ifPresent(erasures::add);
+    }
+    return erasures;
+  }
+
+  private List<String> takingOrders(String accountId) throws CommittedState.Outdated {
+    List<String> names = new ArrayList<>();
+    for (String id :
+        orders
+            .facts()
+            .find(AccountFacts.ownedKey(accountId), AccountFacts.OwnedFact.class)
+            .orElse(AccountFacts.OwnedFact.NONE)
+            .restaurantIds()) {
+      kitchens
+          .find(id)
+          .map(KitchenReader.Run::restaurant)
+          .filter(Restaurant::isListed)
+          .ifPresent(restaurant -> names.add(restaurant.name()));
+    }
+    return names;
+  }
+
+  private boolean isLastOperator(String accountId) throws CommittedState.Outdated {
+    Predicate<Account> isOperator = it -> it.role() == Role.OPERATOR && !it.deleted();
+    return orders.facts().account(accountId).filter(isOperator).isPresent()
+        && new AccountReader(state(), orders.facts())
+            .search(isOperator.and(other -> !other.id().equals(accountId)), null, 1, ACCOUNTS_MAX)
+            .page()
+            .items()
+            .isEmpty();
+  }
+
+  private CommittedState state() {
+    return orders.committed();
+  }
+}

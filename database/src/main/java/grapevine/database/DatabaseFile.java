@@ -77,6 +77,10 @@ record DatabaseFile(
     }
   }
 
+  Path directory() {
+    return path.toAbsolutePath().getParent();
+  }
+
   SqliteConnection openReader() {
     return SqliteConnection.openReader(path);
   }

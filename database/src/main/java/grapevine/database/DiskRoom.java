@@ -4,6 +4,7 @@ import grapevine.protocol.DiskFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -33,6 +34,15 @@ public final class DiskRoom {
       }
     }
     return false;
+  }
+
+  /** Whether the file system says that this many bytes are free. True if it cannot tell. */
+  static boolean isFreeIn(Path directory, long bytes) {
+    try {
+      return Files.getFileStore(directory).getUsableSpace() >= bytes;
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   /**

@@ -9,7 +9,9 @@ import grapevine.protocol.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +48,8 @@ final class DiskWriter implements AutoCloseable {
   private final ValueTable table;
   private final TableWriter tables;
   private final Repairs repairs;
+  private final FactRequestHashes requestHashes;
+  private final Purges purges = new Purges();
   private final OrderingState value;
   private WriteListener listener = WriteListener.NONE;
   private StateRow written;
@@ -76,6 +80,7 @@ final class DiskWriter implements AutoCloseable {
     this.tail = new LogTail(file.path(), file.owner(), LogTable.lastIn(connection));
     this.tables = new TableWriter(connection, table);
     this.repairs = new Repairs(table);
+    this.requestHashes = new FactRequestHashes(connection);
   }
 
   /** Verifies the log, and executes again what the tables lack. Call this first. */
@@ -113,6 +118,20 @@ final class DiskWriter implements AutoCloseable {
     return repairs;
   }
 
+  /** See {@link ReplicaDatabase#purge(LongPredicate)}. Any thread. */
+  CompletableFuture<Void> purge(LongPredicate hasRoomFor) {
+    return purges.ask(new FilePurge(file, requestHashes, hasRoomFor));
+  }
+
+  /** Purges the file on this thread, with the log and the tables as they are in it. */
+  void purgeFileNow() {
+    gather();
+    FilePurge purge = new FilePurge(file, requestHashes, bytes -> true);
+    while (!purge.isDone()) {
+      purge.step();
+    }
+  }
+
   /** The sequence number of the last row that the value has forgotten. */
   long writtenSequence() {
     return written.sequence();
@@ -128,13 +147,21 @@ final class DiskWriter implements AutoCloseable {
     tail.requireUsable();
   }
 
-  /** Whether these differ from the last commit's, or something waits to be repaired. */
+  /** Whether these differ from the last commit's, or something waits to be repaired or purged. */
   boolean hasWork(List<Member> newMembers, Timestamps newTimestamps) {
-    return isRepairDue() || !newTimestamps.equals(timestamps) || !newMembers.equals(members);
+    return isRepairDue()
+        || !newTimestamps.equals(timestamps)
+        || !newMembers.equals(members)
+        || isPurgeDue();
   }
 
+  // A repair would have to wait for the step of a purge, and all commits with it.
   private boolean isRepairDue() {
-    return repairs.isAny() || table.openWork().isRebuildDue();
+    return !purges.isStepping() && (repairs.isAny() || table.openWork().isRebuildDue());
+  }
+
+  private boolean isPurgeDue() {
+    return (!tables.isBusy() || tables.isOutOfRoom()) && purges.hasWork(timestamps.floor());
   }
 
   /**
@@ -155,7 +182,10 @@ final class DiskWriter implements AutoCloseable {
     long beganNanos = System.nanoTime();
     Schema.requireKnown(value.level());
     boolean isForTail = isForTail(commit);
-    if (!isForTail || tables.isOutOfRoom() || schedule.isFarBehind(unwritten(), tail.bytes())) {
+    if (!isForTail) {
+      purges.giveWay();
+    }
+    if (!isForTail || tables.isOutOfRoom() || isFarBehind()) {
       tables.await().ifPresent(this::forget);
     }
     try {
@@ -187,6 +217,12 @@ final class DiskWriter implements AutoCloseable {
         && !isRepairDue();
   }
 
+  private boolean isFarBehind() {
+    return purges.isStepping()
+        ? schedule.isFarBehindPurge(unwritten(), tail.bytes())
+        : schedule.isFarBehind(unwritten(), tail.bytes());
+  }
+
   /** How many executed operations no thread is writing yet. */
   private long unwritten() {
     return value.sequence() - tables.sequence().orElse(written.sequence());
@@ -211,6 +247,9 @@ final class DiskWriter implements AutoCloseable {
     if (batch.isPresent()) {
       value.beginWriting();
       forget(new TableWriter.Written(batch.get(), System.nanoTime() - beganNanos));
+    }
+    if (commit.rewriting != null) {
+      purges.logIsRewritten();
     }
     listener.repaired(repairs.committed(), commit.rewriting != null);
   }
@@ -256,14 +295,18 @@ final class DiskWriter implements AutoCloseable {
     if (tables.isBusy()) {
       return;
     }
-    if (level >= LogTail.LEVEL && isTablesDue(members)) {
+    Optional<Runnable> purgeStep = purges.nextStep(log, timestamps.floor());
+    if (purgeStep.isPresent() || (level >= LogTail.LEVEL && isTablesDue(members))) {
       log.discard(timestamps.floor());
       // Later rows must not refer to the discarded ones, whenever the batch reaches the disk.
       log.committed();
       TableWriter.Batch batch = batch(timestamps, tail.rows());
+      if (purgeStep.isPresent()) {
+        tail.deleteOther();
+      }
       tail.turn();
       value.beginWriting();
-      tables.begin(batch);
+      tables.begin(batch, purgeStep.orElse(() -> {}));
     } else if (level < LogTail.LEVEL) {
       connection.checkpointIfDue();
     }
@@ -285,10 +328,15 @@ final class DiskWriter implements AutoCloseable {
     table.committed(done.batch().rows());
     value.forgetWritten();
     listener.tablesWritten(done.tookNanos(), done.batch().rows().size());
+    if (purges.isStepping()) {
+      tail.deleteOther();
+      purges.stepped();
+    }
   }
 
   /** Moves the tail's rows into the database, and deletes its files. */
   void gather() {
+    purges.giveWay();
     tables.await().ifPresent(this::forget);
     List<LogTable.Stored> rows = tail.rows();
     if (!rows.isEmpty()) {
@@ -309,6 +357,7 @@ final class DiskWriter implements AutoCloseable {
     } catch (DiskFullException | StorageFailedException | DamagedRecordException e) {
       LOG.warn("the log's newest rows stay beside the database: {}", e.getMessage());
     } finally {
+      purges.close();
       tail.close();
     }
   }

@@ -244,6 +244,15 @@ final class LogTable {
     }
   }
 
+  /**
+   * Lets no later row refer to the present ones, and returns the floor at which they can all be
+   * discarded. Call this after a commit.
+   */
+  VectorTimestamp seal() {
+    factsOf.clear();
+    return kept.stream().map(Kept::highest).reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
+  }
+
   private void forget(Kept row) {
     for (CallId callId : row.factsHere) {
       Facts facts = factsOf.get(callId);

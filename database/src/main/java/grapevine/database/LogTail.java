@@ -198,6 +198,22 @@ final class LogTail implements AutoCloseable {
     position = 0;
   }
 
+  /** Deletes the file that is not in use, with its old rows. The database must have all of them. */
+  void deleteOther() {
+    int other = (current + 1) % files.length;
+    try {
+      if (files[other] != null) {
+        files[other].close();
+        files[other] = null;
+      }
+      if (Files.deleteIfExists(filesOf(database).get(other))) {
+        DurableFiles.syncDirectory(database.toAbsolutePath().getParent());
+      }
+    } catch (IOException e) {
+      throw failed("delete the file beside", e);
+    }
+  }
+
   /** The database has all rows up to this one on the disk, or does not need them any more. */
   synchronized void forgetUpTo(long id) {
     while (!rows.isEmpty() && rows.peek().id() <= id) {

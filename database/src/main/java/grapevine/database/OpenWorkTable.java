@@ -20,6 +20,11 @@ import java.util.zip.CRC32C;
 final class OpenWorkTable {
   static final String TABLE = "open_work";
 
+  /**
+   * Raise this when old rows get new lists. Then no old mark fits, and the lists are made again.
+   */
+  private static final long EDITION = 2;
+
   private static final List<String> TABLES =
       List.of(
           // The other columns repeat what is in the entry, because one column is quickest to read.
@@ -151,7 +156,12 @@ final class OpenWorkTable {
   }
 
   private static long checksum(StateRow state, long flag) {
-    return new RowChecksum().add(state.sequence()).add(state.digest()).add(flag).value();
+    return new RowChecksum()
+        .add(state.sequence())
+        .add(state.digest())
+        .add(flag)
+        .add(EDITION)
+        .value();
   }
 
   private static byte[] encode(Listing listing) {

@@ -2,9 +2,9 @@ package grapevine.database;
 
 import grapevine.ordering.orders.OrderFacts;
 import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.state.Authored;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.IndexEntry;
-import grapevine.ordering.state.ListedFacts;
 import grapevine.ordering.state.OpenWork;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -13,17 +13,21 @@ import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps {@link OpenWorkTable} true. Usually it writes what has changed. It makes the lists again
- * from all orders and facts if they belong to another state, as after an earlier release has run,
- * or if damage has made them wrong.
+ * from all rows if they belong to another state, as after an earlier release has run, or if damage
+ * has made them wrong.
  */
 final class OpenWorkWriter {
   private static final int ROWS_AT_ONCE = 1_000;
   private static final int ORDERS_A_LOG_LINE = 100_000;
+  private static final List<OperationKind> ORDERS = List.of(OperationKind.ORDER);
+  private static final List<OperationKind> LISTED_ALONE =
+      Stream.concat(Stream.of(OperationKind.FACT), Authored.KINDS.stream()).toList();
   private static final Logger LOG = LoggerFactory.getLogger(OpenWorkWriter.class);
 
   private final OperationTable operations;
@@ -127,7 +131,7 @@ final class OpenWorkWriter {
     isIncomplete = false;
     lists.clear();
     long changesOfOrders = listOrders();
-    long claims = listFacts();
+    long claims = listOthers();
     hasOrphans |= changesOfOrders != operations.countEvents() + claims;
   }
 
@@ -135,10 +139,8 @@ final class OpenWorkWriter {
   private long listOrders() {
     long orders = 0;
     long changes = 0;
-    TreeMap<Long, CallId> next = operations.calls(OperationKind.ORDER, 0, ROWS_AT_ONCE);
-    for (;
-        !next.isEmpty();
-        next = operations.calls(OperationKind.ORDER, next.lastKey(), ROWS_AT_ONCE)) {
+    TreeMap<Long, CallId> next = operations.calls(ORDERS, 0, ROWS_AT_ONCE);
+    for (; !next.isEmpty(); next = operations.calls(ORDERS, next.lastKey(), ROWS_AT_ONCE)) {
       for (CallId order : next.values()) {
         List<OperationRow> rows = rowsOfOrder(operations, order, OpenWork.factsOf(order));
         OrderProgress.of(order, rows).ifPresent(found -> found.listings().forEach(lists::put));
@@ -151,27 +153,25 @@ final class OpenWorkWriter {
     return changes;
   }
 
-  /** Returns how many of the facts are claims. */
-  private long listFacts() {
+  /** Lists the rows that stand in a list by themselves. Returns how many of them are claims. */
+  private long listOthers() {
     long claims = 0;
-    TreeMap<Long, CallId> next = operations.calls(OperationKind.FACT, 0, ROWS_AT_ONCE);
-    for (;
-        !next.isEmpty();
-        next = operations.calls(OperationKind.FACT, next.lastKey(), ROWS_AT_ONCE)) {
-      for (CallId fact : next.values()) {
-        Optional<OperationRow> row = intact(fact);
-        row.ifPresent(found -> ListedFacts.listingsOf(found).forEach(lists::put));
+    TreeMap<Long, CallId> next = operations.calls(LISTED_ALONE, 0, ROWS_AT_ONCE);
+    for (; !next.isEmpty(); next = operations.calls(LISTED_ALONE, next.lastKey(), ROWS_AT_ONCE)) {
+      for (CallId call : next.values()) {
+        Optional<OperationRow> row = intact(call);
+        row.ifPresent(found -> OpenWork.ownListings(found).forEach(lists::put));
         claims += row.filter(OpenWorkWriter::isEventOrClaim).isPresent() ? 1 : 0;
       }
     }
     return claims;
   }
 
-  private Optional<OperationRow> intact(CallId fact) {
+  private Optional<OperationRow> intact(CallId call) {
     try {
-      return operations.find(fact);
+      return operations.find(call);
     } catch (DamagedRecordException e) {
-      LOG.warn("a fact is listed anew when its row is repaired: {}", e.finding());
+      LOG.warn("a row is listed anew when it is repaired: {}", e.finding());
       isIncomplete = true;
       return Optional.empty();
     }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The executed operations on disk. The newest ones may still be only in memory. */
 final class OperationTable implements WrittenRows {
@@ -136,18 +137,20 @@ final class OperationTable implements WrittenRows {
     return new OpenWorkTable(connection);
   }
 
-  /** The call ids of the next rows of a kind, by their sequence numbers. */
-  TreeMap<Long, CallId> calls(OperationKind kind, long after, long limit) {
+  /** The call ids of the next rows of these kinds, by their sequence numbers. */
+  TreeMap<Long, CallId> calls(List<OperationKind> kinds, long after, long limit) {
+    String numbers =
+        kinds.stream().map(kind -> Long.toString(kind.number())).collect(Collectors.joining(", "));
     TreeMap<Long, CallId> calls = new TreeMap<>();
     connection
         .all(
             row ->
                 Map.entry(
                     row.getLong(1), new CallId(column(row.getLong(2)), column(row.getLong(3)))),
-            "SELECT id, call_high, call_low FROM operation WHERE id > ? AND kind = ?"
-                + " ORDER BY id LIMIT ?",
+            "SELECT id, call_high, call_low FROM operation WHERE id > ? AND kind IN ("
+                + numbers
+                + ") ORDER BY id LIMIT ?",
             after,
-            kind.number(),
             limit)
         .forEach(call -> calls.put(call.getKey(), call.getValue()));
     return calls;
@@ -200,12 +203,17 @@ final class OperationTable implements WrittenRows {
   boolean repair(OperationRepair repair) {
     OperationRow row = repair.row();
     byte[] whole = StoredOperation.encode(row, members);
+    if (row.indexEntry().kind() == OperationKind.FACT) {
+      // R30: a peer may still have what a purge has cleared here.
+      whole = StoredOperation.withoutRequestHash(whole, row.callId());
+    }
     Optional<byte[]> now =
         connection.first(ROW, "SELECT row FROM operation WHERE id = ?", row.sequence());
     // The writer may still have the intact page in memory. Then only the disk is damaged.
     boolean isTheSameRow =
         now.isPresent()
-            && (Arrays.equals(now.get(), repair.seen()) || Arrays.equals(now.get(), whole));
+            && (Arrays.equals(now.get(), repair.seen())
+                || StoredOperation.isSameButForRequestHash(now.get(), whole));
     if (!isTheSameRow) {
       return false;
     }

@@ -23,8 +23,10 @@ import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -221,6 +223,35 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
    */
   public boolean repair(OperationRepair repair) {
     return writer.repairs().offer(repair);
+  }
+
+  /** As {@link #purge(LongPredicate)}, with all room that the file system has. */
+  public CompletableFuture<Void> purge() {
+    return purge(bytes -> DiskRoom.isFreeIn(file.directory(), bytes));
+  }
+
+  /**
+   * Clears the database's files of everything that was erased or deleted before this call, and
+   * gives the space back (R29). Replaced databases are deleted. Any thread.
+   *
+   * <p>The purge advances with the calls of {@link #commit}, which go on meanwhile. It waits until
+   * the floor covers what is in the log now. The result fails with a {@link
+   * grapevine.protocol.DiskFullException} if there is no room for twice the database.
+   *
+   * @param hasRoomFor whether so many bytes of the disk may be used for a while
+   */
+  public CompletableFuture<Void> purge(LongPredicate hasRoomFor) {
+    return level() < LogTail.LEVEL
+        ? CompletableFuture.failedFuture(
+            new IllegalStateException("a purge needs feature level " + LogTail.LEVEL))
+        : writer.purge(hasRoomFor);
+  }
+
+  /** For a database that nobody else uses: keeps only these records of the log, and purges it. */
+  void purgeNow(List<LogRecord> records) {
+    rewriteLog(records);
+    commit();
+    writer.purgeFileNow();
   }
 
   /** Opens a scrub for one thread. Any thread. Close it before this database. */

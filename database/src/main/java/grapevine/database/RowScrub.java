@@ -3,6 +3,7 @@ package grapevine.database;
 import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
+import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,12 @@ public final class RowScrub implements AutoCloseable {
   public record Findings(
       int rows, List<DamagedOperation> operations, Optional<String> log, boolean isRoundOver) {}
 
+  /** The member that has sent a copy of a row. */
+  public interface Peer {
+    /** Empty if it has no such row, or does not answer. */
+    Optional<LogRecord> ask(CallId callId) throws InterruptedException;
+  }
+
   /** Looks at the next rows. */
   public Findings next(int rowsMax) {
     try {
@@ -74,14 +81,16 @@ public final class RowScrub implements AutoCloseable {
 
   /**
    * Returns how to repair a row with a peer's copy of the operation. Empty if the peer has sent
-   * another operation.
+   * another operation, or one from the other side of an erasure.
    */
-  public Optional<OperationRepair> repair(DamagedOperation damaged, LogRecord told) {
+  public Optional<OperationRepair> repair(DamagedOperation damaged, LogRecord told, Peer peer)
+      throws InterruptedException {
+    OperationRow row = OperationRow.of(damaged.id(), told);
     try {
-      OperationRow row = OperationRow.of(damaged.id(), told);
       Optional<OperationRow> proven =
           StoredOperation.completed(damaged.found().stored().bytes(), row, members);
-      if (proven.isEmpty() && damaged.found().agreesWith(row)) {
+      ErasedSide side = new ErasedSide(new OperationTable(connection, members), peer);
+      if (proven.isEmpty() && damaged.found().agreesWith(row) && side.isSame(damaged, row)) {
         // Too much of the row is damaged to prove it, but its lookup columns match the peer's copy.
         return Optional.of(damaged.repair(row));
       }

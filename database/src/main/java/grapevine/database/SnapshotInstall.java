@@ -1,5 +1,6 @@
 package grapevine.database;
 
+import grapevine.ordering.erasure.ErasureTurns;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
@@ -164,6 +165,18 @@ public final class SnapshotInstall {
     }
   }
 
+  /** Deletes replaced databases, and what an interrupted installation or restore has left. */
+  static void deleteLeftovers(Path directory) throws IOException {
+    Path workshop = directory.resolve(WORKSHOP);
+    if (Files.isDirectory(workshop)) {
+      Files.delete(emptied(workshop));
+    }
+    for (Path file : filesOf(directory, "{" + ASIDE + "," + DatabaseFile.NAME + ".restoring}*")) {
+      Files.delete(file);
+    }
+    DurableFiles.syncDirectory(directory);
+  }
+
   /** Where to move the old database: beside its write-ahead log, if that was moved already. */
   private static Path aside(Path directory) throws IOException {
     for (Path wal : filesOf(directory, ASIDE + "*Z-wal")) {
@@ -194,6 +207,8 @@ public final class SnapshotInstall {
         "it lacks records that this disk has discarded, because all members had them");
     require(
         theirLog.get(me) >= salvage.hiddenOwn(), "it lacks own records that cannot be read here");
+    boolean isPurged = isPurged(database);
+    List<LogRecord> log = new ArrayList<>(theirs.log());
     VectorTimestamp united = theirLog;
     for (TreeMap<Long, LogRecord> run : salvage.records().values()) {
       MemberId origin = run.firstEntry().getValue().origin();
@@ -202,14 +217,33 @@ public final class SnapshotInstall {
             record.dot().n() == united.get(origin) + 1,
             "it lacks the record before " + record.dot() + ", and so does this disk");
         database.append(record);
+        log.add(record);
         united = united.with(origin, record.dot().n());
       }
     }
     require(
         united.get(me) >= salvage.lastOwn() && united.covers(salvage.timestamps().value()),
         "it lacks records that were executed here");
-    database.save(members(), timestamps(me));
-    database.commit();
+    Timestamps timestamps =
+        timestamps(me, isPurged ? VectorTimestamp.ZERO : salvage.timestamps().floor());
+    database.save(members(), timestamps);
+    if (isPurged) {
+      database.commit();
+    } else {
+      // R30: this member may have confirmed its purge already, and would not purge again.
+      log.removeIf(record -> timestamps.floor().covers(record.dot()));
+      database.purgeNow(log);
+    }
+  }
+
+  /** Whether the snapshot's owner, whoever it was, has purged its files of all that was erased. */
+  private boolean isPurged(ReplicaDatabase database) {
+    try (QueryReader reader = database.newReader()) {
+      ErasureTurns turns = reader.newest(state -> ErasureTurns.in(state::fact));
+      return theirs.members().stream()
+          .filter(Member::isIn)
+          .allMatch(member -> turns.by(member.id()).purged() >= turns.toPurge());
+    }
   }
 
   private void requireSameDisk(MemberId me) {
@@ -253,13 +287,17 @@ public final class SnapshotInstall {
     return List.copyOf(founders.values());
   }
 
-  /** R6a: shown records stay visible, and the peer's disk holds the records in its snapshot. */
-  private Timestamps timestamps(MemberId me) {
+  /**
+   * R6a: shown records stay visible, and the peer's disk holds the records in its snapshot.
+   *
+   * @param discarded records to discard, as far as the peer has executed them
+   */
+  private Timestamps timestamps(MemberId me, VectorTimestamp discarded) {
     Timestamps mine = salvage.timestamps();
     Timestamps peers = theirs.replica();
     return new Timestamps(
         peers.value(),
-        peers.floor(),
+        peers.floor().merge(discarded.meet(peers.value())),
         peers.settled().merge(mine.settled()),
         Math.max(mine.released(), theirLog.get(me)),
         Math.max(mine.confirmed(), theirLog.get(me)),

@@ -13,7 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
@@ -54,6 +57,9 @@ final class SqliteConnection implements AutoCloseable {
   /** More than SQLite writes at once. */
   private static final int PROBE_BYTES = 64 << 10;
 
+  /** Steps of SQLite's virtual machine: some thousand rows. */
+  private static final int STEPS_A_PROGRESS_CALL = 10_000;
+
   private static final Object[] NO_VALUES = {};
 
   private final Path directory;
@@ -71,6 +77,10 @@ final class SqliteConnection implements AutoCloseable {
 
   interface RowVisitor {
     void visit(ResultSet row) throws SQLException;
+  }
+
+  private interface Command {
+    boolean runOn(Statement statement) throws SQLException;
   }
 
   private SqliteConnection(Path file, Connection connection, boolean isWriter) throws SQLException {
@@ -254,21 +264,85 @@ final class SqliteConnection implements AutoCloseable {
    * @throws DiskFullException there is no room for it, so the file still needs its write-ahead log
    */
   void gather() {
-    requireUsable();
-    forgetStatements();
-    boolean isWhole;
+    if (!emptyWriteAheadLog()) {
+      throw new StorageFailedException(
+          "somebody else reads or writes the database: end that, and try again", null);
+    }
+  }
+
+  /**
+   * As {@link #gather}, but the connection stays usable. Waits some seconds for the reads that
+   * still need the write-ahead log; reads that begin meanwhile soon do not. Returns false if one
+   * takes longer.
+   */
+  boolean emptyWriteAheadLog() {
     try {
-      connection.setAutoCommit(true);
-      try (Statement statement = connection.createStatement();
-          ResultSet result = statement.executeQuery("PRAGMA wal_checkpoint(TRUNCATE)")) {
-        isWhole = result.next() && result.getInt(1) == 0;
-      }
+      return withoutTransaction(
+          statement -> {
+            try (ResultSet result = statement.executeQuery("PRAGMA wal_checkpoint(TRUNCATE)")) {
+              return result.next() && result.getInt(1) == 0;
+            }
+          });
     } catch (SQLException e) {
       throw failed("wal_checkpoint", e);
     }
-    if (!isWhole) {
-      throw new StorageFailedException(
-          "somebody else reads or writes the database: end that, and try again", null);
+  }
+
+  /**
+   * Writes all pages anew, from the rows alone, into the write-ahead log. Call this outside of a
+   * transaction. Returns false, and has changed nothing, if it was to stop.
+   *
+   * @throws DamagedRecordException the structure of the file is damaged
+   */
+  boolean vacuum(BooleanSupplier isToStop) {
+    requireRoom();
+    try {
+      return withoutTransaction(statement -> vacuum(statement, isToStop));
+    } catch (SQLException e) {
+      int code = e.getErrorCode() & 0xff;
+      if (code == SQLiteErrorCode.SQLITE_INTERRUPT.code) {
+        return false;
+      }
+      // Nothing was written. To stop the process would only lead to the same again at each start.
+      if (code == SQLiteErrorCode.SQLITE_CORRUPT.code) {
+        throw new DamagedRecordException(DatabaseFile.NAME, "?", e.getMessage(), e);
+      }
+      throw failed("VACUUM", e);
+    }
+  }
+
+  private boolean vacuum(Statement statement, BooleanSupplier isToStop) throws SQLException {
+    // The copy is as large as the database, so it belongs neither in memory nor in /tmp. It has no
+    // name, so a crash leaves nothing behind. The directory is set for the whole process.
+    statement.executeUpdate("PRAGMA temp_store = FILE");
+    statement.executeUpdate(
+        "PRAGMA temp_store_directory = '" + directory.toString().replace("'", "''") + "'");
+    ProgressHandler.setHandler(
+        connection,
+        STEPS_A_PROGRESS_CALL,
+        new ProgressHandler() {
+          @Override
+          protected int progress() {
+            return isToStop.getAsBoolean() ? 1 : 0;
+          }
+        });
+    try {
+      statement.executeUpdate("VACUUM");
+      return true;
+    } finally {
+      ProgressHandler.clearHandler(connection);
+    }
+  }
+
+  private boolean withoutTransaction(Command command) throws SQLException {
+    requireUsable();
+    forgetStatements();
+    connection.setAutoCommit(true);
+    isUsed = false;
+    try (Statement statement = connection.createStatement()) {
+      return command.runOn(statement);
+    } finally {
+      connection.setAutoCommit(false);
     }
   }
 

@@ -10,6 +10,7 @@ import grapevine.protocol.Payload;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /**
@@ -23,6 +24,8 @@ final class StoredOperation {
   private static final int FIXED_BYTES = Integer.BYTES + 2 + 11 * Long.BYTES;
   private static final int CALL_ID_AT = Integer.BYTES + Long.BYTES;
   private static final int DOT_AT = FIXED_BYTES - 2 * Long.BYTES;
+
+  static final int REQUEST_HASH_AT = DOT_AT - Long.BYTES;
 
   private StoredOperation() {}
 
@@ -57,13 +60,7 @@ final class StoredOperation {
    * @throws DamagedRecordException these are not the bytes that were written
    */
   static OperationRow decode(byte[] bytes, Object asked, MemberDictionary members) {
-    if (bytes == null || bytes.length < FIXED_BYTES) {
-      throw new DamagedRecordException(TABLE, asked.toString(), "it is cut short");
-    }
-    ByteBuffer stored = ByteBuffer.wrap(bytes);
-    if (stored.getInt() != checksum(bytes)) {
-      throw new DamagedRecordException(TABLE, asked.toString(), "its checksum does not match");
-    }
+    ByteBuffer stored = verified(bytes, asked);
     long sequence = stored.getLong();
     CallId callId = new CallId(stored.getLong(), stored.getLong());
     OperationKind kind = OperationTypes.kind(stored.getLong());
@@ -75,6 +72,41 @@ final class StoredOperation {
     byte[] body = Arrays.copyOfRange(bytes, stored.position(), bytes.length);
     return new OperationRow(
         sequence, callId, indexEntry, lamport, requestHash, Payload.of(body), dot);
+  }
+
+  /** Returns a buffer that stands behind the checksum. */
+  private static ByteBuffer verified(byte[] bytes, Object asked) {
+    if (bytes == null || bytes.length < FIXED_BYTES) {
+      throw new DamagedRecordException(TABLE, asked.toString(), "it is cut short");
+    }
+    ByteBuffer stored = ByteBuffer.wrap(bytes);
+    if (stored.getInt() != checksum(bytes)) {
+      throw new DamagedRecordException(TABLE, asked.toString(), "its checksum does not match");
+    }
+    return stored;
+  }
+
+  /**
+   * @throws DamagedRecordException these are not the bytes that were written
+   */
+  static byte[] withoutRequestHash(byte[] bytes, Object asked) {
+    verified(bytes, asked);
+    ByteBuffer cleared = ByteBuffer.wrap(bytes.clone()).putLong(REQUEST_HASH_AT, 0);
+    return cleared.putInt(0, checksum(cleared.array())).array();
+  }
+
+  /** Whether two stored rows are the same, apart from the request hash and the checksum. */
+  static boolean isSameButForRequestHash(byte[] one, byte[] other) {
+    return one.length == other.length
+        && Arrays.equals(one, Integer.BYTES, REQUEST_HASH_AT, other, Integer.BYTES, REQUEST_HASH_AT)
+        && Arrays.equals(one, DOT_AT, one.length, other, DOT_AT, other.length);
+  }
+
+  /** Reads the request hash of a damaged row, which may itself be damaged. */
+  static OptionalLong remainsOfRequestHash(byte[] damaged) {
+    return damaged.length < FIXED_BYTES
+        ? OptionalLong.empty()
+        : OptionalLong.of(ByteBuffer.wrap(damaged).getLong(REQUEST_HASH_AT));
   }
 
   /** Reads the call id of a damaged row, which may itself be damaged. */
@@ -90,7 +122,7 @@ final class StoredOperation {
   /**
    * Returns the row with the dot of the damaged one, if this is certainly what was written. It is
    * certain if the checksum matches, or if everything except the checksum does. The dot is this
-   * replica's own (R10).
+   * replica's own (R10). So is the request hash of a fact, which only one side may have cleared.
    */
   static Optional<OperationRow> completed(
       byte[] damaged, OperationRow row, MemberDictionary members) {
@@ -101,6 +133,11 @@ final class StoredOperation {
     long origin = remains.getLong(DOT_AT);
     long n = remains.getLong(DOT_AT + Long.BYTES);
     byte[] whole = encode(row, origin, n);
+    if (row.indexEntry().kind() == OperationKind.FACT) {
+      ByteBuffer.wrap(whole)
+          .putLong(REQUEST_HASH_AT, remains.getLong(REQUEST_HASH_AT))
+          .putInt(0, checksum(whole));
+    }
     boolean isProven =
         ByteBuffer.wrap(whole).getInt() == remains.getInt()
             || Arrays.equals(

@@ -24,6 +24,14 @@ record TableSchedule(MemberId me, int recentMax) {
   private static final int WRITES_BEHIND_MAX = 4;
 
   /**
+   * The same while a purge writes the file anew, which takes minutes for some gigabytes. That is
+   * five minutes of 300 operations a second, and about a third of the heap.
+   */
+  private static final int WRITES_BEHIND_PURGE_MAX = 48;
+
+  private static final long TAIL_BYTES_PURGE_MAX = 64 << 20;
+
+  /**
    * @param written the sequence number of the last row in the tables
    * @param executed the sequence number of the newest row
    * @param commits how many there were since the tables were written
@@ -40,6 +48,12 @@ record TableSchedule(MemberId me, int recentMax) {
   boolean isFarBehind(long operations, long tailBytes) {
     return operations > (long) WRITES_BEHIND_MAX * recentMax
         || tailBytes > WRITES_BEHIND_MAX * TAIL_BYTES_MAX;
+  }
+
+  /** The same if a step of a purge follows that write. */
+  boolean isFarBehindPurge(long operations, long tailBytes) {
+    return operations > (long) WRITES_BEHIND_PURGE_MAX * recentMax
+        || tailBytes > TAIL_BYTES_PURGE_MAX;
   }
 
   private long headStart(List<Member> members) {

@@ -54,9 +54,19 @@ final class TableWriter {
     return batch != null && task == null;
   }
 
-  void begin(Batch next) {
+  /**
+   * @param afterwards gets the connection when the batch is on the disk. It is left out if the
+   *     first try finds the disk full
+   */
+  void begin(Batch next, Runnable afterwards) {
     batch = next;
-    task = new FutureTask<>(() -> commit(next));
+    task =
+        new FutureTask<>(
+            () -> {
+              Written written = commit(next);
+              afterwards.run();
+              return written;
+            });
     executor.execute(task);
   }
 

@@ -48,6 +48,7 @@ final class DurableReplica {
         answers.add(look.text() + reader.answer(look.query()).answer());
       }
       answers.add(reader.newest(PaymentKinds::outboxLists));
+      answers.add(reader.newest(ErasureKinds::factsAndLists));
       return new OneReplica.State(database.value().digest(), answers);
     }
   }

@@ -16,7 +16,6 @@ import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,15 +42,15 @@ class FactRepairTest {
       for (long id : factIds("mine")) {
         Samples.change(directory.resolve("mine"), DAMAGE + id);
       }
-      List<DamagedOperation> damaged = damagedBy(scrub);
+      List<DamagedOperation> damaged = Samples.damagedBy(scrub);
       assertThat(damaged).hasSize(7);
       for (DamagedOperation row : damaged) {
         LogRecord told = peers.operation(row.callIds().get(0)).orElseThrow();
         LogRecord received = WireCodec.decodeLogRecord(WireCodec.encode(told));
-        assertThat(mine.repair(scrub.repair(row, received).orElseThrow())).isTrue();
+        assertThat(mine.repair(Samples.repair(scrub, row, received).orElseThrow())).isTrue();
       }
       mine.commit();
-      assertThat(damagedBy(scrub)).isEmpty();
+      assertThat(Samples.damagedBy(scrub)).isEmpty();
       assertThat(mine.value().digest()).isEqualTo(digest);
       try (QueryReader reader = mine.newReader()) {
         assertThat(reader.operation(Fact.callId(KEY))).isEqualTo(peers.operation(Fact.callId(KEY)));
@@ -75,19 +74,19 @@ class FactRepairTest {
       Samples.change(directory.resolve("mine"), damage);
       try (ReplicaDatabase mine = open("mine", ME);
           RowScrub scrub = mine.newScrub()) {
-        DamagedOperation damaged = damagedBy(scrub).get(0);
+        DamagedOperation damaged = Samples.damagedBy(scrub).get(0);
         for (String peer : List.of("newer", "older", "same")) {
           try (ReplicaDatabase database = open(peer, OTHER);
               QueryReader reader = database.newReader()) {
             LogRecord told = reader.operation(damaged.callIds().get(0)).orElseThrow();
-            assertThat(scrub.repair(damaged, told).isPresent())
+            assertThat(Samples.repair(scrub, damaged, told).isPresent())
                 .as(peer)
                 .isEqualTo(peer.equals("same"));
-            scrub.repair(damaged, told).ifPresent(mine::repair);
+            Samples.repair(scrub, damaged, told).ifPresent(mine::repair);
           }
         }
         mine.commit();
-        assertThat(damagedBy(scrub)).isEmpty();
+        assertThat(Samples.damagedBy(scrub)).isEmpty();
       }
     }
   }
@@ -105,13 +104,13 @@ class FactRepairTest {
           directory.resolve("mine"),
           "UPDATE operation SET at_millis = 99 WHERE kind = 3 AND at_millis = 6 AND call_high = "
               + OperationTable.column(Fact.callId(KEY).high()));
-      DamagedOperation damaged = damagedBy(scrub).get(0);
+      DamagedOperation damaged = Samples.damagedBy(scrub).get(0);
       LogRecord told = reader.operation(damaged.callIds().get(0)).orElseThrow();
       decide(mine, 7);
       mine.commit();
-      mine.repair(scrub.repair(damaged, told).orElseThrow());
+      mine.repair(Samples.repair(scrub, damaged, told).orElseThrow());
       mine.commit();
-      assertThat(damagedBy(scrub)).isEmpty();
+      assertThat(Samples.damagedBy(scrub)).isEmpty();
     }
     try (ReplicaDatabase mine = open("mine", ME);
         QueryReader reader = mine.newReader()) {
@@ -162,15 +161,5 @@ class FactRepairTest {
 
   private Path file(String name) {
     return directory.resolve(name).resolve("replica.db");
-  }
-
-  private static List<DamagedOperation> damagedBy(RowScrub scrub) {
-    List<DamagedOperation> damaged = new ArrayList<>();
-    RowScrub.Findings findings;
-    do {
-      findings = scrub.next(7);
-      damaged.addAll(findings.operations());
-    } while (!findings.isRoundOver());
-    return damaged;
   }
 }

@@ -69,6 +69,11 @@ final class GeneratedRecords {
       records.add(next(WebhookKinds.tested(), true, Samples.callId("tested")));
       records.add(next(MailKinds.confirmed(), true, Samples.callId("confirmed")));
     }
+    if (universe.chance(0.2)) {
+      for (Operation operation : ErasureKinds.begun()) {
+        records.add(next(operation, true, Samples.callId("erasure" + forced)));
+      }
+    }
     for (int i = 0; i < count; i++) {
       records.add(next(universe.pick(USUAL)));
     }

@@ -66,7 +66,9 @@ class OneReplica {
   State state() {
     List<String> answers = answers(LOOKS);
     try {
-      answers.add(PaymentKinds.outboxLists(new CommittedState(WrittenRows.NONE, view())));
+      CommittedState state = new CommittedState(WrittenRows.NONE, view());
+      answers.add(PaymentKinds.outboxLists(state));
+      answers.add(ErasureKinds.factsAndLists(state));
     } catch (CommittedState.Outdated impossible) {
       throw new AssertionError(impossible);
     }

@@ -163,7 +163,7 @@ class OpenWorkTest {
 
     try (RowScrub scrub = rows.database().newScrub()) {
       DamagedOperation damaged = scrub.next(10).operations().get(0);
-      rows.database().repair(scrub.repair(damaged, intact).orElseThrow());
+      rows.database().repair(Samples.repair(scrub, damaged, intact).orElseThrow());
     }
     rows.commit();
 
@@ -217,7 +217,7 @@ class OpenWorkTest {
 
     try (RowScrub scrub = rows.database().newScrub()) {
       DamagedOperation damaged = scrub.next(10).operations().get(0);
-      rows.database().repair(scrub.repair(damaged, intact).orElseThrow());
+      rows.database().repair(Samples.repair(scrub, damaged, intact).orElseThrow());
     }
     rows.commit();
 

@@ -166,6 +166,7 @@ final class OperationKinds {
     WebhookKinds.addTo(all);
     ContactKinds.addTo(all);
     MailKinds.addTo(all);
+    ErasureKinds.addTo(all);
     ProviderKinds.addTo(all);
     return all;
   }

@@ -50,10 +50,10 @@ class RowScrubTest {
       DamagedOperation damaged = only(scrub);
       assertThat(damaged.callIds()).contains(mine(3).callId());
       assertThat(damaged.repair()).isEmpty();
-      assertThat(scrub.repair(damaged, mine(4))).as("another operation").isEmpty();
+      assertThat(Samples.repair(scrub, damaged, mine(4))).as("another operation").isEmpty();
 
       LogRecord told = record(OTHER, 77, "order3", 3, mine(3).update().operation());
-      database.repair(scrub.repair(damaged, told).orElseThrow());
+      database.repair(Samples.repair(scrub, damaged, told).orElseThrow());
       assertThat(database.hasWork()).isTrue();
       database.commit();
 

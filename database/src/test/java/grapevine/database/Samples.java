@@ -30,8 +30,10 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** Records as a core would hand them to the database, and what is done to them at execution. */
 final class Samples {
@@ -159,5 +161,26 @@ final class Samples {
 
   static Answer answer(QueryReader reader, Query<?> query) {
     return Json.read(reader.answer(Payload.of(Json.bytes(query))).answer().bytes(), Answer.class);
+  }
+
+  /** With the copy of a peer that answers no further question. */
+  static Optional<OperationRepair> repair(
+      RowScrub scrub, DamagedOperation damaged, LogRecord told) {
+    try {
+      return scrub.repair(damaged, told, callId -> Optional.empty());
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /** The damaged operations of one round. */
+  static List<DamagedOperation> damagedBy(RowScrub scrub) {
+    List<DamagedOperation> damaged = new ArrayList<>();
+    RowScrub.Findings findings;
+    do {
+      findings = scrub.next(7);
+      damaged.addAll(findings.operations());
+    } while (!findings.isRoundOver());
+    return damaged;
   }
 }

@@ -88,6 +88,10 @@ final class TailedDatabase implements AutoCloseable {
 
   /** Copies the files as kill -9 would leave them. */
   Path killedInto(Path target) throws IOException {
+    return killed(directory, target);
+  }
+
+  static Path killed(Path directory, Path target) throws IOException {
     Files.createDirectories(target);
     for (String ending : List.of("", "-wal", "-tail0", "-tail1")) {
       String name = DatabaseFile.NAME + ending;

@@ -142,7 +142,10 @@ public final class Scrubber {
     for (String peer : peers.peers()) {
       for (CallId callId : damaged.callIds()) {
         Optional<LogRecord> told = peers.ask(peer, callId);
-        Optional<OperationRepair> repair = told.flatMap(record -> scrub.repair(damaged, record));
+        Optional<OperationRepair> repair =
+            told.isEmpty()
+                ? Optional.empty()
+                : scrub.repair(damaged, told.get(), other -> peers.ask(peer, other));
         if (repair.isPresent()) {
           return repair;
         }

@@ -1,0 +1,305 @@
+package grapevine.database;
+
+import static grapevine.database.Samples.ME;
+import static grapevine.database.Samples.OTHER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Service;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.Eraser;
+import grapevine.ordering.erasure.Erasure;
+import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.messages.PostNotice;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Dot;
+import grapevine.protocol.DurableState.Timestamps;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.Member;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Payload;
+import grapevine.protocol.VectorTimestamp;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** One member's database in a cluster of two, with people in it who can be erased. */
+final class ErasingDatabase implements AutoCloseable {
+  /** In all personal data of the account {@link #ERASED}. */
+  static final String MARK = "Zyxwv";
+
+  /** In all personal data of the account {@link #KEPT}. */
+  static final String KEPT_MARK = "Qponm";
+
+  static final String ERASED = "a-erased";
+  static final String KEPT = "a-kept";
+  static final List<Member> MEMBERS = Samples.members(ME, OTHER);
+
+  /** So long after the orders that no erasure waits for them. */
+  private static final long NOW = TimeUnit.DAYS.toMillis(30);
+
+  private static final int LOOKS_MAX = 200;
+  private static final int COMMITS_MAX = 100;
+
+  final Path directory;
+  final ReplicaDatabase database;
+
+  /** All that was executed since the start. */
+  final List<LogRecord> history = new ArrayList<>();
+
+  List<Member> members = MEMBERS;
+
+  /** While true, the other member is silent, and nothing is discarded. */
+  boolean isFloorStuck;
+
+  VectorTimestamp floor;
+  private VectorTimestamp value;
+
+  ErasingDatabase(Path directory, MemberId owner, int recentMax) {
+    this.directory = directory;
+    database = ReplicaDatabase.open(directory, owner.name(), owner::incarnation, recentMax);
+    value = database.recover().replica().value();
+    floor = database.recover().replica().floor();
+  }
+
+  /** Two accounts, whose orders, events and notices lie between one another. */
+  void fill(int ordersOfEach) {
+    force("rise", new RaiseLevel(LogTail.LEVEL));
+    commit();
+    force(ERASED, account(ERASED, MARK));
+    force(KEPT, account(KEPT, KEPT_MARK));
+    for (int n = 0; n < ordersOfEach; n++) {
+      placeAndCancel(ERASED, MARK, n);
+      placeAndCancel(KEPT, KEPT_MARK, n);
+      if (n % 5 == 0) {
+        commit();
+      }
+    }
+    commit();
+  }
+
+  static CreateAccount account(String id, String name) {
+    PasswordHash password = new PasswordHash("$argon2id$" + name);
+    return new CreateAccount(
+        id, name, name.toLowerCase(Locale.ROOT), Role.CUSTOMER, password, null, 1);
+  }
+
+  static CallId orderOf(String account, int n) {
+    return Samples.callId(account + n);
+  }
+
+  static CallId cancellationOf(String account, int n) {
+    return Samples.callId("cancel " + account + n);
+  }
+
+  /** Every third order stays open. */
+  private void placeAndCancel(String account, String mark, int n) {
+    PlaceOrder order = order(account, mark, n);
+    take(account + n, order);
+    take("notice " + account + n, new PostNotice(new Author(account, account, mark), mark, n));
+    if (n % 3 != 1) {
+      take(
+          "cancel " + account + n,
+          new OrderCommand(
+              order.orderId(), account, Actor.CUSTOMER, OrderCommandKind.CANCEL, mark, n));
+    }
+  }
+
+  /** Their sizes differ, and some are larger than a page. */
+  static PlaceOrder order(String account, String mark, int n) {
+    String note = (mark + " ").repeat(n % 50 == 7 ? 1_000 : 1 + n % 20);
+    return new PlaceOrder(
+        Samples.orderId(account + n),
+        account,
+        new Hash128(1, n),
+        1_000 + n,
+        "r1",
+        "Pizza Place",
+        Service.DELIVERY,
+        null,
+        List.of(new QuotedLine("i1", "Margherita", 1, 900, 900, List.of())),
+        900,
+        0,
+        0,
+        0,
+        0,
+        900,
+        null,
+        new DeliverTo(mark, "1 " + mark + " Road", mark, "07700 " + mark),
+        note,
+        null,
+        null,
+        null);
+  }
+
+  /** A causal update that the other member has accepted. */
+  void take(String key, Operation operation) {
+    long n = value.get(OTHER) + 1;
+    execute(Samples.record(OTHER, n, key, n + 1, Payload.of(Json.bytes(operation))));
+  }
+
+  ForcedResult force(String key, Operation operation) {
+    execute(Samples.forced(value.forced() + 1, key, 1, operation));
+    return Samples.resultOf(database.value().decision(Samples.callId(key)).orElseThrow());
+  }
+
+  void execute(LogRecord record) {
+    if (record.origin().equals(MemberId.FORCED)) {
+      value = value.withForced(record.dot().n());
+    } else {
+      database.append(record);
+      value = value.with(record.origin(), record.dot().n());
+    }
+    Samples.execute(database, record);
+    history.add(record);
+  }
+
+  /** Executes what another database has executed since this one last followed it. */
+  void follow(ErasingDatabase other) {
+    for (LogRecord record : other.history.subList(history.size(), other.history.size())) {
+      execute(record);
+      commit();
+    }
+  }
+
+  /** Everything has settled at once. */
+  void commit() {
+    floor = isFloorStuck ? floor : value.withForced(0);
+    database.save(members, new Timestamps(value, floor, value, 0, 0, 0, value.forced()));
+    database.commit();
+  }
+
+  /** The next commit raises the floor once, to all that is executed now. */
+  void discardAll() {
+    floor = value.withForced(0);
+  }
+
+  /** As earlier releases have written the rows of facts. */
+  static void giveFactsARequestHash(Path directory, long hash) {
+    try (SqliteConnection connection =
+        SqliteConnection.openWriter(directory.resolve(DatabaseFile.NAME))) {
+      OperationTable table = new OperationTable(connection, new MemberDictionary(connection));
+      for (CallId fact : table.calls(List.of(OperationKind.FACT), 0, 1_000).values()) {
+        OperationRow row = table.find(fact).orElseThrow();
+        table.delete(fact);
+        table.insert(
+            new OperationRow(
+                row.sequence(),
+                fact,
+                row.indexEntry(),
+                row.lamport(),
+                hash,
+                row.body(),
+                row.dot()));
+      }
+      connection.commit();
+    }
+  }
+
+  /** Erases {@link #ERASED}, up to the point where the files have to be purged. */
+  void erase() {
+    erase(() -> {});
+  }
+
+  void erase(Runnable afterEachCommit) {
+    force("ask", new AskErasure("e1", Scope.ofAccount(ERASED), NOW));
+    Eraser eraser = new Eraser(ME);
+    try (QueryReader reader = database.newReader()) {
+      for (int look = 0; look < LOOKS_MAX; look++) {
+        commit();
+        afterEachCommit.run();
+        Erasure erasure =
+            reader.newest(state -> state.fact(Erasure.key("e1"), Erasure.class)).orElseThrow();
+        if (erasure.stage() == Erasure.Stage.PURGING) {
+          return;
+        }
+        long now = NOW + look * 5_000L;
+        reader
+            .newest(state -> eraser.look(state, List.of(ME), now))
+            .map(step -> new LogRecord(new Dot(MemberId.FORCED, value.forced() + 1), step))
+            .ifPresent(this::execute);
+      }
+    }
+    throw new AssertionError("the erasure does not get to its purge");
+  }
+
+  void purge() {
+    finish(database.purge());
+  }
+
+  /** Commits until the purge has ended. Throws what it has failed with. */
+  void finish(CompletableFuture<Void> purge) {
+    for (int n = 0; n < COMMITS_MAX && !purge.isDone(); n++) {
+      commit();
+    }
+    assertThat(purge).isDone();
+    purge.join();
+  }
+
+  Optional<LogRecord> operation(CallId callId) {
+    try (QueryReader reader = database.newReader()) {
+      return reader.operation(callId);
+    }
+  }
+
+  /** Checks a copy, which shows that the rows have the digest. */
+  void verify(Path copy) {
+    database.copyTo(copy);
+    DatabaseCopy.verify(copy);
+  }
+
+  /** The names of the files that contain this text, in any case. */
+  List<String> filesWith(String text) {
+    String wanted = text.toLowerCase(Locale.ROOT);
+    try (Stream<Path> files = Files.walk(directory)) {
+      List<String> found = new ArrayList<>();
+      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+        if (Files.readString(file, StandardCharsets.ISO_8859_1)
+            .toLowerCase(Locale.ROOT)
+            .contains(wanted)) {
+          found.add(directory.relativize(file).toString());
+        }
+      }
+      return found;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The names of the files that contain this number, as a row stores it. */
+  List<String> filesWith(long number) {
+    byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    return filesWith(new String(bytes, StandardCharsets.ISO_8859_1));
+  }
+
+  @Override
+  public void close() {
+    database.close();
+  }
+}

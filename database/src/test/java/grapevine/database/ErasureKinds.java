@@ -1,0 +1,95 @@
+package grapevine.database;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Query;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.erasure.AdvanceErasure;
+import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.ConfirmErasures;
+import grapevine.ordering.erasure.EraseRows;
+import grapevine.ordering.erasure.Erasure;
+import grapevine.ordering.erasure.ErasureTurns;
+import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.state.Authored;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.ListRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** How to make the operations of erasures. */
+final class ErasureKinds {
+  private static final List<String> IDS = List.of("e0", "e1");
+
+  /** The turn in which the erasure of {@link #begun} erases rows. */
+  private static final long ERASING = 3;
+
+  private ErasureKinds() {}
+
+  static void addTo(Map<Class<? extends Operation>, OperationKinds.Generator> all) {
+    all.put(
+        AskErasure.class,
+        (some, call) ->
+            new AskErasure(
+                some.pick(IDS), Scope.ofAccount(some.pick(Universe.ACCOUNTS)), some.millis()));
+    all.put(
+        AdvanceErasure.class,
+        (some, call) -> new AdvanceErasure(some.pick(IDS), turn(some), some.millis()));
+    all.put(EraseRows.class, (some, call) -> new EraseRows(IDS.get(0), turn(some), facts(some), 0));
+    all.put(
+        ConfirmErasures.class,
+        (some, call) ->
+            new ConfirmErasures(
+                Samples.ME.toString(), new ErasureTurns.Confirmed(turn(some), some.below(2))));
+  }
+
+  /** Without these, no row is erased. */
+  static List<Operation> begun() {
+    String id = IDS.get(0);
+    return List.of(
+        new AskErasure(id, Scope.ofGuest(Samples.CUSTOMER), Universe.NOW),
+        new AdvanceErasure(id, 1, Universe.NOW),
+        new AdvanceErasure(id, 2, Universe.NOW));
+  }
+
+  /** What the members read of erasures, and the lists in which they find a person's rows. */
+  static String factsAndLists(CommittedState state) throws CommittedState.Outdated {
+    List<Object> all = new ArrayList<>(List.of(ErasureTurns.in(state::fact)));
+    for (String id : IDS) {
+      all.add(state.fact(Erasure.key(id), Erasure.class));
+    }
+    all.add(state.listed(ListRange.all(Erasure.OPEN), Query.MAX_LIMIT));
+    for (String account : Universe.ACCOUNTS) {
+      all.add(state.listed(ListRange.all(Authored.by(account)), Query.MAX_LIMIT));
+    }
+    return "erasures -> " + all;
+  }
+
+  private static long turn(Universe some) {
+    return some.chance(0.7) ? ERASING : 1;
+  }
+
+  /**
+   * Only facts are named. Erasing a causal update cannot commute with that update, which is why an
+   * erasure waits until the row has settled (R28). {@link EraseRowsTest} has those rows.
+   */
+  private static List<Hash128> facts(Universe some) {
+    String name = UniqueName.parse(some.pick(Universe.NAMES)).orElseThrow().key();
+    return Stream.of(
+            AccountFacts.nameKey(NameKind.ACCOUNT, name),
+            AccountFacts.accountKey(some.pick(Universe.ACCOUNTS)),
+            ForcedFacts.decisionKey(some.pick(Universe.CALLS)),
+            OrderFacts.reservationKey(some.order()),
+            Payment.key(Universe.orderId(PaymentKinds.PAID)))
+        .map(key -> Hash128.of(Fact.callId(key)))
+        .toList();
+  }
+}

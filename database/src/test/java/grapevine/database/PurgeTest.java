@@ -1,0 +1,431 @@
+package grapevine.database;
+
+import static grapevine.database.ErasingDatabase.KEPT;
+import static grapevine.database.ErasingDatabase.KEPT_MARK;
+import static grapevine.database.ErasingDatabase.MARK;
+import static grapevine.database.Samples.ME;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.NameKind;
+import grapevine.ordering.state.Fact;
+import grapevine.protocol.CallId;
+import grapevine.protocol.DiskFullException;
+import grapevine.protocol.Dot;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Update;
+import grapevine.protocol.VectorTimestamp;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** R29: after a purge, no file holds a byte of what was erased. */
+class PurgeTest {
+  private static final int RECENT_MAX = 16;
+
+  @TempDir Path directory;
+  private final ArrayDeque<Runnable> writes = new ArrayDeque<>();
+  private int orders = 10_000;
+
+  @ParameterizedTest
+  @ValueSource(ints = {RECENT_MAX, 2_048})
+  void a_search_of_every_byte_finds_a_name_before_the_purge_and_nothing_after(int recentMax) {
+    CallId name = Fact.callId(AccountFacts.nameKey(NameKind.ACCOUNT, "zyxwv"));
+    try (ErasingDatabase mine = new ErasingDatabase(directory.resolve("it's"), ME, recentMax)) {
+      mine.fill(600);
+      mine.erase();
+      long digest = mine.database.value().digest();
+      long bytes = mine.database.fileBytes() + mine.database.walBytes();
+      assertThat(mine.filesWith(MARK))
+          .contains("replica.db-wal")
+          .containsAnyOf("replica.db-tail0", "replica.db-tail1");
+      assertThat(mine.filesWith(name.low())).isNotEmpty();
+
+      mine.purge();
+
+      assertThat(mine.filesWith(MARK)).isEmpty();
+      assertThat(mine.filesWith(name.low())).as("the hash of the name").isEmpty();
+      assertThat(mine.filesWith(KEPT_MARK)).containsExactly("replica.db");
+      assertThat(mine.database.fileBytes() + mine.database.walBytes()).isLessThan(bytes);
+      assertThat(number(mine, "PRAGMA freelist_count")).isZero();
+      assertThat(mine.database.value().digest()).isEqualTo(digest);
+      mine.verify(directory.resolve("copy.db"));
+    }
+  }
+
+  @Test
+  void free_pages_of_an_earlier_run_and_replaced_databases_go_too() throws IOException {
+    try (ErasingDatabase mine = open()) {
+      mine.fill(100);
+      mine.erase();
+    }
+    Files.createDirectories(data().resolve("install"));
+    List<String> leftovers =
+        List.of(
+            "install/replica.db",
+            "replica.db.damaged-20260101T000000.000Z",
+            "replica.db.damaged-20260101T000000.000Z-wal",
+            "replica.db.restoring");
+    for (String name : leftovers) {
+      Files.writeString(data().resolve(name), MARK);
+    }
+    try (ErasingDatabase mine = open()) {
+      assertThat(mine.filesWith(MARK)).containsAll(leftovers).contains("replica.db");
+
+      mine.purge();
+
+      assertThat(mine.filesWith(MARK)).isEmpty();
+    }
+  }
+
+  @Test
+  void a_purge_waits_until_the_log_can_do_without_its_old_rows_but_not_for_later_ones() {
+    try (ErasingDatabase mine = open()) {
+      mine.isFloorStuck = true;
+      mine.fill(5);
+      mine.erase();
+      place(mine, 1);
+      Update last = mine.history.get(mine.history.size() - 1).update();
+      CompletableFuture<Void> purge = mine.database.purge();
+      for (int n = 0; n < 10; n++) {
+        mine.commit();
+      }
+      assertThat(purge).isNotDone();
+      assertThat(mine.database.hasWork()).as("it waits without writing").isFalse();
+
+      mine.discardAll();
+      // As a stub, this second record would keep the row of the first.
+      mine.execute(new LogRecord(new Dot(ME, 1), last));
+      mine.finish(purge);
+
+      assertThat(mine.filesWith(MARK)).isEmpty();
+    }
+    try (ErasingDatabase mine = open()) {
+      assertThat(mine.database.recover().log()).hasSize(1);
+    }
+  }
+
+  @Test
+  void a_log_that_is_written_anew_meanwhile_is_waited_for_too() {
+    try (ErasingDatabase mine = open()) {
+      mine.isFloorStuck = true;
+      mine.fill(5);
+      mine.erase();
+      CompletableFuture<Void> purge = mine.database.purge();
+      mine.commit();
+      VectorTimestamp old = mine.database.committedValue();
+      place(mine, 1);
+      mine.database.rewriteLog(
+          mine.history.stream()
+              .filter(record -> !record.origin().equals(MemberId.FORCED))
+              .toList());
+      mine.commit();
+
+      mine.floor = old.withForced(0);
+      for (int n = 0; n < 10; n++) {
+        mine.commit();
+      }
+      assertThat(purge).isNotDone();
+
+      mine.discardAll();
+      mine.finish(purge);
+      assertThat(mine.filesWith(MARK)).isEmpty();
+    }
+  }
+
+  @Test
+  void commits_go_on_during_a_purge_up_to_a_bound() {
+    try (ErasingDatabase mine = erased()) {
+      CompletableFuture<Void> purge = beginPurge(mine);
+
+      place(mine, 48 * RECENT_MAX);
+      assertThat(purge).isNotDone();
+      assertThat(mine.filesWith(MARK)).isNotEmpty();
+
+      place(mine, 1);
+      assertThat(purge).isCompleted();
+      assertThat(mine.filesWith(MARK)).isEmpty();
+      mine.verify(directory.resolve("copy.db"));
+    }
+  }
+
+  @Test
+  void a_crash_at_any_step_loses_nothing_and_the_next_purge_does_the_rest() throws IOException {
+    try (ErasingDatabase mine = erased()) {
+      CompletableFuture<Void> purge = beginPurge(mine);
+      assertPurgedAfterACrash(mine);
+      place(mine, 3);
+      assertPurgedAfterACrash(mine);
+      writes.remove().run();
+      assertPurgedAfterACrash(mine);
+      place(mine, 1);
+      assertThat(purge).isCompleted();
+      assertPurgedAfterACrash(mine);
+    }
+  }
+
+  private void assertPurgedAfterACrash(ErasingDatabase mine) throws IOException {
+    Path killed = TailedDatabase.killed(data(), Files.createTempDirectory(directory, "killed"));
+    try (ErasingDatabase again = new ErasingDatabase(killed, ME, RECENT_MAX)) {
+      assertThat(again.database.value().digest()).isEqualTo(mine.database.value().digest());
+      again.purge();
+      assertThat(again.filesWith(MARK)).isEmpty();
+    }
+  }
+
+  @Test
+  void a_change_of_the_members_does_not_wait_for_a_purge() {
+    try (ErasingDatabase mine = erased()) {
+      List<Long> rewrites = new ArrayList<>();
+      mine.database.writeTablesOn(writes::add);
+      CompletableFuture<Void> purge = mine.database.purge(rewrites::add);
+      mine.commit();
+
+      mine.members = Samples.members(ME);
+      mine.commit();
+
+      assertThat(rewrites).isEmpty();
+      mine.database.writeTablesOn(Runnable::run);
+      writes.forEach(Runnable::run);
+      mine.finish(purge);
+      assertThat(rewrites).hasSize(1);
+      assertThat(mine.filesWith(MARK)).isEmpty();
+    }
+  }
+
+  @Test
+  void a_rewrite_that_is_stopped_changes_nothing() {
+    try (ErasingDatabase mine = open()) {
+      mine.fill(300);
+    }
+    try (SqliteConnection connection =
+        SqliteConnection.openWriter(data().resolve(DatabaseFile.NAME))) {
+      long version = connection.number("PRAGMA schema_version");
+      connection.rollback();
+
+      assertThat(connection.vacuum(() -> true)).isFalse();
+      assertThat(connection.number("PRAGMA schema_version")).isEqualTo(version);
+
+      connection.rollback();
+      assertThat(connection.vacuum(() -> false)).isTrue();
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void the_copy_that_a_rewrite_needs_is_a_file_without_a_name_beside_the_database() {
+    Set<String> unnamed = new TreeSet<>();
+    try (SqliteConnection connection = SqliteConnection.openWriter(directory.resolve("large.db"))) {
+      // More than SQLite keeps in memory.
+      connection.update(
+          "CREATE TABLE large AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n"
+              + " LIMIT 30000) SELECT zeroblob(1000) FROM n");
+      connection.commit();
+
+      connection.vacuum(
+          () -> {
+            unnamed.addAll(unnamedFiles());
+            return false;
+          });
+    }
+    assertThat(unnamed).anyMatch(file -> file.startsWith(directory + "/"));
+  }
+
+  private static List<String> unnamedFiles() {
+    return Arrays.stream(new File("/proc/self/fd").listFiles())
+        .map(
+            descriptor -> {
+              try {
+                return Files.readSymbolicLink(descriptor.toPath()).toString();
+              } catch (IOException closedMeanwhile) {
+                return "";
+              }
+            })
+        .filter(file -> file.endsWith("(deleted)"))
+        .toList();
+  }
+
+  @Test
+  void a_purge_ends_only_after_a_long_read_and_rewrites_the_file_once() {
+    try (ErasingDatabase mine = erased();
+        SqliteConnection backup = SqliteConnection.openReader(data().resolve(DatabaseFile.NAME))) {
+      List<Long> rewrites = new ArrayList<>();
+      backup.number("SELECT count(*) FROM operation");
+      mine.database.writeTablesOn(writes::add);
+      CompletableFuture<Void> purge = mine.database.purge(rewrites::add);
+      mine.commit();
+      writes.remove().run();
+      place(mine, 2);
+      assertThat(purge).isNotDone();
+
+      backup.rollback();
+      writes.remove().run();
+      mine.commit();
+
+      assertThat(purge).isCompleted();
+      assertThat(rewrites).hasSize(1);
+      assertThat(mine.filesWith(MARK)).isEmpty();
+    }
+  }
+
+  @Test
+  void a_purge_ends_while_other_threads_read_and_orders_come() throws Exception {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try (ErasingDatabase mine = erased()) {
+      mine.database.writeTablesOn(threads);
+      CompletableFuture<Void> purge = mine.database.purge();
+      Callable<Void> reading =
+          () -> {
+            try (QueryReader reader = mine.database.newReader()) {
+              while (!purge.isDone()) {
+                assertThat(reader.operation(ErasingDatabase.orderOf(KEPT, 0))).isPresent();
+              }
+            }
+            return null;
+          };
+      List<Future<Void>> readers = List.of(threads.submit(reading), threads.submit(reading));
+
+      while (!purge.isDone()) {
+        place(mine, 1);
+      }
+
+      for (Future<Void> reader : readers) {
+        reader.get();
+      }
+      assertThat(purge).isCompleted();
+      assertThat(mine.filesWith(MARK)).isEmpty();
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  @Test
+  void without_room_a_purge_says_how_much_it_needs_and_orders_go_on() {
+    try (ErasingDatabase mine = erased()) {
+      assertThatThrownBy(() -> mine.finish(mine.database.purge(bytes -> false)))
+          .cause()
+          .isInstanceOf(DiskFullException.class)
+          .hasMessageMatching(".* needs \\d+ MiB of free space .*");
+
+      place(mine, 2 * RECENT_MAX);
+      mine.purge();
+      assertThat(mine.filesWith(MARK)).isEmpty();
+    }
+  }
+
+  @Test
+  void closing_fails_the_purges_that_are_not_done() {
+    ErasingDatabase mine = erased();
+    CompletableFuture<Void> begun = beginPurge(mine);
+    CompletableFuture<Void> next = mine.database.purge();
+
+    mine.close();
+
+    assertThat(List.of(begun, next, mine.database.purge()))
+        .allMatch(CompletableFuture::isCompletedExceptionally);
+  }
+
+  @Test
+  void a_purge_clears_the_request_hashes_that_earlier_releases_have_stored_with_facts() {
+    long hash = 0x7172737475767778L;
+    try (ErasingDatabase mine = open()) {
+      mine.fill(5);
+      mine.purge();
+    }
+    ErasingDatabase.giveFactsARequestHash(data(), hash);
+    try (ErasingDatabase mine = open()) {
+      long digest = mine.database.value().digest();
+      assertThat(mine.filesWith(hash)).containsExactly("replica.db");
+
+      mine.purge();
+
+      assertThat(mine.filesWith(hash)).isEmpty();
+      assertThat(mine.database.value().digest()).isEqualTo(digest);
+      mine.verify(directory.resolve("copy.db"));
+    }
+  }
+
+  @Test
+  void request_hashes_are_cleared_in_steps_up_to_the_last_row() {
+    long hash = 0x7172737475767778L;
+    try (ErasingDatabase mine = open()) {
+      mine.fill(1);
+      mine.purge();
+    }
+    try (SqliteConnection connection =
+        SqliteConnection.openWriter(data().resolve(DatabaseFile.NAME))) {
+      StateRow was = StateRow.read(connection);
+      long later = was.sequence() + 2 * FactRequestHashes.ROWS_AT_ONCE;
+      new StateRow(was.timestamps(), was.digest(), later, was.logFirst(), was.logWritten())
+          .write(connection);
+      connection.commit();
+    }
+    try (ErasingDatabase mine = open()) {
+      mine.force("late", ErasingDatabase.account("a-late", "Late"));
+      mine.purge();
+    }
+    ErasingDatabase.giveFactsARequestHash(data(), hash);
+    try (ErasingDatabase mine = open()) {
+      mine.purge();
+
+      assertThat(mine.filesWith(hash)).isEmpty();
+    }
+  }
+
+  private CompletableFuture<Void> beginPurge(ErasingDatabase mine) {
+    mine.database.writeTablesOn(writes::add);
+    CompletableFuture<Void> purge = mine.database.purge();
+    mine.commit();
+    assertThat(writes).hasSize(1);
+    return purge;
+  }
+
+  private void place(ErasingDatabase mine, int count) {
+    for (int i = 0; i < count; i++) {
+      mine.take(KEPT + ++orders, ErasingDatabase.order(KEPT, KEPT_MARK, orders));
+      mine.commit();
+    }
+  }
+
+  private static long number(ErasingDatabase mine, String sql) {
+    try (SqliteConnection connection =
+        SqliteConnection.openReader(mine.directory.resolve(DatabaseFile.NAME))) {
+      return connection.number(sql);
+    }
+  }
+
+  private ErasingDatabase erased() {
+    ErasingDatabase mine = open();
+    mine.fill(20);
+    mine.erase();
+    return mine;
+  }
+
+  private ErasingDatabase open() {
+    return new ErasingDatabase(data(), ME, RECENT_MAX);
+  }
+
+  private Path data() {
+    return directory.resolve("data");
+  }
+}

@@ -19,8 +19,10 @@ public final class JsonRefused extends RuntimeException {
   private final String code;
   private final String pointer;
 
-  private JsonRefused(String code, String pointer, String detail, Throwable cause) {
-    super(detail, cause);
+  private JsonRefused(String code, String pointer, String detail) {
+    // Without Jackson's exception as its cause, which quotes the value, and would bring it into
+    // logs.
+    super(detail);
     this.code = code;
     this.pointer = pointer;
   }
@@ -35,22 +37,22 @@ public final class JsonRefused extends RuntimeException {
   }
 
   static JsonRefused nullDocument() {
-    return new JsonRefused("FIELD_INVALID", "", "the document is null; send a JSON object", null);
+    return new JsonRefused("FIELD_INVALID", "", "the document is null; send a JSON object");
   }
 
   static JsonRefused because(JsonProcessingException e) {
     if (e instanceof UnrecognizedPropertyException unknown) {
       String detail = "unknown field " + quoted(unknown.getPropertyName()) + "; remove it";
-      return new JsonRefused("UNKNOWN_FIELD", pointerOf(unknown), detail, e);
+      return new JsonRefused("UNKNOWN_FIELD", pointerOf(unknown), detail);
     }
     if (e instanceof InvalidFormatException invalid) {
-      return new JsonRefused("FIELD_INVALID", pointerOf(invalid), "not " + expected(invalid), e);
+      return new JsonRefused("FIELD_INVALID", pointerOf(invalid), "not " + expected(invalid));
     }
     // Jackson has no exception of its own for text after the value.
     boolean isTrailing = e.getOriginalMessage().startsWith("Trailing token");
     if (e instanceof MismatchedInputException mismatched && !isTrailing) {
       return new JsonRefused(
-          "FIELD_INVALID", pointerOf(mismatched), "missing or not " + expected(mismatched), e);
+          "FIELD_INVALID", pointerOf(mismatched), "missing or not " + expected(mismatched));
     }
     if (e instanceof JsonMappingException mapping
         && e.getCause() instanceof RuntimeException refused) {
@@ -58,16 +60,15 @@ public final class JsonRefused extends RuntimeException {
       String detail =
           refused instanceof IllegalArgumentException ? refused.getMessage() : "a value is missing";
       String field = refused instanceof FieldRefused wrong ? '/' + escaped(wrong.field()) : "";
-      return new JsonRefused("FIELD_INVALID", pointerOf(mapping) + field, detail, e);
+      return new JsonRefused("FIELD_INVALID", pointerOf(mapping) + field, detail);
     }
     if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty() && isNumber(e)) {
-      return new JsonRefused("FIELD_INVALID", pointerOf(mapping), "the number is too large", e);
+      return new JsonRefused("FIELD_INVALID", pointerOf(mapping), "the number is too large");
     }
     return new JsonRefused(
         "MALFORMED_JSON",
         "",
-        "the body must be one well-formed JSON value without duplicate fields",
-        e);
+        "the body must be one well-formed JSON value without duplicate fields");
   }
 
   /** Whether a number did not fit. Jackson takes this for malformed JSON. */

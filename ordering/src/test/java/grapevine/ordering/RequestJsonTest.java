@@ -9,6 +9,7 @@ import grapevine.common.JsonRefused;
 import grapevine.ordering.orders.OrderRequest;
 import grapevine.ordering.orders.QuoteRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,16 @@ class RequestJsonTest {
     assertThatThrownBy(() -> Json.readOwn(foreign, QuoteRequest.class))
         .isInstanceOfSatisfying(
             JsonRefused.class, refused -> assertThat(refused.code()).isEqualTo("UNKNOWN_FIELD"));
+  }
+
+  @Test
+  void a_logged_refusal_shows_no_value() {
+    for (String wrong : List.of("\"Zebedee\"", "Zebedee")) {
+      assertThatThrownBy(() -> Json.read(BASKET.replace("\"DELIVERY\"", wrong), QuoteRequest.class))
+          .isInstanceOf(JsonRefused.class)
+          .hasNoCause()
+          .hasMessageNotContaining("Zebedee");
+    }
   }
 
   @ParameterizedTest

@@ -92,7 +92,8 @@ public record Fact(String op, String key, JsonNode value) {
   /** The value in the row that was found under the key's call id. */
   public static byte[] valueIn(OperationRow row, String key) {
     if (row.indexEntry().kind() != OperationKind.FACT || !keyIn(row).equals(key)) {
-      throw new IllegalStateException("operation " + row.callId() + " is not the fact " + key);
+      // Without the key, which can hold a name.
+      throw new IllegalStateException("operation " + row.callId() + " is not the wanted fact");
     }
     byte[] body = row.body().bytes();
     // The value is the last field, so only the closing brace follows it.

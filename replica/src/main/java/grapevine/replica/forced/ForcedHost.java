@@ -220,6 +220,12 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
     }
   }
 
+  /** As {@link ForcedLog#forget}; false while the log is not open. May wait for the disk. */
+  public boolean forget(long index) throws IOException {
+    ForcedLog current = log;
+    return current != null && current.forget(index);
+  }
+
   public boolean isMajorityThere() {
     return isMajorityThere;
   }

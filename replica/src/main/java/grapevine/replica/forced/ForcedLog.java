@@ -1,6 +1,7 @@
 package grapevine.replica.forced;
 
 import grapevine.protocol.MemberId;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +24,12 @@ public interface ForcedLog extends AutoCloseable {
    * delivered afterwards; the caller ignores them.
    */
   void applied(long index);
+
+  /**
+   * Takes a step towards deleting all entries up to this applied index from this disk (R29). Call
+   * it from one thread, until it returns true. It waits until all members have the entries.
+   */
+  boolean forget(long index) throws IOException;
 
   /**
    * Sets the members that vote from now on. The leader changes the log's configuration, and repeats

@@ -23,6 +23,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 
 /**
@@ -61,7 +62,7 @@ final class ForcedStateMachine extends BaseStateMachine {
   }
 
   private final Path directory;
-  private final int markerEvery;
+  private final ForcedSettings settings;
   private final Events events;
   private final AtomicLong durable;
 
@@ -70,15 +71,16 @@ final class ForcedStateMachine extends BaseStateMachine {
 
   private volatile SnapshotMarker marker;
   private volatile RaftServer.Division division;
+  private volatile long lastCommand = RaftLog.INVALID_LOG_INDEX;
   private volatile boolean isMute;
   private volatile boolean isDismissed;
 
   /**
    * @param appliedIndex up to this index, the database already holds the results of the commands
    */
-  ForcedStateMachine(Path directory, int markerEvery, long appliedIndex, Events events) {
+  ForcedStateMachine(Path directory, ForcedSettings settings, long appliedIndex, Events events) {
     this.directory = directory;
-    this.markerEvery = markerEvery;
+    this.settings = settings;
     this.durable = new AtomicLong(appliedIndex);
     this.events = events;
   }
@@ -86,6 +88,20 @@ final class ForcedStateMachine extends BaseStateMachine {
   /** From any thread. */
   void applied(long index) {
     durable.accumulateAndGet(index, Math::max);
+  }
+
+  /** Whether the database holds the results of all commands up to this entry. From any thread. */
+  boolean isDurable(long index) {
+    TermIndex applied = getLastAppliedTermIndex();
+    // Fillers and changes of the voters have no results.
+    return applied != null
+        && applied.getIndex() >= index
+        && durable.get() >= Math.min(index, lastCommand);
+  }
+
+  /** Moves the marker to an entry that {@link #isDurable}. From any thread. */
+  void mark(TermIndex entry) throws IOException {
+    marker.advance(entry);
   }
 
   /** Stops the delivery of commands. */
@@ -140,8 +156,8 @@ final class ForcedStateMachine extends BaseStateMachine {
     StateMachineLogEntryProto command = entry.getStateMachineLogEntry();
     ran(entry.getTerm(), entry.getIndex());
     try {
-      if (entry.getIndex() > durable.get() && !isMute) {
-        events.committed(entry.getIndex(), command.getLogData().toByteArray());
+      if (!command.getLogData().equals(LogPurge.FILLER)) {
+        deliver(entry.getIndex(), command.getLogData());
       }
       events.seen(ClientId.valueOf(command.getClientId()), command.getCallId());
     } catch (RuntimeException e) {
@@ -150,6 +166,13 @@ final class ForcedStateMachine extends BaseStateMachine {
     }
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
     return CompletableFuture.completedFuture(Message.EMPTY);
+  }
+
+  private void deliver(long index, ByteString command) {
+    lastCommand = index;
+    if (index > durable.get() && !isMute) {
+      events.committed(index, command.toByteArray());
+    }
   }
 
   @Override
@@ -169,13 +192,14 @@ final class ForcedStateMachine extends BaseStateMachine {
 
   /**
    * The library calls this when enough entries were applied, and repeats it until the marker moves.
+   * It deletes the entries up to the marker, which therefore stays behind those that are kept.
    */
   @Override
   public long takeSnapshot() throws IOException {
-    long index = Math.min(durable.get(), getLastAppliedTermIndex().getIndex());
+    long index = Math.min(durable.get(), getLastAppliedTermIndex().getIndex() - settings.kept());
     TermIndex held = marker.held();
     long moved = index - (held == null ? RaftLog.INVALID_LOG_INDEX : held.getIndex());
-    if (moved < Math.max(1, markerEvery / 2)) {
+    if (moved < Math.max(1, settings.markerEvery() / 2)) {
       return RaftLog.INVALID_LOG_INDEX;
     }
     long term;

@@ -9,10 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Any other damage causes a {@link DamagedLogException}.
  */
 final class LogRepair {
-  private static final String UNFINISHED = "mended";
+  static final String UNFINISHED = "mended";
   private static final int MENDINGS_MAX = 8;
   private static final Logger LOG = LoggerFactory.getLogger(LogRepair.class);
 
@@ -56,7 +54,7 @@ final class LogRepair {
    */
   static void mend(Path directory, Path log, long applied, boolean isNeeded) throws IOException {
     SnapshotMarker marker = new SnapshotMarker(directory, log);
-    if (!isNeeded && marker.held() == null && paths(log).isEmpty()) {
+    if (!isNeeded && marker.held() == null && SegmentFile.in(log).isEmpty()) {
       return;
     }
     LogRepair mending = new LogRepair(log, marker, applied);
@@ -73,7 +71,7 @@ final class LogRepair {
    * memory. The library would assume that it is synced.
    */
   private static void syncWhatIsThere(Path log) throws IOException {
-    for (Path path : paths(log)) {
+    for (Path path : SegmentFile.in(log)) {
       DurableFiles.sync(path);
     }
     DurableFiles.syncDirectory(log);
@@ -83,7 +81,7 @@ final class LogRepair {
   private boolean mendOne() throws IOException {
     List<SegmentFile> segments = new ArrayList<>();
     SegmentFile damaged = null;
-    for (Path path : paths(log)) {
+    for (Path path : SegmentFile.in(log)) {
       SegmentFile segment = SegmentFile.read(path);
       segments.add(segment);
       damaged = segment.isDamaged() ? segment : damaged;
@@ -239,18 +237,5 @@ final class LogRepair {
             + ", which this member has acknowledged and not executed, cannot be read from "
             + damaged.path()
             + ": checksum or length is wrong");
-  }
-
-  /** The files of the log, sorted by their entries. */
-  private static List<Path> paths(Path log) throws IOException {
-    if (!Files.isDirectory(log)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(log)) {
-      return files
-          .filter(SegmentFile::isNamed)
-          .sorted(Comparator.comparingLong(SegmentFile::firstIndex))
-          .toList();
-    }
   }
 }

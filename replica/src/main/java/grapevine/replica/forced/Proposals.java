@@ -100,6 +100,10 @@ final class Proposals {
     return due;
   }
 
+  synchronized boolean isWaiting(ByteString command) {
+    return own.values().stream().anyMatch(waiting -> waiting.command.equals(command));
+  }
+
   synchronized int size() {
     return own.size();
   }

@@ -49,6 +49,7 @@ public final class RatisForcedLog implements ForcedLog {
   private final RaftServer server;
   private final RaftServer.Division division;
   private final VoterChanges voters;
+  private final LogPurge purge;
   private final Thread keeper;
   private final Semaphore news = new Semaphore(0);
   private volatile boolean isClosed;
@@ -74,8 +75,7 @@ public final class RatisForcedLog implements ForcedLog {
     group = RaftGroupId.valueOf(settings.group());
     proposals = new Proposals(proposer, settings);
     rpcClient = new RpcClient(transport, settings.answerWait(), files(directory, settings));
-    machine =
-        new ForcedStateMachine(directory, settings.markerEvery(), appliedIndex, machineEvents);
+    machine = new ForcedStateMachine(directory, settings, appliedIndex, machineEvents);
     watch = new MajorityWatch(settings.grace(), this::tellMajority);
     Parameters parameters = new Parameters();
     parameters.put(LinkRpcType.RPC_CLIENT, rpcClient, RpcClient.class);
@@ -95,6 +95,7 @@ public final class RatisForcedLog implements ForcedLog {
       dispatcher =
           new RpcDispatcher(me, server, rpcClient, transport, proposals, watch, this::wake);
       voters = new VoterChanges(server, division, proposer, settings.electionMin());
+      purge = new LogPurge(files(directory, settings), division, machine, voters, this::fill);
       server.start();
     } catch (IOException | RuntimeException e) {
       server.close();
@@ -187,6 +188,19 @@ public final class RatisForcedLog implements ForcedLog {
   @Override
   public void applied(long index) {
     machine.applied(index);
+  }
+
+  @Override
+  public boolean forget(long index) throws IOException {
+    return !isClosed && !isFailed && purge.forget(index);
+  }
+
+  /** One at a time, so that fillers never take the room of real proposals. */
+  private void fill() {
+    if (!proposals.isWaiting(LogPurge.FILLER)
+        && proposals.add(LogPurge.FILLER, System.nanoTime())) {
+      wake();
+    }
   }
 
   @Override

@@ -64,8 +64,9 @@ final class RatisProperties {
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, false);
     // A member that is away must not make the log grow for ever.
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-    RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, settings.kept());
-    RaftServerConfigKeys.Log.setPurgeGap(properties, Math.max(1, settings.markerEvery() / 4));
+    // The marker alone says what is kept, because an erasure must be able to delete everything.
+    RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, 0);
+    RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, settings.markerEvery());
     RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
@@ -65,6 +67,19 @@ final class SegmentFile {
       throw new IllegalArgumentException(path + " is no file of the log");
     }
     return Long.parseLong(name.group(1) == null ? name.group(2) : name.group(1));
+  }
+
+  /** The files of the log, sorted by their entries. */
+  static List<Path> in(Path log) throws IOException {
+    if (!Files.isDirectory(log)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(log)) {
+      return files
+          .filter(SegmentFile::isNamed)
+          .sorted(Comparator.comparingLong(SegmentFile::firstIndex))
+          .toList();
+    }
   }
 
   static SegmentFile read(Path path) throws IOException {

@@ -23,7 +23,7 @@ import org.apache.ratis.server.RaftServer;
  * While this member leads, changes the log's voters to the wanted ones, one at a time, for as long
  * as it takes. If a change is impossible now, for example because the new member is unreachable,
  * the next one is tried first. Only one thread may call {@link #look}. Any thread may call {@link
- * #want}.
+ * #want} and {@link #wanted}.
  */
 final class VoterChanges {
   private final RaftServer server;
@@ -46,6 +46,10 @@ final class VoterChanges {
     Set<RaftPeerId> ids = new LinkedHashSet<>();
     voters.forEach(v -> ids.add(Peers.id(v)));
     wanted = ids;
+  }
+
+  Set<RaftPeerId> wanted() {
+    return wanted;
   }
 
   /** Starts the next change if one is needed. Must be called regularly. */

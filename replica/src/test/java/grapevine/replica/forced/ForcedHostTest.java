@@ -109,6 +109,11 @@ class ForcedHostTest {
     }
 
     @Override
+    public boolean forget(long index) {
+      return index <= applied;
+    }
+
+    @Override
     public void voters(List<MemberId> newVoters) {
       voters = newVoters;
     }

@@ -13,11 +13,13 @@ import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
+import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Token;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The real state without a disk or a cluster, for single tries of a performer. */
@@ -25,6 +27,7 @@ public final class StateInMemory implements CommittedStates {
   private static final MemberId ME = new MemberId("rm1", 1);
 
   private final OrderingState state = new OrderingState(RowsOnDisk.NONE, 0, 0, row -> {});
+  private final List<Member> members = new ArrayList<>();
   private long applied;
   private long forced;
   private boolean isOnOneDisk;
@@ -45,6 +48,10 @@ public final class StateInMemory implements CommittedStates {
     state.decide(record(new Dot(MemberId.FORCED, ++forced), id, operation));
   }
 
+  public void retire(MemberId member) {
+    members.add(new Member(member, Member.State.RETIRED, "", ++forced, 0));
+  }
+
   /** From now on, no other member has confirmed a record. */
   public void keepOnOneDisk() {
     isOnOneDisk = true;
@@ -52,12 +59,11 @@ public final class StateInMemory implements CommittedStates {
 
   @Override
   public <T> T newest(Reading<T> reading) {
-    VectorTimestamp all = VectorTimestamp.of(new Dot(ME, applied)).withForced(forced);
+    VectorTimestamp all = VectorTimestamp.ZERO.with(ME, applied).withForced(forced);
     long confirmed = isOnOneDisk ? 0 : applied;
     Timestamps timestamps = new Timestamps(all, VectorTimestamp.ZERO, all, confirmed, confirmed, 1);
     ReadView view =
-        new ReadView(
-            timestamps, List.of(), state.sequence(), 0, FeatureLevel.KNOWN, state.recent());
+        new ReadView(timestamps, members, state.sequence(), 0, FeatureLevel.KNOWN, state.recent());
     try {
       return reading.of(new CommittedState(WrittenRows.NONE, view));
     } catch (CommittedState.Outdated impossible) {

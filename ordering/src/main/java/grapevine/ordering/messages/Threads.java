@@ -1,6 +1,8 @@
 package grapevine.ordering.messages;
 
 import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.accounts.AccountFacts;
+import java.util.Optional;
 
 /**
  * The names of the threads and inboxes under which messages are indexed. They are on disks, so they
@@ -25,6 +27,12 @@ public final class Threads {
 
   public static String inboxOf(String accountId) {
     return ForcedFacts.key("account", accountId);
+  }
+
+  /** The account whose inbox this is. Empty for null, and for an inbox that many share. */
+  public static Optional<String> ownerOf(String inbox) {
+    // An account's key has the same form.
+    return Optional.ofNullable(inbox).flatMap(AccountFacts::accountOf);
   }
 
   /** The inbox that all customers of a restaurant share. */

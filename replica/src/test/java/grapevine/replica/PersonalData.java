@@ -1,0 +1,73 @@
+package grapevine.replica;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Service;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.PasswordHash;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.ThreadKind;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.protocol.CallId;
+import java.util.List;
+
+/** Operations that hold a person's marked name and phone, so that a search of bytes finds them. */
+public record PersonalData(String name, String phone) {
+  /** So long ago that no erasure waits for the order. */
+  public static final long AT_MILLIS = 1_700_000_000_000L;
+
+  public static String orderId(CallId callId) {
+    return CanonicalHash.orderId(Hash128.of(callId));
+  }
+
+  public static String accountId(CallId callId) {
+    return CanonicalHash.accountId(Hash128.of(callId));
+  }
+
+  public PlaceOrder order(CallId callId, String customerId, long atMillis) {
+    return new PlaceOrder(
+        orderId(callId),
+        customerId,
+        new Hash128(1, 2),
+        atMillis,
+        "r1",
+        "The Vine",
+        Service.COLLECTION,
+        null,
+        List.of(new QuotedLine("i1", "Soup", 2, 450, 900, List.of())),
+        900,
+        0,
+        0,
+        0,
+        0,
+        900,
+        null,
+        DeliverTo.collectedBy(name, phone),
+        "Ask for " + name,
+        null,
+        null,
+        null);
+  }
+
+  public CreateAccount account(CallId callId, String guestId) {
+    return new CreateAccount(
+        accountId(callId), name, name, Role.CUSTOMER, new PasswordHash("hash"), guestId, AT_MILLIS);
+  }
+
+  public PostMessage message(CallId order, String guestId) {
+    return new PostMessage(
+        ThreadKind.ORDER,
+        Threads.ofOrder(orderId(order)),
+        null,
+        orderId(order),
+        new Author(guestId, null, null),
+        Role.CUSTOMER,
+        "Call " + name + " on " + phone,
+        AT_MILLIS);
+  }
+}

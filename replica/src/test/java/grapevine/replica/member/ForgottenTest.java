@@ -1,0 +1,151 @@
+package grapevine.replica.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.Json;
+import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.erasure.AdvanceErasure;
+import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.Erasure;
+import grapevine.ordering.erasure.ErasureTurns;
+import grapevine.ordering.erasure.Forgotten;
+import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.ThreadKind;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.restaurants.SetFavourite;
+import grapevine.ordering.reviews.AnswerReview;
+import grapevine.ordering.state.Blanks;
+import grapevine.ordering.state.IndexEntry;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Dot;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Token;
+import grapevine.protocol.Update;
+import grapevine.replica.PersonalData;
+import grapevine.replica.StateInMemory;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** R30: what a retired member resubmits of the updates that only it had. */
+class ForgottenTest {
+  private static final PersonalData MARKED = new PersonalData("Zebedee Marked", "07700 900461");
+  private static final String GUEST = "guest-1";
+  private static final CallId ORDER = new CallId(1, 1);
+  private static final CallId OTHER = new CallId(2, 2);
+  private static final CallId ACCOUNT = new CallId(3, 3);
+  private static final long BEFORE = PersonalData.AT_MILLIS;
+  private static final long ERASED_AT = BEFORE + 1_000;
+  private static final MemberId RETIRED = new MemberId("rm3", 3);
+
+  private final StateInMemory state = new StateInMemory();
+  private final Forgotten forgotten = new Forgotten();
+  private int erasures;
+
+  @Test
+  void what_a_guest_did_after_an_erasure_that_was_complete_before_the_retirement_stays() {
+    erase(Scope.ofGuest(GUEST));
+    state.retire(RETIRED);
+
+    assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isTrue();
+  }
+
+  @Test
+  void a_guest_is_left_out_whatever_the_clocks_say() {
+    state.retire(RETIRED);
+    erase(Scope.ofGuest(GUEST));
+
+    assertThat(isKept(OTHER, MARKED.order(OTHER, GUEST, ERASED_AT + 1))).isFalse();
+    assertThat(isKept(OTHER, MARKED.order(OTHER, "guest-2", BEFORE))).isTrue();
+    assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isFalse();
+    assertThat(isKept(OTHER, new SetEmail(GUEST, "z@example.org", null, BEFORE))).isFalse();
+  }
+
+  @Test
+  void what_others_said_about_a_blanked_order_goes_before_that_order_is_executed() {
+    erase(Scope.ofGuest(GUEST));
+    assertThat(isKept(OTHER, MARKED.message(ORDER, "kitchen"))).isTrue();
+
+    assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isFalse();
+
+    assertThat(isKept(OTHER, MARKED.message(ORDER, "kitchen"))).isFalse();
+    assertThat(isKept(OTHER, new AnswerReview(PersonalData.orderId(ORDER), "r", "Sorry", BEFORE)))
+        .isFalse();
+  }
+
+  @Test
+  void an_account_takes_along_its_guest_and_the_messages_to_it() {
+    String account = PersonalData.accountId(ACCOUNT);
+    state.force(ACCOUNT, MARKED.account(ACCOUNT, GUEST));
+    erase(Scope.ofAccount(account));
+
+    assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isFalse();
+    assertThat(isKept(OTHER, messageTo(account))).isFalse();
+    assertThat(isKept(OTHER, messageTo("somebody"))).isTrue();
+  }
+
+  @Test
+  void a_guest_does_not_take_along_what_its_account_did() {
+    state.force(ACCOUNT, MARKED.account(ACCOUNT, GUEST));
+    erase(Scope.ofGuest(GUEST));
+
+    assertThat(isKept(OTHER, new SetFavourite(GUEST, "r1", true, BEFORE, true))).isTrue();
+    assertThat(isKept(OTHER, new SetFavourite(GUEST, "r1", true, BEFORE))).isFalse();
+  }
+
+  @Test
+  void an_erasure_that_has_not_gathered_yet_hides_no_earlier_one() {
+    erase(Scope.ofGuest(GUEST));
+    state.force(new AskErasure("again", Scope.ofGuest(GUEST), ERASED_AT));
+
+    assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isFalse();
+  }
+
+  @Test
+  void retention_and_named_orders_count_too() {
+    state.apply(ORDER, MARKED.order(ORDER, GUEST, BEFORE));
+    assertThat(isKept(OTHER, MARKED.message(ORDER, GUEST))).isTrue();
+    erase(Scope.ofOrders(List.of(PersonalData.orderId(ORDER))));
+    erase(Scope.before(BEFORE - 10));
+
+    assertThat(isKept(OTHER, MARKED.message(ORDER, GUEST))).isFalse();
+    assertThat(isKept(OTHER, MARKED.order(OTHER, GUEST, BEFORE - 10))).isTrue();
+    assertThat(isKept(OTHER, MARKED.order(OTHER, GUEST, BEFORE - 11))).isFalse();
+  }
+
+  private static PostMessage messageTo(String account) {
+    return new PostMessage(
+        ThreadKind.DIRECT,
+        Threads.between("friend", account),
+        Threads.inboxOf(account),
+        null,
+        new Author("friend", "friend", "A friend"),
+        Role.CUSTOMER,
+        "Hello",
+        BEFORE);
+  }
+
+  private void erase(Scope scope) {
+    String id = "erasure-" + ++erasures;
+    state.force(new AskErasure(id, scope, ERASED_AT));
+    for (int stage = 1; stage < Erasure.Stage.values().length; stage++) {
+      long turn = state.newest(now -> ErasureTurns.in(now::fact)).turn();
+      state.force(new AdvanceErasure(id, turn, ERASED_AT));
+    }
+  }
+
+  private boolean isKept(CallId callId, Operation operation) {
+    Update update = new Update(callId, Token.EMPTY, 1, 7, Payload.of(Json.bytes(operation)));
+    LogRecord record = new LogRecord(new Dot(RETIRED, 1), update);
+    Update sent = state.newest(now -> forgotten.toResubmit(record, now));
+    if (!sent.equals(update)) {
+      assertThat(sent).isEqualTo(Blanks.of(update, IndexEntry.of(record).kind()));
+    }
+    return sent.equals(update);
+  }
+}

@@ -7331,6 +7331,7 @@ components:
         onlinePayments: {type: boolean, description: 'Whether customers can pay online. Off until an operator chooses, except on a playground'}
         publicUrl: {type: string, description: 'Where customers reach the cluster. Links in mails, previews and QR codes begin with it. Absent until an operator sets it'}
         mailFrom: {type: string, description: 'The address from which mails come. Absent while mail is off'}
+        retentionMonths: {type: integer, minimum: 1, maximum: 120, description: 'After so many calendar months, the personal data of an order is erased. Absent if it is kept until somebody asks'}
         playground: {const: true, description: 'Present if this front end was started with --playground'}
         demo: {type: boolean, description: 'Whether the cluster has the invented restaurants'}
         needsSetUp: {type: boolean, description: 'Whether the cluster is new and has no operator yet'}
@@ -7344,6 +7345,7 @@ components:
         onlinePayments: {type: [boolean, 'null']}
         publicUrl: {type: [string, 'null'], description: 'Such as https://order.example.org, or only the host. An empty text removes it'}
         mailFrom: {type: [string, 'null'], description: 'An e-mail address switches mail on, and needs publicUrl. An empty text switches it off'}
+        retentionMonths: {type: [integer, 'null'], minimum: 0, maximum: 120, description: 'Older orders begin to lose their personal data at once, which cannot be undone. 0 keeps it until somebody asks'}
         postcodeLookups: {type: [boolean, 'null']}
     Cluster:
       type: object

@@ -214,8 +214,7 @@ final class ReplicaParts {
         new ReleaseWatch(
             tls,
             database::level,
-            database.isNew(),
-            forced::isMajorityThere,
+            database.isNew(), configuration.showsDemo(), forced::isMajorityThere,
             view,
             queue,
             peers,

@@ -100,6 +100,7 @@ public final class FakeCluster implements ReplicaCluster {
   private volatile ClusterLevel level = new ClusterLevel(FeatureLevel.KNOWN);
   private volatile Listener listener;
   private volatile boolean isWatched;
+  private boolean isDemo = true;
 
   public FakeCluster(List<String> names, LongSupplier nowMillis) {
     this.nowMillis = nowMillis;
@@ -411,12 +412,12 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** Continues as a cluster that runs with --no-demo: it has no restaurants. */
   public void dropDemo() {
-    state.install(CatalogueQueries.of(false));
+    isDemo = false; state.install(CatalogueQueries.of(false));
   }
 
   /** Agrees on the highest level as a cluster does that has no data yet. */
   public void beginEmpty() {
-    force(RaiseLevel.ofNewCluster(FeatureLevel.KNOWN));
+    force(RaiseLevel.ofNewCluster(FeatureLevel.KNOWN, isDemo));
   }
 
   /** Makes a causal update with a call id that others know. */

@@ -12,6 +12,7 @@ import grapevine.ordering.OperationType;
  *
  * @param publicUrl empty to have none
  * @param mailFrom empty to switch mail off
+ * @param retentionMonths 0 to keep personal data until somebody asks
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ChangeSettings(
@@ -21,18 +22,24 @@ public record ChangeSettings(
     Boolean postcodeLookups,
     Boolean onlinePayments,
     String publicUrl,
-    String mailFrom)
+    String mailFrom, Integer retentionMonths)
     implements ForcedOperation {
   static final OperationType TYPE = new OperationType("change-settings", ChangeSettings.class);
 
-  /** Leaves the public address and mail as they are. */
+  public ChangeSettings {
+    if (retentionMonths != null) {
+      Bounds.number("retentionMonths", retentionMonths, 0, Settings.RETENTION_MONTHS_MAX);
+    }
+  }
+
+  /** Leaves the public address, mail and retention as they are. */
   public ChangeSettings(
       Settings.Business business,
       ServiceFee serviceFee,
       Boolean openToCouriers,
       Boolean postcodeLookups,
       Boolean onlinePayments) {
-    this(business, serviceFee, openToCouriers, postcodeLookups, onlinePayments, null, null);
+    this(business, serviceFee, openToCouriers, postcodeLookups, onlinePayments, null, null, null);
   }
 
   /** Leaves online payments as they are, too. */
@@ -44,8 +51,11 @@ public record ChangeSettings(
     this(business, serviceFee, openToCouriers, postcodeLookups, null);
   }
 
-  @Override
-  public int level() {
+  public static ChangeSettings ofRetention(Integer months) {
+    return new ChangeSettings(null, null, null, null, null, null, null, months);
+  }
+
+  @Override public int level() {
     return FeatureLevel.SIXTH;
   }
 
@@ -61,7 +71,7 @@ public record ChangeSettings(
             postcodeLookups == null ? old.postcodeLookups : postcodeLookups,
             onlinePayments == null ? old.onlinePayments : onlinePayments,
             publicUrl == null ? old.publicUrl : publicUrl,
-            mailFrom == null ? old.mailFrom : mailFrom);
+            mailFrom == null ? old.mailFrom : mailFrom, retentionMonths == null ? old.retentionMonths : retentionMonths);
     state.keep(SettingsFact.KEY, new SettingsFact(all, before.beganEmpty(), before.hasOperator()));
     return ForcedResult.DONE;
   }

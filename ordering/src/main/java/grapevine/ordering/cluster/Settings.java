@@ -16,6 +16,7 @@ import java.util.Objects;
  * @param publicUrl where customers reach the cluster, such as https://order.example.org, without a
  *     slash at the end; null, and then not written, if no operator has said so
  * @param mailFrom the address from which mails come; null, and then not written, while mail is off
+ * @param retentionMonths how long the personal data of orders is kept; null, and then not written, if it is kept until somebody asks
  */
 public record Settings(
     Business business,
@@ -26,7 +27,11 @@ public record Settings(
     boolean needsSetUp,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments,
     @JsonInclude(JsonInclude.Include.NON_NULL) String publicUrl,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String mailFrom) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String mailFrom, @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths) {
+  public static final int RETENTION_MONTHS_MAX = 120;
+
+  /** Of a new cluster for real business: a year's orders, and a month to close its books. */
+  public static final int RETENTION_MONTHS_FIRST = 13;
 
   public enum Business {
     ONE_RESTAURANT,
@@ -52,7 +57,7 @@ public record Settings(
         chosen.onlinePayments(),
         publicUrl,
         // Every mail has links.
-        publicUrl == null || "".equals(chosen.mailFrom()) ? null : chosen.mailFrom());
+        publicUrl == null || "".equals(chosen.mailFrom()) ? null : chosen.mailFrom(), fact.retentionMonths().orElse(null));
   }
 
   public boolean sendsMail() {
@@ -69,7 +74,6 @@ public record Settings(
         demo,
         needsSetUp,
         Objects.requireNonNullElse(onlinePayments, isPlayground),
-        publicUrl,
-        mailFrom);
+        publicUrl, mailFrom, retentionMonths);
   }
 }

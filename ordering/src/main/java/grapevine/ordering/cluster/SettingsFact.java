@@ -20,4 +20,10 @@ public record SettingsFact(ChangeSettings chosen, boolean beganEmpty, boolean ha
   public SettingsFact withOperator() {
     return new SettingsFact(chosen, beganEmpty, true);
   }
+
+
+  /** No flag of a process has a part in it, because all members must agree on what they erase. */
+  public Optional<Integer> retentionMonths() {
+    return Optional.ofNullable(chosen.retentionMonths()).filter(months -> months > 0);
+  }
 }

@@ -249,10 +249,7 @@ public final class OfficeModel implements Probe {
             isOpenToCouriers,
             false,
             true,
-            false,
-            null,
-            null,
-            null);
+            false, null, null, null, null);
     now.put(new Settings.GetSettings(), new Settings.FoundSettings(settings));
     List<ListVouchers.Item> newestFirst = new ArrayList<>(vouchers.values());
     Collections.reverse(newestFirst);

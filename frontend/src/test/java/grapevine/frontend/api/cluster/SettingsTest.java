@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The settings of new, upgraded and demo clusters. */
@@ -68,8 +69,42 @@ class SettingsTest {
     assertThat(change("{'serviceFee':{" + fee + "}}").refusal()).isEqualTo("400 FIELD_INVALID");
   }
 
+  @ParameterizedTest
+  @CsvSource({"true,false,13", "true,true,0", "false,false,0", "false,true,0"})
+  void only_a_new_cluster_for_real_business_begins_with_a_retention(boolean isNew, boolean isDemo, int months) {
+    if (!isDemo) {
+      frontEnd.cluster().dropDemo();
+    }
+    if (isNew) {
+      frontEnd.cluster().beginEmpty();
+    } else {
+      frontEnd.cluster().raiseLevel();
+    }
+    assertThat(done(frontEnd.get("/v1/settings")).path("retentionMonths").asInt()).isEqualTo(months);
+  }
+
   @Test
-  void below_level_6_the_new_routes_wait_and_accounts_order_as_before() {
+  void a_demo_that_is_started_without_its_flag_gets_no_retention() {
+    frontEnd.cluster().beginEmpty();
+    frontEnd.cluster().dropDemo();
+    assertThat(done(frontEnd.get("/v1/settings")).has("retentionMonths")).isFalse();
+  }
+
+  @Test
+  void an_operator_sets_and_ends_the_retention_and_other_changes_leave_it() {
+    frontEnd.cluster().beginEmpty();
+    done(change("{'retentionMonths':120}"));
+    assertThat(change("{'business':'ONE_RESTAURANT'}").text("retentionMonths")).isEqualTo("120");
+    assertThat(done(change("{'retentionMonths':0}")).has("retentionMonths")).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-1", "121", "1.5", "'13'"})
+  void a_retention_is_a_whole_number_of_months_up_to_ten_years(String months) {
+    assertThat(change("{'retentionMonths':" + months + "}").refusal()).isEqualTo("400 FIELD_INVALID");
+  }
+
+  @Test void below_level_6_the_new_routes_wait_and_accounts_order_as_before() {
     frontEnd.cluster().hasLevel(5);
     Person ann = Person.account(frontEnd, "ann", Role.CUSTOMER);
     assertThat(

@@ -59,7 +59,7 @@ final class Listeners {
     frontEnd
         .cluster()
         .force(
-            new ChangeSettings(null, null, null, null, null, "https://order.example.org", address));
+            new ChangeSettings(null, null, null, null, null, "https://order.example.org", address, null));
   }
 
   /** What is sent now, in alphabetical order. */

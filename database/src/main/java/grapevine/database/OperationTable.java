@@ -166,17 +166,11 @@ final class OperationTable implements WrittenRows {
   }
 
   @Override
-  public List<OperationRow> wanted(long after, long upTo) {
+  public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
     List<OperationRow> rows = new ArrayList<>();
+    String numbers = kinds.stream().map(kind -> Long.toString(kind.number())).collect(Collectors.joining(", "));
     for (byte[] bytes :
-        connection.all(
-            ROW,
-            SELECT + "id > ? AND id <= ? AND kind IN (?, ?, ?) ORDER BY id",
-            after,
-            upTo,
-            ProviderFact.AreaWanted.KIND.number(),
-            ProviderFact.PostcodeWanted.KIND.number(),
-            ProviderFact.RatingsWanted.KIND.number())) {
+        connection.all(ROW, SELECT + "id > ? AND id <= ? AND kind IN (" + numbers + ") ORDER BY id", after, upTo)) {
       rows.add(decoded(bytes, row -> row.sequence() <= upTo, upTo));
     }
     return rows;

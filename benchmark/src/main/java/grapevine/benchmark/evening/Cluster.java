@@ -85,9 +85,24 @@ final class Cluster implements AutoCloseable {
     if (!processes().isEmpty()) {
       throw new IOException("a cluster runs in " + data + ": stop it, or choose another --data");
     }
-    Files.delete(data.resolve(SIZES_FILE));
-    standIn = new StandInProcess(data, port + STAND_IN_PORT_OFFSET, addresses(port, frontEnds));
+    useUp(); standIn = new StandInProcess(data, port + STAND_IN_PORT_OFFSET, addresses(port, frontEnds));
     return standIn;
+  }
+
+  /** No later run can use this data. */
+  void useUp() throws IOException {
+    Files.delete(data.resolve(SIZES_FILE));
+  }
+
+  /** The size of each member's database, with its write-ahead log. */
+  Map<String, Long> databaseBytes() {
+    Map<String, Long> bytes = new TreeMap<>();
+    for (String member : List.of("rm1", "rm2", "rm3")) {
+      for (String file : List.of("replica.db", "replica.db-wal")) {
+        bytes.merge(member, data.resolve(member).resolve(file).toFile().length(), Long::sum);
+      }
+    }
+    return bytes;
   }
 
   /** Returns how many seconds the start took; null if the cluster runs already. */

@@ -35,7 +35,8 @@ import picocli.CommandLine.Spec;
     footer = {
       "  benchmark/evening.sh --before ../earlier-release",
       "  benchmark/evening.sh --rates 25 --history 1000000 --open 50000 --streams 10000 --data /tmp/million",
-      "  benchmark/evening.sh --rates 50 --seconds 60 --kill",
+      "  benchmark/evening.sh --rates 25 --warm-up 120 --seconds 60 --history 1000000 --retention",
+ "  benchmark/evening.sh --rates 50 --seconds 60 --kill",
       "  benchmark/evening.sh --rates 50 --seconds 100 --photos 200",
       "  benchmark/evening.sh --payments --rates 50,75,100,125 --payments-rates 25,38,50,63",
       "",
@@ -58,7 +59,8 @@ public final class EveningMain implements Callable<Integer> {
 
   /**
    * @param startSeconds null if the cluster ran already
-   * @param highestRateHeld 0 if none has
+   * @param retention null without it
+ * @param highestRateHeld 0 if none has; with retention, unless every step has
    */
   record Run(
       String directory,
@@ -67,8 +69,7 @@ public final class EveningMain implements Callable<Integer> {
       Evening.Streams streams,
       List<StepResult> steps,
       List<ClusterProcess.Memory> memory,
-      Findings.Summary check,
-      double highestRateHeld) {}
+      Findings.Summary check, RetentionRun.Result retention, double highestRateHeld) {}
 
   public static void main(String[] arguments) {
     System.exit(commandLine().execute(arguments));
@@ -163,8 +164,17 @@ public final class EveningMain implements Callable<Integer> {
       Report.say("opening the streams");
       Evening.Streams streams = evening.openStreams(options.followers());
       report.opened(clone, country.sizes, startSeconds, streams);
-      evening.leaveOrdersOpen();
-      List<StepResult> steps = steps(evening, options.rates(withPayments), report);
+      List<StepResult> steps;
+      RetentionRun.Result retained = null;
+      if (options.hasRetention) {
+        RetentionRun retention = new RetentionRun(evening, country, cluster);
+        steps = stepsDuring(retention, evening, report);
+        retained = retention.check();
+        report.retained(retained, steps);
+      } else {
+        evening.leaveOrdersOpen();
+        steps = steps(evening, options.rates(withPayments), report);
+      }
       Report.say("checking orders and screens");
       evening.leaveOrdersOpen();
       Findings.Summary check = evening.check(options.victims);
@@ -181,8 +191,7 @@ public final class EveningMain implements Callable<Integer> {
               streams,
               steps,
               memory,
-              check,
-              highestHeld(steps));
+              check, retained, retained == null || steps.stream().allMatch(step -> step.warmUp() || step.held()) ? highestHeld(steps) : 0);
     }
     report.held(run.highestRateHeld());
     return run;
@@ -197,13 +206,31 @@ public final class EveningMain implements Callable<Integer> {
     }
   }
 
-  private List<StepResult> steps(Evening evening, List<Double> rates, Report report)
+  private List<StepResult> warmUp(Evening evening, List<Double> rates, Report report)
       throws IOException {
     List<StepResult> steps = new ArrayList<>();
     if (options.warmUpSeconds > 0) {
       steps.add(evening.step(options.warmUpRate(rates), options.warmUpSeconds, true, List.of()));
       report.step(steps.get(0));
     }
+    return steps;
+  }
+
+  private List<StepResult> stepsDuring(RetentionRun retention, Evening evening, Report report) throws IOException {
+    retention.readSamples();
+    List<StepResult> steps = warmUp(evening, options.rates, report);
+    retention.begin();
+    while (!retention.isOver()) {
+      StepResult step = evening.step(options.rates.get(0), options.seconds, false, List.of());
+      steps.add(step);
+      report.step(step);
+      Report.say(retention.progress());
+    }
+    return steps;
+  }
+
+  private List<StepResult> steps(Evening evening, List<Double> rates, Report report) throws IOException {
+    List<StepResult> steps = warmUp(evening, rates, report);
     int misses = 0;
     for (int i = 0; i < rates.size(); i++) {
       boolean isLast = i == rates.size() - 1;

@@ -14,6 +14,9 @@ final class EveningOptions {
   /** The final check keeps something of every order. */
   private static final int ORDERS_MAX = 200_000;
 
+ /** An hour of it stays within {@link #ORDERS_MAX}. */
+ private static final int RETENTION_RATE_MAX = 50;
+
   @Option(
       names = "--rates",
       paramLabel = "N",
@@ -85,7 +88,12 @@ final class EveningOptions {
   int history;
 
   @Option(
-      names = "--open",
+      names = "--retention",
+      description =
+          "The orders of --history are over 13 months old. After the warm-up, retention is switched on, and steps at the one rate go on until its erasure is complete, or for an hour. This uses the data up.")
+  boolean hasRetention;
+
+  @Option( names = "--open",
       paramLabel = "N",
       description =
           "Orders that stay open. One in 25 is an offer, for 22 hours after the data is prepared. Default: none")
@@ -137,7 +145,7 @@ final class EveningOptions {
   boolean isJson;
 
   Sizes sizes() {
-    return new Sizes(towns, restaurants, couriers, history, open);
+    return new Sizes(towns, restaurants, couriers, history, open, hasRetention ? true : null);
   }
 
   boolean measuresPayments() {
@@ -177,7 +185,12 @@ final class EveningOptions {
         victims.stream().allMatch(name -> name.matches("rm[123]|fe[12]")),
         "--kill takes rm1, rm2, rm3, fe1 and fe2");
     require(
-        !isOnlyPreparing || (data != null && before == null),
+        !hasRetention || (history > 0 && rates.size() == 1 && rates.get(0) <= RETENTION_RATE_MAX),
+        "--retention needs --history, and one rate of at most " + RETENTION_RATE_MAX + " in --rates");
+    require(
+        !hasRetention || (before == null && victims.isEmpty() && !measuresPayments()),
+        "--retention goes with none of --before, --kill and --payments");
+    require( !isOnlyPreparing || (data != null && before == null),
         "--prepare-only needs --data, and no --before");
     require(
         before == null || Files.isExecutable(before.resolve("launch.sh")),

@@ -26,6 +26,11 @@ final class Findings {
     WEBHOOKS_RIGHT("orders had each step delivered to their webhook, with a right signature", true),
     WEBHOOKS_MISSING("orders LACK a webhook", false),
     WEBHOOK_WRONG("webhooks had a WRONG signature, order or restaurant", false),
+    ORDER_ERASED("old orders that were sampled have lost their customer, and kept their total", true),
+    ORDER_NOT_ERASED("old orders still SHOW THEIR CUSTOMER, or another total", false),
+    TAKINGS_KEPT("restaurants that were sampled have the same takings as before", true),
+    TAKINGS_CHANGED("restaurants have OTHER TAKINGS than before", false),
+    RETENTION_UNFINISHED("erasure is NOT COMPLETE, or has not counted every old order once", false),
     PROCESS_ENDED("processes ENDED by themselves", false),
     NOT_READ("orders or screens could NOT BE READ", false);
 

@@ -44,8 +44,10 @@ import java.util.concurrent.TimeUnit;
  * HTTP, passwords alone would take minutes, and a million orders an hour.
  */
 final class Past {
-  private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
-  private static final long HISTORY_MILLIS = 90 * DAY_MILLIS;
+  static final int HISTORY_DAYS = 90;
+
+ private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
+  private static final long HISTORY_MILLIS = HISTORY_DAYS * DAY_MILLIS; private static final long RETENTION_MILLIS = RetentionRun.MONTHS * 31 * DAY_MILLIS;
   private static final long OPEN_MILLIS = TimeUnit.HOURS.toMillis(1);
   private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(2);
   private static final int TRAVEL_MINUTES = 10;
@@ -70,13 +72,15 @@ final class Past {
     this.out = new DataOutputStream(new BufferedOutputStream(out, 1 << 16));
   }
 
-  static String openOrder(int number) {
+  static String finishedOrder(long number) { return "past" + number; }
+
+ static String openOrder(int number) {
     return "open" + number;
   }
 
   void write(long nowMillis) throws IOException {
     Sizes sizes = country.sizes;
-    long firstMillis = nowMillis - DAY_MILLIS - HISTORY_MILLIS;
+    long lastMillis = nowMillis - DAY_MILLIS - (sizes.retention() == null ? 0 : RETENTION_MILLIS); long firstMillis = lastMillis - HISTORY_MILLIS;
     for (Courier courier : country.couriers) {
       signUp(courier.account(), firstMillis);
       // Before this level every courier may work.
@@ -90,7 +94,7 @@ final class Past {
     }
     for (int i = 0; i < sizes.history(); i++) {
       long atMillis = firstMillis + HISTORY_MILLIS * i / sizes.history();
-      order("past" + i, Step.DELIVER.andEarlier(), atMillis);
+      order(finishedOrder(i), Step.DELIVER.andEarlier(), atMillis);
       if ((i + 1) % PROGRESS == 0) {
         Report.say(Figures.count(i + 1) + " finished orders are written");
       }
@@ -141,7 +145,7 @@ final class Past {
             case CLAIM -> new ClaimDelivery(id, meal.courier().account().id());
             default ->
                 new OrderCommand(
-                    id, guest, step.by, OrderCommandKind.valueOf(step.name()), null, atMillis);
+                    id, level < FeatureLevel.SIXTH ? guest : null, step.by, OrderCommandKind.valueOf(step.name()), null, atMillis);
           };
       write(CanonicalHash.callId(guest, step.word), operation);
       atMillis += STEP_MILLIS;

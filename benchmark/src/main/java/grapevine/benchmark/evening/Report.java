@@ -128,6 +128,18 @@ final class Report {
     check.examples().forEach(example -> line("  for example: %s", example));
   }
 
+  void retained(RetentionRun.Result result, List<StepResult> steps) {
+    line("Retention has erased %,d orders.", result.orders());
+    result.stageSeconds().forEach((stage, seconds) -> line("  %s after %.0f s", stage, seconds));
+    result
+        .bytesBefore()
+        .forEach(
+            (member, before) ->
+                line("  The database of %s had %,d MB, and has %,d MB.", member, before / 1_000_000, result.bytesAfter().get(member) / 1_000_000));
+    List<StepResult> during = steps.stream().filter(step -> !step.warmUp()).toList();
+    line("  Meanwhile %d of %d steps have held.", during.stream().filter(StepResult::held).count(), during.size());
+  }
+
   void held(double rate) {
     line("holds %s whole orders a second", Figures.perSecond(rate));
   }

@@ -1,14 +1,19 @@
 package grapevine.benchmark.evening;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+
 /**
  * What a prepared data directory holds. Everything in it follows from these numbers.
  *
  * @param history finished orders
  * @param open orders that stay open
+ * @param retention true if the history is older than the retention; else null, and not written
  */
-record Sizes(int towns, int restaurants, int couriers, int history, int open) {
+record Sizes(int towns, int restaurants, int couriers, int history, int open, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean retention) {
+  Sizes(int towns, int restaurants, int couriers, int history, int open) {
+    this(towns, restaurants, couriers, history, open, null);
+  }
   String asOptions() {
-    return "--towns %s --restaurants %s --couriers %s --history %s --open %s"
-        .formatted(towns, restaurants, couriers, history, open);
+    return "--towns %s --restaurants %s --couriers %s --history %s --open %s%s".formatted(towns, restaurants, couriers, history, open, retention == null ? "" : " --retention");
   }
 }

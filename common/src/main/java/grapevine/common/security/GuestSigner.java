@@ -15,6 +15,9 @@ import java.util.Optional;
  * orders.
  */
 public final class GuestSigner {
+  /** How the id of every guest begins. */
+  public static final String PREFIX = "g-";
+
   public static final int TEXT_LENGTH_MAX = 128;
 
   private static final int ID_BYTES = 16;
@@ -76,6 +79,6 @@ public final class GuestSigner {
   }
 
   private static String guestId(byte[] bytes) {
-    return "g-" + HexFormat.of().formatHex(bytes, 0, ID_BYTES);
+    return PREFIX + HexFormat.of().formatHex(bytes, 0, ID_BYTES);
   }
 }

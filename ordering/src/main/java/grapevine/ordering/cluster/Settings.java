@@ -30,7 +30,7 @@ public record Settings(
     @JsonInclude(JsonInclude.Include.NON_NULL) String mailFrom, @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths) {
   public static final int RETENTION_MONTHS_MAX = 120;
 
-  /** Of a new cluster for real business: a year's orders, and a month to close its books. */
+  /** With which a new cluster for real business begins. */
   public static final int RETENTION_MONTHS_FIRST = 13;
 
   public enum Business {

@@ -42,7 +42,12 @@ public record EraseRows(String id, long turn, List<Hash128> rows, int orders)
     if (turns.turn() != turn || erasure == null || erasure.stage() != Erasure.Stage.ERASING) {
       return ForcedResult.OVERTAKEN;
     }
-    state.keep(ErasureTurns.KEY, turns.next());
+    state.keep(ErasureTurns.KEY, turns.nextInStage());
+    Scope due = Retention.stillDue(erasure, state);
+    if (!due.equals(erasure.scope())) {
+      state.keep(Erasure.key(id), erasure.narrowedTo(due));
+      return ForcedResult.OVERTAKEN;
+    }
     state.keep(Erasure.key(id), erasure.plus(orders));
     return ForcedResult.DONE;
   }

@@ -33,19 +33,27 @@ public final class Eraser {
   /** How long a member waits for one that is there, is ranked before it, and takes no step. */
   private static final Turns TURNS = new Turns("grapevine/erasure/1", 5_000);
 
+  /** A member that purges keeps new rows in memory, so retention pauses this long between steps. */
+  static final long PURGE_PAUSE_MILLIS = 10_000;
+
   /** How many erasures one look reads. The next look goes on behind them. */
   private static final int LOOKED_AT_MAX = 16;
 
   private static final ListCursor BEGINNING = ListCursor.endOf(Long.MIN_VALUE);
 
   private final MemberId me;
-  private ListCursor position = BEGINNING;
+  private final RowFinder finder = new RowFinder(); private final RetentionWatch retention; private ListCursor position = BEGINNING;
   private long seenTurn;
   private long seenAtMillis;
   private long purgedTurn;
 
+  // The sessions of accounts that were closed up to the first turn have ended. Those up to the second end after the wait that runs.
+  private long waitedTurn;
+  private long waitingTurn;
+  private long waitBeganMillis;
+
   public Eraser(MemberId me) {
-    this.me = me;
+    this.me = me; this.retention = new RetentionWatch(me, finder);
   }
 
   /**
@@ -55,21 +63,11 @@ public final class Eraser {
    */
   public Optional<Update> look(CommittedState state, List<MemberId> there, long nowMillis)
       throws CommittedState.Outdated {
-    if (state.level() < FeatureLevel.SIXTH || !there.contains(me) || !isAnyOpen(state)) {
-      return Optional.empty();
-    }
-    ErasureTurns turns = ErasureTurns.in(state::fact);
-    if (turns.turn() != seenTurn || nowMillis < seenAtMillis) {
-      seenTurn = turns.turn();
-      seenAtMillis = nowMillis;
-    }
-    Optional<? extends ForcedOperation> step =
-        TURNS.hasCome(me, "", there, nowMillis - seenAtMillis)
-            ? nextStep(state, turns, nowMillis)
-            : Optional.empty();
-    return (step.isPresent() ? step : confirmation(turns)).map(it -> update(it, state));
+    if (state.level() < FeatureLevel.SIXTH || !there.contains(me) ) { return Optional.empty(); }
+    Optional<? extends ForcedOperation> step = isAnyOpen(state) ? stepOfOpen(state, there, nowMillis) : Optional.empty();
+    return (step.isPresent() ? step : retention.look(state, nowMillis)).map(it -> update(it, state));
   }
-
+  
   /**
    * The turn up to which this member has to purge its files now, if any. It waits for silent
    * members, which still need the logs. The members take turns, because purging slows them.
@@ -100,9 +98,22 @@ public final class Eraser {
     return !state.listed(ListRange.all(Erasure.OPEN), 1).isEmpty();
   }
 
+  private Optional<? extends ForcedOperation> stepOfOpen(CommittedState state, List<MemberId> there, long nowMillis) throws CommittedState.Outdated {
+    ErasureTurns turns = ErasureTurns.in(state::fact);
+    if (turns.turn() != seenTurn || nowMillis < seenAtMillis) {
+      seenTurn = turns.turn();
+      seenAtMillis = nowMillis;
+    }
+    Optional<? extends ForcedOperation> step =
+        TURNS.hasCome(me, "", there, nowMillis - seenAtMillis)
+            ? nextStep(state, turns, nowMillis)
+            : Optional.empty();
+    return step.isPresent() ? step : confirmation(turns);
+  }
+
   private Optional<ConfirmErasures> confirmation(ErasureTurns turns) {
     ErasureTurns.Confirmed known = turns.by(me);
-    ErasureTurns.Confirmed now = known.max(new ErasureTurns.Confirmed(turns.turn(), purgedTurn));
+    ErasureTurns.Confirmed now = known.max(new ErasureTurns.Confirmed(turns.toConfirm(), purgedTurn));
     return now.equals(known)
         ? Optional.empty()
         : Optional.of(new ConfirmErasures(me.toString(), now));
@@ -131,21 +142,37 @@ public final class Eraser {
       Listing entry, CommittedState state, ErasureTurns turns, long nowMillis)
       throws CommittedState.Outdated {
     Erasure erasure = state.fact(entry, Erasure.class);
-    PersonRows rows = new PersonRows(erasure.scope(), state);
-    Remains remains = erasure.stage() == Erasure.Stage.ERASING ? rows.remains(nowMillis) : null;
-    if (remains != null && !remains.isNone()) {
-      return remains.toStep(erasure.id(), turns.turn());
+    if (erasure.stage() == Erasure.Stage.ERASING) {
+      if (erasure.scope().beforeMillis() != null && givesWay(state, nowMillis)) {
+        return Optional.empty();
+      }
+      Remains remains = finder.next(erasure.scope(), state, nowMillis);
+      if (!remains.isNone()) {
+        return remains.toStep(erasure.id(), turns.turn());
+      }
     }
     boolean isStageOver =
         switch (erasure.stage()) {
-          case ASKED -> rows.openOrders(nowMillis).isEmpty();
-          case GATHERING -> hasWholeCut(entry, state) && haveSessionsEnded(erasure, nowMillis);
+          case ASKED -> new PersonRows(erasure.scope(), state).openOrders(nowMillis).isEmpty();
+          case GATHERING -> (erasure.scope().accountId() == null || haveSessionsEnded(erasure, turns.turn(), nowMillis)) && hasWholeCut(entry, state);
           case ERASING -> true;
           case PURGING, COMPLETE -> turns.missing(erasure, state.members()).isEmpty();
         };
     return isStageOver
         ? Optional.of(new AdvanceErasure(erasure.id(), turns.turn(), nowMillis))
         : Optional.empty();
+  }
+
+  private boolean givesWay(CommittedState state, long nowMillis) throws CommittedState.Outdated {
+    if (nowMillis - seenAtMillis >= PURGE_PAUSE_MILLIS) {
+      return false;
+    }
+    for (Listing entry : openAfter(BEGINNING, state)) {
+      if (state.fact(entry, Erasure.class).stage() == Erasure.Stage.PURGING) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** R27: this state has every update that any member took before it knew of the erasure. */
@@ -155,9 +182,16 @@ public final class Eraser {
     return state.timestamps().settled().forced() >= forced;
   }
 
-  private static boolean haveSessionsEnded(Erasure erasure, long nowMillis) {
-    return erasure.scope().accountId() == null
-        || Math.abs(nowMillis - erasure.stageAtMillis()) >= SESSION_MILLIS;
+  /** Measured on this member's clock alone, because another's can differ by more than the wait. */
+  private boolean haveSessionsEnded(Erasure erasure, long turn, long nowMillis) {
+    if (nowMillis - waitBeganMillis >= SESSION_MILLIS) {
+      waitedTurn = waitingTurn;
+    }
+    if (nowMillis < waitBeganMillis || (waitedTurn == waitingTurn && waitedTurn < erasure.turn())) {
+      waitingTurn = turn;
+      waitBeganMillis = nowMillis;
+    }
+    return erasure.turn() <= waitedTurn;
   }
 
   /** R27: the step depends on all that its member has executed. That is its cut. */

@@ -75,6 +75,10 @@ public record Erasure(
     return new Erasure(id, scope, next, nextTurn, askedAtMillis, atMillis, orders);
   }
 
+  Erasure narrowedTo(Scope less) {
+    return new Erasure(id, less, stage, turn, askedAtMillis, stageAtMillis, orders);
+  }
+
   Erasure plus(int moreOrders) {
     return new Erasure(id, scope, stage, turn, askedAtMillis, stageAtMillis, orders + moreOrders);
   }

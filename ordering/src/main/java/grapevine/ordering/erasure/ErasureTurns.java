@@ -15,13 +15,14 @@ import java.util.function.ToLongFunction;
  * A fact: it counts the steps of all erasures, and says how far each member has confirmed them. A
  * step names the turn that its member has read, so a step that is based on an old state loses.
  *
+ * @param toConfirm the last turn in which an erasure entered a stage
  * @param toPurge the last turn in which an erasure began to wait for the members' files
  * @param confirmed by member, with its incarnation
  */
-public record ErasureTurns(long turn, long toPurge, SortedMap<String, Confirmed> confirmed) {
+public record ErasureTurns(long turn, long toConfirm, long toPurge, SortedMap<String, Confirmed> confirmed) {
   public static final String KEY = ForcedFacts.key("erasure-turns");
 
-  private static final ErasureTurns NONE = new ErasureTurns(0, 0, new TreeMap<>());
+  private static final ErasureTurns NONE = new ErasureTurns(0, 0, 0, new TreeMap<>());
 
   /**
    * @param executed the last turn that the member has executed
@@ -74,16 +75,20 @@ public record ErasureTurns(long turn, long toPurge, SortedMap<String, Confirmed>
   }
 
   ErasureTurns next() {
-    return new ErasureTurns(turn + 1, toPurge, confirmed);
+    return new ErasureTurns(turn + 1, turn + 1, toPurge, confirmed); }
+
+  /** Nobody waits for a step within a stage, so the members need not confirm it. */
+  ErasureTurns nextInStage() {
+    return new ErasureTurns(turn + 1, toConfirm, toPurge, confirmed);
   }
 
   ErasureTurns nextToPurge() {
-    return new ErasureTurns(turn + 1, turn + 1, confirmed);
+    return new ErasureTurns(turn + 1, turn + 1, turn + 1, confirmed);
   }
 
   ErasureTurns with(String member, Confirmed now) {
     SortedMap<String, Confirmed> all = new TreeMap<>(confirmed);
     all.merge(member, now, Confirmed::max);
-    return new ErasureTurns(turn, toPurge, all);
+    return new ErasureTurns(turn, toConfirm, toPurge, all);
   }
 }

@@ -150,48 +150,6 @@ public record PersonRows(Scope scope, CommittedState state) {
     return lists;
   }
 
-  /** The rows of an order that can hold personal data, apart from its own. */
-  static List<OperationRow> ofOrder(OperationRow order, PlaceOrder placed, CommittedState state)
-      throws CommittedState.Outdated {
-    String id = placed.orderId();
-    List<OperationRow> rows = new ArrayList<>();
-    List<RowList> lists = new ArrayList<>(List.of(messagesOf(id, state)));
-    List<String> facts =
-        new ArrayList<>(
-            List.of(
-                ForcedFacts.decisionKey(order.callId()),
-                OrderFacts.reservationKey(id),
-                Payment.key(id)));
-    boolean isTold = placed.announced() != null;
-    for (OperationRow row :
-        state.ofSubject(Subjects.ofOrder(order.callId()), OperationKind.ORDER_EVENT)) {
-      Operation event = row.as(Operation.class).orElse(null);
-      // Two orders can have the same first half of their call ids.
-      if (event != null && event.orderId().equals(id)) {
-        rows.add(row);
-        isTold |= event instanceof StartTelling;
-        if (event instanceof RefundOrder) {
-          facts.add(ForcedFacts.decisionKey(row.callId()));
-        }
-      }
-    }
-    if (isTold) {
-      lists.add(RowList.listed(state, Authored.by(id)));
-      lists.add(factsOf(id, state));
-    }
-    // A caller's id is made from the phone number.
-    if (placed.byTelephone() != null && !order.isErased()) {
-      VoucherCode.parse(Objects.toString(placed.voucher(), ""))
-          .ifPresent(code -> facts.add(VoucherFacts.usesKey(code, placed.customerId())));
-      lists.add(factsOf(placed.customerId(), state));
-    }
-    each(lists, rows::add);
-    for (String key : facts) {
-      state.operation(Fact.callId(key)).ifPresent(rows::add);
-    }
-    return rows;
-  }
-
   static RowList messagesOf(String orderId, CommittedState state) {
     long thread = MessageKeys.thread(Threads.ofOrder(orderId));
     return RowList.indexed(state, RowIndex.SUBJECT, thread, PostMessage.KIND);
@@ -240,7 +198,7 @@ public record PersonRows(Scope scope, CommittedState state) {
     return row -> row.as(type).filter(isWanted).isPresent();
   }
 
-  private static RowList factsOf(String id, CommittedState state) {
+  static RowList factsOf(String id, CommittedState state) {
     long audience = Subjects.of(Erased.audienceOf(id));
     return RowList.indexed(state, RowIndex.AUDIENCE, audience, OperationKind.FACT);
   }
@@ -253,7 +211,7 @@ public record PersonRows(Scope scope, CommittedState state) {
     return RowList.indexed(state, RowIndex.AUDIENCE, key, kind);
   }
 
-  private static void each(List<RowList> lists, Visitor visitor) throws CommittedState.Outdated {
+  static void each(List<RowList> lists, Visitor visitor) throws CommittedState.Outdated {
     for (RowList list : lists) {
       if (list.visit(ListCursor.START, visitor).isPresent()) {
         return;

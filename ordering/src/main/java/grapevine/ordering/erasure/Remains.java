@@ -53,13 +53,26 @@ public final class Remains {
         : Optional.of(new EraseRows(erasureId, turn, ids, orders));
   }
 
+  boolean hasRows() {
+    return !rows.isEmpty();
+  }
+
+  boolean has(OperationRow row) {
+    return rows.contains(row.callId());
+  }
+
+  /** Notes that the search has not seen all rows. */
+  void leaveSome() {
+    isWhole = false;
+  }
+
   boolean isFull() {
     return rows.size() == EraseRows.ROWS_MAX;
   }
 
   /** Returns false if the row has to wait for a later step. */
   boolean add(OperationRow row) {
-    if (rows.contains(row.callId()) || !Blanks.changes(row)) {
+    if (has(row) || !Blanks.changes(row)) {
       return true;
     }
     // R28: until it has settled, a member may hold another variant of it (R10).
@@ -95,15 +108,14 @@ public final class Remains {
    * are found through it. Returns false if any of them has to wait for a later step.
    */
   boolean addOrder(OperationRow order) throws CommittedState.Outdated {
-    PlaceOrder placed = order.as(PlaceOrder.class).orElse(null);
-    if (placed == null || rows.contains(order.callId())) {
+    if (has(order)) {
       return true;
     }
     if (awaits(order)) {
       return false;
     }
     boolean isAll = true;
-    for (OperationRow row : PersonRows.ofOrder(order, placed, state)) {
+    for (OperationRow row : RowsOfOrder.of(order, state)) {
       isAll &= add(row);
     }
     if (isAll && add(order)) {

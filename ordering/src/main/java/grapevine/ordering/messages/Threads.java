@@ -18,6 +18,11 @@ public final class Threads {
     return ForcedFacts.key("order", orderId);
   }
 
+  /** Empty if this is not the thread of an order. */
+  public static Optional<String> orderOf(String thread) {
+    return ForcedFacts.orderOf("order", thread);
+  }
+
   /** The thread between two accounts. It has the same name for both of them. */
   public static String between(String account, String other) {
     return account.compareTo(other) <= 0

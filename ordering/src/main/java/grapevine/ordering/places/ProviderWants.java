@@ -68,7 +68,7 @@ public final class ProviderWants implements AutoCloseable {
     return states.newest(
         state -> {
           List<Want> wants = new ArrayList<>();
-          for (OperationRow row : state.wanted(after, upTo)) {
+          for (OperationRow row : state.between(after, upTo, ProviderOperations.WANTED)) {
             row.as(Want.class).ifPresent(wants::add);
           }
           return wants;

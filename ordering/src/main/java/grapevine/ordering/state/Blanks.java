@@ -37,12 +37,19 @@ public final class Blanks {
 
   /** Whether erasing would change the row of an operation or a fact. */
   public static boolean changes(OperationRow row) {
-    if (row.indexEntry().kind() != OperationKind.FACT) {
-      return !row.isErased() && !of(row.sequence(), row).body().equals(row.body());
+    OperationKind kind = row.indexEntry().kind();
+    if (kind != OperationKind.FACT) {
+      return !row.isErased() && (kind != OperationKind.ORDER_EVENT || namesAnybody(row));
     }
     String key = Fact.keyIn(row);
     byte[] value = Fact.valueIn(row, key);
     return ofFact(key, value).filter(left -> Arrays.equals(left, value)).isEmpty();
+  }
+
+  /** Most events have neither a customer nor a reason, and that shows without parsing them. */
+  private static boolean namesAnybody(OperationRow event) {
+    String body = new String(event.body().bytes(), StandardCharsets.ISO_8859_1);
+    return body.contains("\"customerId\":\"") || body.contains("\"reason\":\"");
   }
 
   private static Payload ofOrder(Payload body) {

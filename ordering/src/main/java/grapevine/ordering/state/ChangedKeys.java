@@ -16,8 +16,13 @@ public final class ChangedKeys {
    */
   static final int KEYS_MAX = 4096;
 
+  /**
+   * For how many erased orders a commit wakes the restaurant. Retention erases orders of hundreds in one step, and new orders would wait while all their lists are read. Front ends check each list every ten seconds anyway.
+   */
+  static final int ERASED_MAX = 16;
+
   private final TreeSet<Long> keys = new TreeSet<>();
-  private ChangeListener listener = ChangeListener.NONE;
+  private ChangeListener listener = ChangeListener.NONE; private int erased;
 
   public void observe(ChangeListener newListener) {
     listener = newListener;
@@ -28,6 +33,9 @@ public final class ChangedKeys {
       return;
     }
     keys.add(row.callId().high());
+    if (row.isErased() && row.indexEntry().kind() == OperationKind.ORDER && ++erased > ERASED_MAX) {
+      return;
+    }
     for (RowIndex index : RowIndex.values()) {
       Long key = index.of(row.indexEntry());
       if (key != null) {
@@ -44,7 +52,7 @@ public final class ChangedKeys {
   }
 
   public void committed(VectorTimestamp value) {
-    if (!keys.isEmpty()) {
+    erased = 0; if (!keys.isEmpty()) {
       List<Long> changed = new ArrayList<>(keys);
       keys.clear();
       listener.changed(changed, value);

@@ -139,22 +139,18 @@ public final class CommittedState {
     return listed.subList(0, Math.min(limit, listed.size()));
   }
 
-  /** The requests to providers after one sequence number, up to and including another. */
-  public List<OperationRow> wanted(long after, long upTo) throws Outdated {
-    List<OperationRow> wanted =
-        new ArrayList<>(tables().wanted(after, Math.min(upTo, view.written())));
+  /** The rows of these kinds after one sequence number, up to and including another. */
+  public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) throws Outdated {
+    List<OperationRow> rows = new ArrayList<>();
+    addUnreplaced(tables().between(after, Math.min(upTo, view.written()), kinds), rows);
     if (upTo > view.written()) {
-      for (OperationRow row : view.recent().all()) {
-        boolean isAsked =
-            ProviderOperations.WANTED.contains(row.indexEntry().kind())
-                && row.sequence() > Math.max(after, view.written())
-                && row.sequence() <= upTo;
-        if (isAsked) {
-          wanted.add(row);
+      for (OperationRow row : view.recent().between(Math.max(after, view.written()), upTo, view.sequence())) {
+        if (kinds.contains(row.indexEntry().kind())) {
+          rows.add(row);
         }
       }
     }
-    return wanted;
+    return rows;
   }
 
   private List<OperationRow> recent(RowIndex index, long key, OperationKind kind) {

@@ -89,16 +89,19 @@ public final class OpenWork {
 
   /**
    * These rows of operations were replaced by what is left of them. Each order is read once.
-   *
-   * @param since the sequence number of the last row before that
    */
-  public void erased(List<OperationRow> rows, long since, long sequence, RecentRows recent) {
+  public void erased(List<OperationRow> rows, long sequence, RecentRows recent) {
     Set<CallId> orders = new TreeSet<>();
     for (OperationRow row : rows) {
       relist(ownListings(row), List.of(), sequence, recent);
       orderOf(row).ifPresent(orders::add);
     }
-    orders.forEach(order -> readAgain(order, since, sequence, recent));
+    for (CallId order : orders) {
+      // Erasing changes an order's version, but not where it stands.
+      List<Listing> now = read(order, sequence, recent).map(OrderProgress::listings).orElse(List.of());
+      remembered.remove(order);
+      relist(List.of(), now, sequence, recent);
+    }
   }
 
   /** Where a row stands by itself, and not for its order. */

@@ -178,15 +178,17 @@ public final class OrderingState implements Value, ExecutedOperations {
             .flatMap(callId -> row(callId).stream())
             .collect(
                 Collectors.partitioningBy(row -> row.indexEntry().kind() == OperationKind.FACT));
-    long before = sequence;
     for (OperationRow row : byIsFact.get(false)) {
       OperationRow left = Blanks.of(sequence + 1, row);
       digest -= row.hash();
-      listener.accept(row.at(left.sequence()));
+      // An order and its events stay in the lists that are watched. Other rows leave theirs.
+      if (left.indexEntry().kind() != row.indexEntry().kind()) {
+        listener.accept(row.at(left.sequence()));
+      }
       recent.put(left);
       stored(left);
     }
-    openWork.erased(byIsFact.get(false), before, sequence, recent);
+    openWork.erased(byIsFact.get(false), sequence, recent);
     byIsFact.get(true).forEach(fact -> eraseFact(fact, by));
   }
 

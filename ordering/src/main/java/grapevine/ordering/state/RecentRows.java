@@ -136,6 +136,17 @@ public final class RecentRows {
     return rows;
   }
 
+  /** The rows between two sequence numbers that no other has replaced up to a third, in sequence. */
+  List<OperationRow> between(long after, long last, long upTo) {
+    SortedMap<Long, OperationRow> rows = new TreeMap<>();
+    eachCall(
+        callId ->
+            find(callId, upTo)
+                .filter(row -> row.sequence() > after && row.sequence() <= last)
+                .ifPresent(row -> rows.put(row.sequence(), row)));
+    return List.copyOf(rows.values());
+  }
+
   public void eachCall(Consumer<CallId> visitor) {
     byCall.keySet().forEach(visitor);
     if (older != null) {

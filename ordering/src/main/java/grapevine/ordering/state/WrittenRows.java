@@ -27,8 +27,8 @@ public interface WrittenRows {
   /** The first orders in this part of a list of open work. */
   List<Listing> listed(ListRange range, long limit);
 
-  /** Requests to providers, in the sequence in which they were executed. */
-  List<OperationRow> wanted(long after, long upTo);
+  /** The rows of these kinds, in the sequence in which they were executed. */
+  List<OperationRow> between(long after, long upTo, List<OperationKind> kinds);
 
   /** Tables without rows. */
   final class None implements WrittenRows {
@@ -71,7 +71,7 @@ public interface WrittenRows {
     }
 
     @Override
-    public List<OperationRow> wanted(long after, long upTo) {
+    public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
       return List.of();
     }
   }

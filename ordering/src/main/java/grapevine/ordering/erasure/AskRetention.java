@@ -1,0 +1,52 @@
+package grapevine.ordering.erasure;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Forced: a member finds orders that are older than the retention. Erasing cannot be undone, so one
+ * clock is not trusted. The erasure begins when a majority has asked with clocks that are less than
+ * a day apart, and the earliest of these clocks counts.
+ *
+ * @param member with its incarnation
+ * @param majority how many members are one
+ */
+public record AskRetention(String member, long atMillis, int majority) implements ForcedOperation {
+  static final OperationType TYPE = new OperationType("ask-retention", AskRetention.class);
+
+  public AskRetention {
+    Bounds.required("member", member, Bounds.ID_CHARS);
+    Bounds.number("majority", majority, 1, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    Retention last = Retention.in(state);
+    Integer months = SettingsFact.in(state).retentionMonths().orElse(null);
+    if (months == null || !last.isOutdated(months, atMillis)) {
+      return ForcedResult.OVERTAKEN;
+    }
+    SortedMap<String, Long> clocks = new TreeMap<>(last.clocks());
+    clocks.put(member, atMillis);
+    List<Long> agreeing =
+        clocks.values().stream()
+            .filter(at -> Math.abs(at - atMillis) < Retention.DAY_MILLIS)
+            .sorted()
+            .toList();
+    if (agreeing.size() < majority) {
+      state.keep(
+          Retention.KEY,
+          new Retention(last.erasureId(), last.askedAtMillis(), last.months(), clocks));
+      return ForcedResult.DONE;
+    }
+    long agreedMillis = agreeing.get(0);
+    String id = "e-" + Hash128.of("grapevine/retention/1", Json.bytes(last), Json.bytes(this)).base32();
+    state.keep(Retention.KEY, new Retention(id, agreedMillis, months, new TreeMap<>()));
+    return new AskErasure(id, Retention.dueAt(agreedMillis, months), agreedMillis).decide(state);
+  }
+}

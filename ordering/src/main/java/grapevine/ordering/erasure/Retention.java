@@ -1,0 +1,65 @@
+package grapevine.ordering.erasure;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A fact: the last erasure of old orders, and which members ask for the next one.
+ *
+ * @param erasureId null before the first
+ * @param months the retention for which the last one was asked
+ * @param clocks by member: the time at which it has asked
+ */
+record Retention(String erasureId, long askedAtMillis, int months, SortedMap<String, Long> clocks) {
+  static final String KEY = ForcedFacts.key("retention");
+  static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+  private static final Retention NONE = new Retention(null, 0, 0, new TreeMap<>());
+
+  Retention {
+    clocks = Collections.unmodifiableSortedMap(new TreeMap<>(clocks));
+  }
+
+  static <E extends Exception> Retention in(AccountFacts.Source<E> facts) throws E {
+    return facts.find(KEY, Retention.class).orElse(NONE);
+  }
+
+  static Retention in(ForcedState state) {
+    return Retention.<RuntimeException>in(state::find);
+  }
+
+  /** Counts calendar months in UTC, because members can differ in their tables of time zones. */
+  static Scope dueAt(long nowMillis, int months) {
+    Instant now = Instant.ofEpochMilli(nowMillis);
+    return Scope.before(now.atOffset(ZoneOffset.UTC).minusMonths(months).toInstant().toEpochMilli());
+  }
+
+  /** Whether a day has passed since the last erasure, or the retention is shorter by now. */
+  boolean isOutdated(int monthsNow, long nowMillis) {
+    return erasureId == null
+        || monthsNow < months
+        || Math.abs(nowMillis - askedAtMillis) >= DAY_MILLIS;
+  }
+
+  /** After half a day a member asks again, so that its clock still counts for the others. */
+  boolean hasAsked(MemberId member, long nowMillis) {
+    Long at = clocks.get(member.toString());
+    return at != null && Math.abs(nowMillis - at) < DAY_MILLIS / 2;
+  }
+
+  /** What is left of an erasure's scope if the operator has lengthened or ended the retention. */
+  static Scope stillDue(Erasure erasure, ForcedState state) {
+    if (erasure.scope().beforeMillis() == null || !erasure.id().equals(in(state).erasureId)) {
+      return erasure.scope();
+    }
+    Scope due =
+        SettingsFact.in(state)
+            .retentionMonths()
+            .map(monthsNow -> dueAt(erasure.askedAtMillis(), monthsNow))
+            .orElse(Scope.before(0));
+    return due.beforeMillis() < erasure.scope().beforeMillis() ? due : erasure.scope();
+  }
+}

@@ -1,0 +1,45 @@
+package grapevine.ordering.erasure;
+
+/** Decides when one member asks for an erasure of old orders. One thread owns it. */
+final class RetentionWatch {
+  /** The pause after a search that has found nothing due. */
+  private static final long REST_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+  private final MemberId me;
+  private final RowFinder finder;
+  private long searchedAtMillis;
+  private int searchedMonths;
+
+  RetentionWatch(MemberId me, RowFinder finder) {
+    this.me = me;
+    this.finder = finder;
+  }
+
+  Optional<AskRetention> look(CommittedState state, long nowMillis) throws CommittedState.Outdated {
+    Integer months =
+        state.fact(SettingsFact.KEY, SettingsFact.class).flatMap(SettingsFact::retentionMonths).orElse(null);
+    if (months == null
+        || (months == searchedMonths && Math.abs(nowMillis - searchedAtMillis) < REST_MILLIS)) {
+      return Optional.empty();
+    }
+    Retention last = Retention.in(state::fact);
+    if (!last.isOutdated(months, nowMillis) || last.hasAsked(me, nowMillis) || isOpen(last, state)) {
+      return Optional.empty();
+    }
+    Remains due = finder.next(Retention.dueAt(nowMillis, months), state, nowMillis);
+    if (due.isNone()) {
+      searchedMonths = months;
+      searchedAtMillis = nowMillis;
+    }
+    int majority = (int) state.members().stream().filter(Member::isIn).count() / 2 + 1;
+    return due.hasRows()
+        ? Optional.of(new AskRetention(me.toString(), nowMillis, majority))
+        : Optional.empty();
+  }
+
+  private static boolean isOpen(Retention last, CommittedState state) throws CommittedState.Outdated {
+    return last.erasureId() != null
+        && state.fact(Erasure.key(last.erasureId()), Erasure.class).orElseThrow().stage()
+            != Erasure.Stage.COMPLETE;
+  }
+}

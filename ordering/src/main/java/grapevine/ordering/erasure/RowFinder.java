@@ -1,0 +1,177 @@
+package grapevine.ordering.erasure;
+
+import java.util.Iterator;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Finds the next rows that an erasure of any scope has to erase.
+ *
+ * <p>No index lists orders by age. So this reads the rows in the sequence in which this member has
+ * executed them, and remembers for each block of rows how old its oldest personal data is. It reads
+ * a block again only if that is due. This misses no row, whatever its restaurant and however late
+ * it came. An instance serves one database, and one thread owns it.
+ */
+public final class RowFinder {
+  /** How many sequence numbers a block has. */
+  static final int BLOCK = 1_024;
+
+  /** How many blocks one call reads. */
+  static final int BLOCKS_MAX = 16;
+
+  /** More orders than lie between an order and its last event. */
+  private static final int ORDERS_REMEMBERED = 20_000;
+
+  private static final long UNREAD = Long.MIN_VALUE;
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final List<OperationKind> KINDS =
+      List.of(
+          OperationKind.ORDER,
+          OperationKind.ORDER_EVENT,
+          PostMessage.KIND,
+          SetEmail.KIND,
+          SetSubscription.KIND);
+
+  /** By the number of the block. Blocks without personal data of orders are left out. */
+  private final NavigableMap<Long, Long> oldestMillis = new TreeMap<>();
+
+  /** When the last orders were due, by the key of their events. It saves most look-ups. */
+  private final Map<Long, Long> dueMillis = LastUsed.map(ORDERS_REMEMBERED);
+
+  private long knownSequence;
+
+  /** If the result has no rows and is not {@link Remains#isNone}, ask again. */
+  public Remains next(Scope scope, CommittedState state, long nowMillis) throws CommittedState.Outdated {
+    if (scope.beforeMillis() == null) {
+      return new PersonRows(scope, state).remains(nowMillis);
+    }
+    noteNewRows(state.sequence());
+    Remains remains = new Remains(state, nowMillis);
+    Search search = new Search(scope.beforeMillis(), state, remains);
+    int read = 0;
+    for (Iterator<Map.Entry<Long, Long>> blocks = oldestMillis.entrySet().iterator(); blocks.hasNext(); ) {
+      Map.Entry<Long, Long> block = blocks.next();
+      if (block.getValue() >= scope.beforeMillis()) {
+        continue;
+      }
+      if (remains.isFull() || read++ == BLOCKS_MAX) {
+        remains.leaveSome();
+        break;
+      }
+      // Rows that this step takes still count, because the step can be lost.
+      block.setValue(search.read(block.getKey()));
+      if (block.getValue() == NEVER) {
+        blocks.remove();
+      }
+    }
+    return remains;
+  }
+
+  private void noteNewRows(long sequence) {
+    if (sequence > knownSequence) {
+      for (long block = knownSequence / BLOCK; block * BLOCK < sequence; block++) {
+        oldestMillis.put(block, UNREAD);
+      }
+      knownSequence = sequence;
+    }
+  }
+
+  /** Its methods add a row to the remains if it is due, and return the time by which it ages. */
+  private final class Search {
+    private final long beforeMillis;
+    private final CommittedState state;
+    private final Remains remains;
+
+    Search(long beforeMillis, CommittedState state, Remains remains) {
+      this.beforeMillis = beforeMillis;
+      this.state = state;
+      this.remains = remains;
+    }
+
+    long read(long block) throws CommittedState.Outdated {
+      long oldest = NEVER;
+      for (OperationRow row : state.between(block * BLOCK, (block + 1) * BLOCK, KINDS)) {
+        if (remains.isFull()) {
+          remains.leaveSome();
+          return UNREAD;
+        }
+        if (Blanks.changes(row)) {
+          oldest = Math.min(oldest, remains.has(row) ? UNREAD : visit(row));
+        }
+      }
+      return oldest;
+    }
+
+    private long visit(OperationRow row) throws CommittedState.Outdated {
+      if (row.indexEntry().kind() == OperationKind.ORDER) {
+        return order(row);
+      }
+      if (row.indexEntry().kind() == OperationKind.ORDER_EVENT) {
+        long known = dueMillis.getOrDefault(row.indexEntry().subject(), UNREAD);
+        return known >= beforeMillis
+            ? known
+            : partOf(row.as(Operation.class).map(Operation::orderId).orElse(""), row, row.indexEntry().atMillis());
+      }
+      Operation operation = row.as(Operation.class).orElse(null);
+      if (operation instanceof PostMessage message) {
+        Optional<String> orderId = Threads.orderOf(message.thread());
+        return orderId.isEmpty() ? NEVER : partOf(orderId.get(), row, message.atMillis());
+      }
+      if (operation instanceof SetEmail email) {
+        return contactOf(email.person());
+      }
+      return operation instanceof SetSubscription push ? contactOf(push.person()) : NEVER;
+    }
+
+    private long order(OperationRow order) throws CommittedState.Outdated {
+      long atMillis = order.indexEntry().atMillis();
+      if (atMillis < beforeMillis) {
+        remains.addOrder(order);
+      } else {
+        dueMillis.put(Subjects.ofOrder(order.callId()), atMillis);
+      }
+      return atMillis;
+    }
+
+    /** A row is as old as its order, which may be erased already. Without one, its own time counts. */
+    private long partOf(String orderId, OperationRow row, long ownMillis) throws CommittedState.Outdated {
+      Optional<CallId> callId = CanonicalHash.callIdOf(orderId);
+      Optional<OperationRow> order = callId.isEmpty() ? Optional.empty() : state.operation(callId.get());
+      if (order.isPresent() && order.get().indexEntry().kind() == OperationKind.ORDER) {
+        return order(order.get());
+      }
+      if (ownMillis < beforeMillis) {
+        remains.add(row);
+      }
+      return ownMillis;
+    }
+
+    /** A guest gives contacts only for orders. They go when the guest's last order has gone. */
+    private long contactOf(String person) throws CommittedState.Outdated {
+      if (!person.startsWith(GuestSigner.PREFIX)) {
+        return NEVER;
+      }
+      List<OperationRow> rows = new ArrayList<>();
+      long lastMillis = UNREAD;
+      for (OperationKind kind : List.of(SetEmail.KIND, SetSubscription.KIND)) {
+        rows.addAll(state.ofSubject(ContactKeys.ofPerson(person), kind));
+      }
+      for (OperationRow row : rows) {
+        lastMillis = Math.max(lastMillis, Json.readOwn(row.body().bytes(), JsonNode.class).path("atMillis").asLong());
+      }
+      for (OperationRow order : state.newest(RowIndex.SUBJECT, Subjects.ofCustomer(person), OperationKind.ORDER, ListCursor.START, 1)) {
+        lastMillis = Math.max(lastMillis, order.indexEntry().atMillis());
+      }
+      if (lastMillis < beforeMillis) {
+        // The facts come first, because they are found through the contacts. Of these the oldest
+        // comes first, so that no address counts again that a later row has removed.
+        RowList mails = RowList.listed(state, Authored.by(person))
+            .filter(row -> row.indexEntry().kind() == OperationKind.FACT && !PersonRows.isName(row));
+        PersonRows.each(List.of(mails, PersonRows.factsOf(person, state)), remains::add);
+        rows.sort(Comparator.comparingLong(OperationRow::lamport));
+        rows.forEach(remains::add);
+      }
+      return lastMillis;
+    }
+  }
+}

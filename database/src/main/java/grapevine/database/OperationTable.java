@@ -1,7 +1,6 @@
 package grapevine.database;
 
 import grapevine.ordering.Subjects;
-import grapevine.ordering.places.ProviderFact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
@@ -168,9 +167,14 @@ final class OperationTable implements WrittenRows {
   @Override
   public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
     List<OperationRow> rows = new ArrayList<>();
-    String numbers = kinds.stream().map(kind -> Long.toString(kind.number())).collect(Collectors.joining(", "));
+    String numbers =
+        kinds.stream().map(kind -> Long.toString(kind.number())).collect(Collectors.joining(", "));
     for (byte[] bytes :
-        connection.all(ROW, SELECT + "id > ? AND id <= ? AND kind IN (" + numbers + ") ORDER BY id", after, upTo)) {
+        connection.all(
+            ROW,
+            SELECT + "id > ? AND id <= ? AND kind IN (" + numbers + ") ORDER BY id",
+            after,
+            upTo)) {
       rows.add(decoded(bytes, row -> row.sequence() <= upTo, upTo));
     }
     return rows;

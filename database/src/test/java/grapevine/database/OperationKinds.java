@@ -123,7 +123,10 @@ final class OperationKinds {
                 some.pick(Universe.RESTAURANTS), some.chance(0.3) ? null : some.below(3)));
     all.put(
         RaiseLevel.class,
-        (some, call) -> new RaiseLevel(FeatureLevel.KNOWN, some.chance(0.5) ? true : null));
+        (some, call) ->
+            some.chance(0.5)
+                ? RaiseLevel.ofNewCluster(FeatureLevel.KNOWN, true)
+                : new RaiseLevel(FeatureLevel.KNOWN));
     all.put(
         RetireProcess.class,
         (some, call) ->

@@ -146,7 +146,9 @@ class RightsJsonTest {
   @Test
   void a_rise_to_an_earlier_level_says_nothing_that_its_release_cannot_read() {
     assertThat(RaiseLevel.ofNewCluster(5, false)).isEqualTo(new RaiseLevel(5));
-    assertStoredAs(RaiseLevel.ofNewCluster(6, false), "{'op':'raise-level','to':6,'isNew':true,'retentionMonths':13}");
+    assertStoredAs(
+        RaiseLevel.ofNewCluster(6, false),
+        "{'op':'raise-level','to':6,'isNew':true,'retentionMonths':13}");
     assertThat(Json.text(RaiseLevel.ofNewCluster(6, true)))
         .isEqualTo("{\"op\":\"raise-level\",\"to\":6,\"isNew\":true}");
   }

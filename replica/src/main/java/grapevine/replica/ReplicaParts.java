@@ -214,7 +214,9 @@ final class ReplicaParts {
         new ReleaseWatch(
             tls,
             database::level,
-            database.isNew(), configuration.showsDemo(), forced::isMajorityThere,
+            database.isNew(),
+            configuration.showsDemo(),
+            forced::isMajorityThere,
             view,
             queue,
             peers,

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -85,7 +87,8 @@ final class Cluster implements AutoCloseable {
     if (!processes().isEmpty()) {
       throw new IOException("a cluster runs in " + data + ": stop it, or choose another --data");
     }
-    useUp(); standIn = new StandInProcess(data, port + STAND_IN_PORT_OFFSET, addresses(port, frontEnds));
+    useUp();
+    standIn = new StandInProcess(data, port + STAND_IN_PORT_OFFSET, addresses(port, frontEnds));
     return standIn;
   }
 

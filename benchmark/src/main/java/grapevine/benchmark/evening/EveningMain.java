@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
       "  benchmark/evening.sh --before ../earlier-release",
       "  benchmark/evening.sh --rates 25 --history 1000000 --open 50000 --streams 10000 --data /tmp/million",
       "  benchmark/evening.sh --rates 25 --warm-up 120 --seconds 60 --history 1000000 --retention",
- "  benchmark/evening.sh --rates 50 --seconds 60 --kill",
+      "  benchmark/evening.sh --rates 50 --seconds 60 --kill",
       "  benchmark/evening.sh --rates 50 --seconds 100 --photos 200",
       "  benchmark/evening.sh --payments --rates 50,75,100,125 --payments-rates 25,38,50,63",
       "",
@@ -60,7 +60,7 @@ public final class EveningMain implements Callable<Integer> {
   /**
    * @param startSeconds null if the cluster ran already
    * @param retention null without it
- * @param highestRateHeld 0 if none has; with retention, unless every step has
+   * @param highestRateHeld 0 if none has; with retention, unless every step has
    */
   record Run(
       String directory,
@@ -69,7 +69,9 @@ public final class EveningMain implements Callable<Integer> {
       Evening.Streams streams,
       List<StepResult> steps,
       List<ClusterProcess.Memory> memory,
-      Findings.Summary check, RetentionRun.Result retention, double highestRateHeld) {}
+      Findings.Summary check,
+      RetentionRun.Result retention,
+      double highestRateHeld) {}
 
   public static void main(String[] arguments) {
     System.exit(commandLine().execute(arguments));
@@ -191,7 +193,11 @@ public final class EveningMain implements Callable<Integer> {
               streams,
               steps,
               memory,
-              check, retained, retained == null || steps.stream().allMatch(step -> step.warmUp() || step.held()) ? highestHeld(steps) : 0);
+              check,
+              retained,
+              retained == null || steps.stream().allMatch(step -> step.warmUp() || step.held())
+                  ? highestHeld(steps)
+                  : 0);
     }
     report.held(run.highestRateHeld());
     return run;
@@ -216,7 +222,8 @@ public final class EveningMain implements Callable<Integer> {
     return steps;
   }
 
-  private List<StepResult> stepsDuring(RetentionRun retention, Evening evening, Report report) throws IOException {
+  private List<StepResult> stepsDuring(RetentionRun retention, Evening evening, Report report)
+      throws IOException {
     retention.readSamples();
     List<StepResult> steps = warmUp(evening, options.rates, report);
     retention.begin();
@@ -229,7 +236,8 @@ public final class EveningMain implements Callable<Integer> {
     return steps;
   }
 
-  private List<StepResult> steps(Evening evening, List<Double> rates, Report report) throws IOException {
+  private List<StepResult> steps(Evening evening, List<Double> rates, Report report)
+      throws IOException {
     List<StepResult> steps = warmUp(evening, rates, report);
     int misses = 0;
     for (int i = 0; i < rates.size(); i++) {

@@ -14,8 +14,8 @@ final class EveningOptions {
   /** The final check keeps something of every order. */
   private static final int ORDERS_MAX = 200_000;
 
- /** An hour of it stays within {@link #ORDERS_MAX}. */
- private static final int RETENTION_RATE_MAX = 50;
+  /** An hour of it stays within {@link #ORDERS_MAX}. */
+  private static final int RETENTION_RATE_MAX = 50;
 
   @Option(
       names = "--rates",
@@ -93,7 +93,8 @@ final class EveningOptions {
           "The orders of --history are over 13 months old. After the warm-up, retention is switched on, and steps at the one rate go on until its erasure is complete, or for an hour. This uses the data up.")
   boolean hasRetention;
 
-  @Option( names = "--open",
+  @Option(
+      names = "--open",
       paramLabel = "N",
       description =
           "Orders that stay open. One in 25 is an offer, for 22 hours after the data is prepared. Default: none")
@@ -186,11 +187,14 @@ final class EveningOptions {
         "--kill takes rm1, rm2, rm3, fe1 and fe2");
     require(
         !hasRetention || (history > 0 && rates.size() == 1 && rates.get(0) <= RETENTION_RATE_MAX),
-        "--retention needs --history, and one rate of at most " + RETENTION_RATE_MAX + " in --rates");
+        "--retention needs --history, and one rate of at most "
+            + RETENTION_RATE_MAX
+            + " in --rates");
     require(
         !hasRetention || (before == null && victims.isEmpty() && !measuresPayments()),
         "--retention goes with none of --before, --kill and --payments");
-    require( !isOnlyPreparing || (data != null && before == null),
+    require(
+        !isOnlyPreparing || (data != null && before == null),
         "--prepare-only needs --data, and no --before");
     require(
         before == null || Files.isExecutable(before.resolve("launch.sh")),

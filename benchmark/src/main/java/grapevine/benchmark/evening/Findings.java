@@ -26,7 +26,8 @@ final class Findings {
     WEBHOOKS_RIGHT("orders had each step delivered to their webhook, with a right signature", true),
     WEBHOOKS_MISSING("orders LACK a webhook", false),
     WEBHOOK_WRONG("webhooks had a WRONG signature, order or restaurant", false),
-    ORDER_ERASED("old orders that were sampled have lost their customer, and kept their total", true),
+    ORDER_ERASED(
+        "old orders that were sampled have lost their customer, and kept their total", true),
     ORDER_NOT_ERASED("old orders still SHOW THEIR CUSTOMER, or another total", false),
     TAKINGS_KEPT("restaurants that were sampled have the same takings as before", true),
     TAKINGS_CHANGED("restaurants have OTHER TAKINGS than before", false),

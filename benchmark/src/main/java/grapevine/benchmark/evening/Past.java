@@ -46,8 +46,9 @@ import java.util.concurrent.TimeUnit;
 final class Past {
   static final int HISTORY_DAYS = 90;
 
- private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
-  private static final long HISTORY_MILLIS = HISTORY_DAYS * DAY_MILLIS; private static final long RETENTION_MILLIS = RetentionRun.MONTHS * 31 * DAY_MILLIS;
+  private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
+  private static final long HISTORY_MILLIS = HISTORY_DAYS * DAY_MILLIS;
+  private static final long RETENTION_MILLIS = RetentionRun.MONTHS * 31 * DAY_MILLIS;
   private static final long OPEN_MILLIS = TimeUnit.HOURS.toMillis(1);
   private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(2);
   private static final int TRAVEL_MINUTES = 10;
@@ -72,15 +73,18 @@ final class Past {
     this.out = new DataOutputStream(new BufferedOutputStream(out, 1 << 16));
   }
 
-  static String finishedOrder(long number) { return "past" + number; }
+  static String finishedOrder(long number) {
+    return "past" + number;
+  }
 
- static String openOrder(int number) {
+  static String openOrder(int number) {
     return "open" + number;
   }
 
   void write(long nowMillis) throws IOException {
     Sizes sizes = country.sizes;
-    long lastMillis = nowMillis - DAY_MILLIS - (sizes.retention() == null ? 0 : RETENTION_MILLIS); long firstMillis = lastMillis - HISTORY_MILLIS;
+    long lastMillis = nowMillis - DAY_MILLIS - (sizes.retention() == null ? 0 : RETENTION_MILLIS);
+    long firstMillis = lastMillis - HISTORY_MILLIS;
     for (Courier courier : country.couriers) {
       signUp(courier.account(), firstMillis);
       // Before this level every courier may work.
@@ -145,7 +149,12 @@ final class Past {
             case CLAIM -> new ClaimDelivery(id, meal.courier().account().id());
             default ->
                 new OrderCommand(
-                    id, level < FeatureLevel.SIXTH ? guest : null, step.by, OrderCommandKind.valueOf(step.name()), null, atMillis);
+                    id,
+                    level < FeatureLevel.SIXTH ? guest : null,
+                    step.by,
+                    OrderCommandKind.valueOf(step.name()),
+                    null,
+                    atMillis);
           };
       write(CanonicalHash.callId(guest, step.word), operation);
       atMillis += STEP_MILLIS;

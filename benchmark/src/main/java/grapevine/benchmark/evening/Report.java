@@ -135,9 +135,13 @@ final class Report {
         .bytesBefore()
         .forEach(
             (member, before) ->
-                line("  The database of %s had %,d MB, and has %,d MB.", member, before / 1_000_000, result.bytesAfter().get(member) / 1_000_000));
+                line(
+                    "  The database of %s had %,d MB, and has %,d MB.",
+                    member, before / 1_000_000, result.bytesAfter().get(member) / 1_000_000));
     List<StepResult> during = steps.stream().filter(step -> !step.warmUp()).toList();
-    line("  Meanwhile %d of %d steps have held.", during.stream().filter(StepResult::held).count(), during.size());
+    line(
+        "  Meanwhile %d of %d steps have held.",
+        during.stream().filter(StepResult::held).count(), during.size());
   }
 
   void held(double rate) {

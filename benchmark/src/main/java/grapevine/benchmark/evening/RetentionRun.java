@@ -4,9 +4,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.benchmark.evening.Calls.Answer;
 import grapevine.benchmark.evening.Country.Restaurant;
 import grapevine.benchmark.evening.Findings.Outcome;
+import grapevine.benchmark.report.Figures;
+import grapevine.common.Json;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.takings.BusinessDay;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Switches retention on, follows its erasure, and compares samples of the history before and after. */
+/**
+ * Switches retention on, follows its erasure, and compares samples of the history before and after.
+ */
 final class RetentionRun {
   static final int MONTHS = 13;
 
@@ -76,13 +90,17 @@ final class RetentionRun {
         .forEach(
             (path, after) ->
                 evening.findings.add(
-                    isErased(ordersBefore.get(path), after) ? Outcome.ORDER_ERASED : Outcome.ORDER_NOT_ERASED,
+                    isErased(ordersBefore.get(path), after)
+                        ? Outcome.ORDER_ERASED
+                        : Outcome.ORDER_NOT_ERASED,
                     path + " shows " + after));
     readTakings()
         .forEach(
             (path, after) ->
                 evening.findings.add(
-                    after.equals(takingsBefore.get(path)) ? Outcome.TAKINGS_KEPT : Outcome.TAKINGS_CHANGED,
+                    after.equals(takingsBefore.get(path))
+                        ? Outcome.TAKINGS_KEPT
+                        : Outcome.TAKINGS_CHANGED,
                     path + " shows " + after));
     return new Result(erased, stageSeconds, bytesBefore, cluster.databaseBytes());
   }
@@ -123,7 +141,8 @@ final class RetentionRun {
     Map<String, JsonNode> orders = new LinkedHashMap<>();
     long last = country.sizes.history() - 1L;
     for (int i = 0; i < ORDERS_SAMPLED; i++) {
-      String path = "/v1/orders/" + Country.orderId(Past.finishedOrder(last * i / (ORDERS_SAMPLED - 1)));
+      String path =
+          "/v1/orders/" + Country.orderId(Past.finishedOrder(last * i / (ORDERS_SAMPLED - 1)));
       orders.put(path, await(path, then -> evening.calls.get(operator, path, then)));
     }
     return orders;
@@ -151,7 +170,8 @@ final class RetentionRun {
     evening.loop.runUntil(() -> !answers.isEmpty(), 2 * Calls.CALL_MILLIS_MAX);
     Answer answer = answers.isEmpty() ? Answer.NONE : answers.get(0);
     if (!answer.isSuccess()) {
-      throw new IOException("retention cannot be measured: " + path + " answers " + answer.problem());
+      throw new IOException(
+          "retention cannot be measured: " + path + " answers " + answer.problem());
     }
     return Json.read(answer.body(), JsonNode.class);
   }

@@ -9,11 +9,20 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  * @param open orders that stay open
  * @param retention true if the history is older than the retention; else null, and not written
  */
-record Sizes(int towns, int restaurants, int couriers, int history, int open, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean retention) {
+record Sizes(
+    int towns,
+    int restaurants,
+    int couriers,
+    int history,
+    int open,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean retention) {
   Sizes(int towns, int restaurants, int couriers, int history, int open) {
     this(towns, restaurants, couriers, history, open, null);
   }
+
   String asOptions() {
-    return "--towns %s --restaurants %s --couriers %s --history %s --open %s%s".formatted(towns, restaurants, couriers, history, open, retention == null ? "" : " --retention");
+    return "--towns %s --restaurants %s --couriers %s --history %s --open %s%s"
+        .formatted(
+            towns, restaurants, couriers, history, open, retention == null ? "" : " --retention");
   }
 }

@@ -26,7 +26,11 @@ class EveningMainTest {
             "needs --payments",
             "--payments --payments-rates 0",
             "--payments-rates must be from 1",
-            "--retention --rates 25", "needs --history", "--retention --rates 25 --history 9 --kill", "goes with none", "--prepare-only",
+            "--retention --rates 25",
+            "needs --history",
+            "--retention --rates 25 --history 9 --kill",
+            "goes with none",
+            "--prepare-only",
             "needs --data")
         .forEach(
             (arguments, message) -> {

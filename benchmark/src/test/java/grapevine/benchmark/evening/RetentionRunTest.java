@@ -3,6 +3,9 @@ package grapevine.benchmark.evening;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
+import grapevine.ordering.orders.DeliverTo;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RetentionRunTest {

@@ -412,7 +412,8 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** Continues as a cluster that runs with --no-demo: it has no restaurants. */
   public void dropDemo() {
-    isDemo = false; state.install(CatalogueQueries.of(false));
+    isDemo = false;
+    state.install(CatalogueQueries.of(false));
   }
 
   /** Agrees on the highest level as a cluster does that has no data yet. */

@@ -2,6 +2,7 @@ package grapevine.ordering.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
@@ -22,7 +23,8 @@ public record ChangeSettings(
     Boolean postcodeLookups,
     Boolean onlinePayments,
     String publicUrl,
-    String mailFrom, Integer retentionMonths)
+    String mailFrom,
+    Integer retentionMonths)
     implements ForcedOperation {
   static final OperationType TYPE = new OperationType("change-settings", ChangeSettings.class);
 
@@ -55,7 +57,8 @@ public record ChangeSettings(
     return new ChangeSettings(null, null, null, null, null, null, null, months);
   }
 
-  @Override public int level() {
+  @Override
+  public int level() {
     return FeatureLevel.SIXTH;
   }
 
@@ -71,7 +74,8 @@ public record ChangeSettings(
             postcodeLookups == null ? old.postcodeLookups : postcodeLookups,
             onlinePayments == null ? old.onlinePayments : onlinePayments,
             publicUrl == null ? old.publicUrl : publicUrl,
-            mailFrom == null ? old.mailFrom : mailFrom, retentionMonths == null ? old.retentionMonths : retentionMonths);
+            mailFrom == null ? old.mailFrom : mailFrom,
+            retentionMonths == null ? old.retentionMonths : retentionMonths);
     state.keep(SettingsFact.KEY, new SettingsFact(all, before.beganEmpty(), before.hasOperator()));
     return ForcedResult.DONE;
   }

@@ -14,7 +14,10 @@ import grapevine.protocol.Update;
  * @param isNew true if the cluster has no data yet; else null, and not written
  * @param retentionMonths with which a new cluster begins; null, and then not written, for none
  */
-public record RaiseLevel(int to, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean isNew, @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths)
+public record RaiseLevel(
+    int to,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean isNew,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths)
     implements ClusterOperation {
   static final OperationType TYPE = new OperationType("raise-level", RaiseLevel.class);
 
@@ -29,7 +32,10 @@ public record RaiseLevel(int to, @JsonInclude(JsonInclude.Include.NON_NULL) Bool
   }
 
   /** For a cluster without data. Its settings have other defaults than those of an upgraded one. */
-  public static RaiseLevel ofNewCluster(int to, boolean isDemo) { return to < FeatureLevel.SIXTH ? new RaiseLevel(to) : new RaiseLevel(to, true, isDemo ? null : Settings.RETENTION_MONTHS_FIRST);
+  public static RaiseLevel ofNewCluster(int to, boolean isDemo) {
+    return to < FeatureLevel.SIXTH
+        ? new RaiseLevel(to)
+        : new RaiseLevel(to, true, isDemo ? null : Settings.RETENTION_MONTHS_FIRST);
   }
 
   public Update toUpdate() {
@@ -46,7 +52,9 @@ public record RaiseLevel(int to, @JsonInclude(JsonInclude.Include.NON_NULL) Bool
     if (to > state.level()) {
       state.keep(ClusterFacts.levelKey(), new LevelFact(to));
       if (isNew != null) {
-        state.keep(SettingsFact.KEY, new SettingsFact(ChangeSettings.ofRetention(retentionMonths), true, false));
+        state.keep(
+            SettingsFact.KEY,
+            new SettingsFact(ChangeSettings.ofRetention(retentionMonths), true, false));
       }
     }
     return ForcedResult.DONE;

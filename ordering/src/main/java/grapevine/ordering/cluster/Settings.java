@@ -16,7 +16,8 @@ import java.util.Objects;
  * @param publicUrl where customers reach the cluster, such as https://order.example.org, without a
  *     slash at the end; null, and then not written, if no operator has said so
  * @param mailFrom the address from which mails come; null, and then not written, while mail is off
- * @param retentionMonths how long the personal data of orders is kept; null, and then not written, if it is kept until somebody asks
+ * @param retentionMonths how long the personal data of orders is kept; null, and then not written,
+ *     if it is kept until somebody asks
  */
 public record Settings(
     Business business,
@@ -27,7 +28,8 @@ public record Settings(
     boolean needsSetUp,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments,
     @JsonInclude(JsonInclude.Include.NON_NULL) String publicUrl,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String mailFrom, @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) String mailFrom,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths) {
   public static final int RETENTION_MONTHS_MAX = 120;
 
   /** With which a new cluster for real business begins. */
@@ -57,7 +59,8 @@ public record Settings(
         chosen.onlinePayments(),
         publicUrl,
         // Every mail has links.
-        publicUrl == null || "".equals(chosen.mailFrom()) ? null : chosen.mailFrom(), fact.retentionMonths().orElse(null));
+        publicUrl == null || "".equals(chosen.mailFrom()) ? null : chosen.mailFrom(),
+        fact.retentionMonths().orElse(null));
   }
 
   public boolean sendsMail() {
@@ -74,6 +77,8 @@ public record Settings(
         demo,
         needsSetUp,
         Objects.requireNonNullElse(onlinePayments, isPlayground),
-        publicUrl, mailFrom, retentionMonths);
+        publicUrl,
+        mailFrom,
+        retentionMonths);
   }
 }

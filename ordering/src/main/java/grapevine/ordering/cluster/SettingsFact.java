@@ -1,6 +1,7 @@
 package grapevine.ordering.cluster;
 
 import grapevine.ordering.ForcedState;
+import java.util.Optional;
 
 /**
  * The forced fact behind {@link Settings}.
@@ -20,7 +21,6 @@ public record SettingsFact(ChangeSettings chosen, boolean beganEmpty, boolean ha
   public SettingsFact withOperator() {
     return new SettingsFact(chosen, beganEmpty, true);
   }
-
 
   /** No flag of a process has a part in it, because all members must agree on what they erase. */
   public Optional<Integer> retentionMonths() {

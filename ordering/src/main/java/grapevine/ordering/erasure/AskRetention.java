@@ -1,5 +1,15 @@
 package grapevine.ordering.erasure;
 
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.cluster.SettingsFact;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -45,7 +55,8 @@ public record AskRetention(String member, long atMillis, int majority) implement
       return ForcedResult.DONE;
     }
     long agreedMillis = agreeing.get(0);
-    String id = "e-" + Hash128.of("grapevine/retention/1", Json.bytes(last), Json.bytes(this)).base32();
+    String id =
+        "e-" + Hash128.of("grapevine/retention/1", Json.bytes(last), Json.bytes(this)).base32();
     state.keep(Retention.KEY, new Retention(id, agreedMillis, months, new TreeMap<>()));
     return new AskErasure(id, Retention.dueAt(agreedMillis, months), agreedMillis).decide(state);
   }

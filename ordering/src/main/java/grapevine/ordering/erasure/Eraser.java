@@ -42,18 +42,22 @@ public final class Eraser {
   private static final ListCursor BEGINNING = ListCursor.endOf(Long.MIN_VALUE);
 
   private final MemberId me;
-  private final RowFinder finder = new RowFinder(); private final RetentionWatch retention; private ListCursor position = BEGINNING;
+  private final RowFinder finder = new RowFinder();
+  private final RetentionWatch retention;
+  private ListCursor position = BEGINNING;
   private long seenTurn;
   private long seenAtMillis;
   private long purgedTurn;
 
-  // The sessions of accounts that were closed up to the first turn have ended. Those up to the second end after the wait that runs.
+  // The sessions of accounts that were closed up to the first turn have ended. Those up to the
+  // second end after the wait that runs.
   private long waitedTurn;
   private long waitingTurn;
   private long waitBeganMillis;
 
   public Eraser(MemberId me) {
-    this.me = me; this.retention = new RetentionWatch(me, finder);
+    this.me = me;
+    this.retention = new RetentionWatch(me, finder);
   }
 
   /**
@@ -63,11 +67,15 @@ public final class Eraser {
    */
   public Optional<Update> look(CommittedState state, List<MemberId> there, long nowMillis)
       throws CommittedState.Outdated {
-    if (state.level() < FeatureLevel.SIXTH || !there.contains(me) ) { return Optional.empty(); }
-    Optional<? extends ForcedOperation> step = isAnyOpen(state) ? stepOfOpen(state, there, nowMillis) : Optional.empty();
-    return (step.isPresent() ? step : retention.look(state, nowMillis)).map(it -> update(it, state));
+    if (state.level() < FeatureLevel.SIXTH || !there.contains(me)) {
+      return Optional.empty();
+    }
+    Optional<? extends ForcedOperation> step =
+        isAnyOpen(state) ? stepOfOpen(state, there, nowMillis) : Optional.empty();
+    return (step.isPresent() ? step : retention.look(state, nowMillis))
+        .map(it -> update(it, state));
   }
-  
+
   /**
    * The turn up to which this member has to purge its files now, if any. It waits for silent
    * members, which still need the logs. The members take turns, because purging slows them.
@@ -98,7 +106,8 @@ public final class Eraser {
     return !state.listed(ListRange.all(Erasure.OPEN), 1).isEmpty();
   }
 
-  private Optional<? extends ForcedOperation> stepOfOpen(CommittedState state, List<MemberId> there, long nowMillis) throws CommittedState.Outdated {
+  private Optional<? extends ForcedOperation> stepOfOpen(
+      CommittedState state, List<MemberId> there, long nowMillis) throws CommittedState.Outdated {
     ErasureTurns turns = ErasureTurns.in(state::fact);
     if (turns.turn() != seenTurn || nowMillis < seenAtMillis) {
       seenTurn = turns.turn();
@@ -113,7 +122,8 @@ public final class Eraser {
 
   private Optional<ConfirmErasures> confirmation(ErasureTurns turns) {
     ErasureTurns.Confirmed known = turns.by(me);
-    ErasureTurns.Confirmed now = known.max(new ErasureTurns.Confirmed(turns.toConfirm(), purgedTurn));
+    ErasureTurns.Confirmed now =
+        known.max(new ErasureTurns.Confirmed(turns.toConfirm(), purgedTurn));
     return now.equals(known)
         ? Optional.empty()
         : Optional.of(new ConfirmErasures(me.toString(), now));
@@ -154,7 +164,10 @@ public final class Eraser {
     boolean isStageOver =
         switch (erasure.stage()) {
           case ASKED -> new PersonRows(erasure.scope(), state).openOrders(nowMillis).isEmpty();
-          case GATHERING -> (erasure.scope().accountId() == null || haveSessionsEnded(erasure, turns.turn(), nowMillis)) && hasWholeCut(entry, state);
+          case GATHERING ->
+              (erasure.scope().accountId() == null
+                      || haveSessionsEnded(erasure, turns.turn(), nowMillis))
+                  && hasWholeCut(entry, state);
           case ERASING -> true;
           case PURGING, COMPLETE -> turns.missing(erasure, state.members()).isEmpty();
         };

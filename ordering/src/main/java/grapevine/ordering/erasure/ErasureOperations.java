@@ -6,7 +6,12 @@ import java.util.List;
 /** The operations of this feature. */
 public final class ErasureOperations {
   public static final List<OperationType> TYPES =
-      List.of(AskErasure.TYPE, AskRetention.TYPE, AdvanceErasure.TYPE, EraseRows.TYPE, ConfirmErasures.TYPE);
+      List.of(
+          AskErasure.TYPE,
+          AskRetention.TYPE,
+          AdvanceErasure.TYPE,
+          EraseRows.TYPE,
+          ConfirmErasures.TYPE);
 
   private ErasureOperations() {}
 }

@@ -19,7 +19,8 @@ import java.util.function.ToLongFunction;
  * @param toPurge the last turn in which an erasure began to wait for the members' files
  * @param confirmed by member, with its incarnation
  */
-public record ErasureTurns(long turn, long toConfirm, long toPurge, SortedMap<String, Confirmed> confirmed) {
+public record ErasureTurns(
+    long turn, long toConfirm, long toPurge, SortedMap<String, Confirmed> confirmed) {
   public static final String KEY = ForcedFacts.key("erasure-turns");
 
   private static final ErasureTurns NONE = new ErasureTurns(0, 0, 0, new TreeMap<>());
@@ -75,7 +76,8 @@ public record ErasureTurns(long turn, long toConfirm, long toPurge, SortedMap<St
   }
 
   ErasureTurns next() {
-    return new ErasureTurns(turn + 1, turn + 1, toPurge, confirmed); }
+    return new ErasureTurns(turn + 1, turn + 1, toPurge, confirmed);
+  }
 
   /** Nobody waits for a step within a stage, so the members need not confirm it. */
   ErasureTurns nextInStage() {

@@ -2,7 +2,6 @@ package grapevine.ordering.erasure;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.orders.OrderReader;
-import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.state.Blanks;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;

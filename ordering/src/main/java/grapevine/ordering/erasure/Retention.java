@@ -1,10 +1,16 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.cluster.SettingsFact;
+import grapevine.protocol.MemberId;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A fact: the last erasure of old orders, and which members ask for the next one.
@@ -34,7 +40,8 @@ record Retention(String erasureId, long askedAtMillis, int months, SortedMap<Str
   /** Counts calendar months in UTC, because members can differ in their tables of time zones. */
   static Scope dueAt(long nowMillis, int months) {
     Instant now = Instant.ofEpochMilli(nowMillis);
-    return Scope.before(now.atOffset(ZoneOffset.UTC).minusMonths(months).toInstant().toEpochMilli());
+    return Scope.before(
+        now.atOffset(ZoneOffset.UTC).minusMonths(months).toInstant().toEpochMilli());
   }
 
   /** Whether a day has passed since the last erasure, or the retention is shorter by now. */

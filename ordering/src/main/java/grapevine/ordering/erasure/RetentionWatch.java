@@ -1,5 +1,12 @@
 package grapevine.ordering.erasure;
 
+import grapevine.ordering.cluster.SettingsFact;
+import grapevine.ordering.state.CommittedState;
+import grapevine.protocol.Member;
+import grapevine.protocol.MemberId;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
 /** Decides when one member asks for an erasure of old orders. One thread owns it. */
 final class RetentionWatch {
   /** The pause after a search that has found nothing due. */
@@ -17,13 +24,18 @@ final class RetentionWatch {
 
   Optional<AskRetention> look(CommittedState state, long nowMillis) throws CommittedState.Outdated {
     Integer months =
-        state.fact(SettingsFact.KEY, SettingsFact.class).flatMap(SettingsFact::retentionMonths).orElse(null);
+        state
+            .fact(SettingsFact.KEY, SettingsFact.class)
+            .flatMap(SettingsFact::retentionMonths)
+            .orElse(null);
     if (months == null
         || (months == searchedMonths && Math.abs(nowMillis - searchedAtMillis) < REST_MILLIS)) {
       return Optional.empty();
     }
     Retention last = Retention.in(state::fact);
-    if (!last.isOutdated(months, nowMillis) || last.hasAsked(me, nowMillis) || isOpen(last, state)) {
+    if (!last.isOutdated(months, nowMillis)
+        || last.hasAsked(me, nowMillis)
+        || isOpen(last, state)) {
       return Optional.empty();
     }
     Remains due = finder.next(Retention.dueAt(nowMillis, months), state, nowMillis);
@@ -37,7 +49,8 @@ final class RetentionWatch {
         : Optional.empty();
   }
 
-  private static boolean isOpen(Retention last, CommittedState state) throws CommittedState.Outdated {
+  private static boolean isOpen(Retention last, CommittedState state)
+      throws CommittedState.Outdated {
     return last.erasureId() != null
         && state.fact(Erasure.key(last.erasureId()), Erasure.class).orElseThrow().stage()
             != Erasure.Stage.COMPLETE;

@@ -1,7 +1,32 @@
 package grapevine.ordering.erasure;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.Json;
+import grapevine.common.LastUsed;
+import grapevine.common.security.GuestSigner;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.contacts.ContactKeys;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.contacts.SetSubscription;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.state.Authored;
+import grapevine.ordering.state.Blanks;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListCursor;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.state.RowIndex;
+import grapevine.protocol.CallId;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -41,7 +66,8 @@ public final class RowFinder {
   private long knownSequence;
 
   /** If the result has no rows and is not {@link Remains#isNone}, ask again. */
-  public Remains next(Scope scope, CommittedState state, long nowMillis) throws CommittedState.Outdated {
+  public Remains next(Scope scope, CommittedState state, long nowMillis)
+      throws CommittedState.Outdated {
     if (scope.beforeMillis() == null) {
       return new PersonRows(scope, state).remains(nowMillis);
     }
@@ -49,7 +75,8 @@ public final class RowFinder {
     Remains remains = new Remains(state, nowMillis);
     Search search = new Search(scope.beforeMillis(), state, remains);
     int read = 0;
-    for (Iterator<Map.Entry<Long, Long>> blocks = oldestMillis.entrySet().iterator(); blocks.hasNext(); ) {
+    for (Iterator<Map.Entry<Long, Long>> blocks = oldestMillis.entrySet().iterator();
+        blocks.hasNext(); ) {
       Map.Entry<Long, Long> block = blocks.next();
       if (block.getValue() >= scope.beforeMillis()) {
         continue;
@@ -110,7 +137,10 @@ public final class RowFinder {
         long known = dueMillis.getOrDefault(row.indexEntry().subject(), UNREAD);
         return known >= beforeMillis
             ? known
-            : partOf(row.as(Operation.class).map(Operation::orderId).orElse(""), row, row.indexEntry().atMillis());
+            : partOf(
+                row.as(Operation.class).map(Operation::orderId).orElse(""),
+                row,
+                row.indexEntry().atMillis());
       }
       Operation operation = row.as(Operation.class).orElse(null);
       if (operation instanceof PostMessage message) {
@@ -133,10 +163,14 @@ public final class RowFinder {
       return atMillis;
     }
 
-    /** A row is as old as its order, which may be erased already. Without one, its own time counts. */
-    private long partOf(String orderId, OperationRow row, long ownMillis) throws CommittedState.Outdated {
+    /**
+     * A row is as old as its order, which may be erased already. Without one, its own time counts.
+     */
+    private long partOf(String orderId, OperationRow row, long ownMillis)
+        throws CommittedState.Outdated {
       Optional<CallId> callId = CanonicalHash.callIdOf(orderId);
-      Optional<OperationRow> order = callId.isEmpty() ? Optional.empty() : state.operation(callId.get());
+      Optional<OperationRow> order =
+          callId.isEmpty() ? Optional.empty() : state.operation(callId.get());
       if (order.isPresent() && order.get().indexEntry().kind() == OperationKind.ORDER) {
         return order(order.get());
       }
@@ -157,16 +191,28 @@ public final class RowFinder {
         rows.addAll(state.ofSubject(ContactKeys.ofPerson(person), kind));
       }
       for (OperationRow row : rows) {
-        lastMillis = Math.max(lastMillis, Json.readOwn(row.body().bytes(), JsonNode.class).path("atMillis").asLong());
+        lastMillis =
+            Math.max(
+                lastMillis,
+                Json.readOwn(row.body().bytes(), JsonNode.class).path("atMillis").asLong());
       }
-      for (OperationRow order : state.newest(RowIndex.SUBJECT, Subjects.ofCustomer(person), OperationKind.ORDER, ListCursor.START, 1)) {
+      for (OperationRow order :
+          state.newest(
+              RowIndex.SUBJECT,
+              Subjects.ofCustomer(person),
+              OperationKind.ORDER,
+              ListCursor.START,
+              1)) {
         lastMillis = Math.max(lastMillis, order.indexEntry().atMillis());
       }
       if (lastMillis < beforeMillis) {
         // The facts come first, because they are found through the contacts. Of these the oldest
         // comes first, so that no address counts again that a later row has removed.
-        RowList mails = RowList.listed(state, Authored.by(person))
-            .filter(row -> row.indexEntry().kind() == OperationKind.FACT && !PersonRows.isName(row));
+        RowList mails =
+            RowList.listed(state, Authored.by(person))
+                .filter(
+                    row ->
+                        row.indexEntry().kind() == OperationKind.FACT && !PersonRows.isName(row));
         PersonRows.each(List.of(mails, PersonRows.factsOf(person, state)), remains::add);
         rows.sort(Comparator.comparingLong(OperationRow::lamport));
         rows.forEach(remains::add);

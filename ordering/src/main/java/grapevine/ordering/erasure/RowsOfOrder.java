@@ -1,13 +1,34 @@
 package grapevine.ordering.erasure;
 
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedFacts;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.orders.OrderFacts;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.payments.Payment;
+import grapevine.ordering.state.Authored;
+import grapevine.ordering.state.Blanks;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.state.OperationRow;
+import grapevine.ordering.vouchers.VoucherCode;
+import grapevine.ordering.vouchers.VoucherFacts;
+import grapevine.protocol.MemberId;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Finds the rows of an order that can hold personal data, apart from its own. */
 final class RowsOfOrder {
   private RowsOfOrder() {}
 
   /** Retention asks this for every order, so rows are parsed only if their text calls for it. */
-  static List<OperationRow> of(OperationRow order, CommittedState state) throws CommittedState.Outdated {
+  static List<OperationRow> of(OperationRow order, CommittedState state)
+      throws CommittedState.Outdated {
     String id = CanonicalHash.orderId(Hash128.of(order.callId()));
     List<RowList> lists = new ArrayList<>(List.of(PersonRows.messagesOf(id, state)));
     List<String> facts =
@@ -18,7 +39,8 @@ final class RowsOfOrder {
                 Payment.key(id)));
     List<OperationRow> events = new ArrayList<>();
     boolean isTold = mentions(order, "announced");
-    for (OperationRow event : state.ofSubject(Subjects.ofOrder(order.callId()), OperationKind.ORDER_EVENT)) {
+    for (OperationRow event :
+        state.ofSubject(Subjects.ofOrder(order.callId()), OperationKind.ORDER_EVENT)) {
       isTold |= mentions(event, "start-telling");
       // Two orders can have the same first half of their call ids.
       if (Blanks.changes(event) && mentions(event, id)) {

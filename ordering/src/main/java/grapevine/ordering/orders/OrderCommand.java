@@ -10,9 +10,11 @@ import java.util.Locale;
 
 /**
  * A change of an order, such as accept or cancel. The front end has checked that it is allowed.
- * Concurrent changes are merged by {@link OrderStatus#join}. {@code by} is the role of the person who makes the change.
+ * Concurrent changes are merged by {@link OrderStatus#join}. {@code by} is the role of the person
+ * who makes the change.
  *
- * @param customerId the order's owner, which nothing reads. From feature level 6 on, front ends leave it null, so that most events hold nothing that must be erased
+ * @param customerId the order's owner, which nothing reads. From feature level 6 on, front ends
+ *     leave it null, so that most events hold nothing that must be erased
  * @param readyAtMillis when the restaurant expects the order to be ready; null, and then not
  *     written, if it gave no time
  * @param dueAtMillis when couriers have to see an order for later that was accepted early; null,

@@ -9,6 +9,7 @@ import grapevine.ordering.ForcedFacts;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Update;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 

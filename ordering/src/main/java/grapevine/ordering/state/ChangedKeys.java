@@ -17,12 +17,15 @@ public final class ChangedKeys {
   static final int KEYS_MAX = 4096;
 
   /**
-   * For how many erased orders a commit wakes the restaurant. Retention erases orders of hundreds in one step, and new orders would wait while all their lists are read. Front ends check each list every ten seconds anyway.
+   * For how many erased orders a commit wakes the restaurant. Retention erases orders of hundreds
+   * in one step, and new orders would wait while all their lists are read. Front ends check each
+   * list every ten seconds anyway.
    */
   static final int ERASED_MAX = 16;
 
   private final TreeSet<Long> keys = new TreeSet<>();
-  private ChangeListener listener = ChangeListener.NONE; private int erased;
+  private ChangeListener listener = ChangeListener.NONE;
+  private int erased;
 
   public void observe(ChangeListener newListener) {
     listener = newListener;
@@ -52,7 +55,8 @@ public final class ChangedKeys {
   }
 
   public void committed(VectorTimestamp value) {
-    erased = 0; if (!keys.isEmpty()) {
+    erased = 0;
+    if (!keys.isEmpty()) {
       List<Long> changed = new ArrayList<>(keys);
       keys.clear();
       listener.changed(changed, value);

@@ -2,7 +2,6 @@ package grapevine.ordering.state;
 
 import grapevine.common.Json;
 import grapevine.ordering.Subjects;
-import grapevine.ordering.places.ProviderOperations;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.Member;
@@ -140,11 +139,13 @@ public final class CommittedState {
   }
 
   /** The rows of these kinds after one sequence number, up to and including another. */
-  public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) throws Outdated {
+  public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds)
+      throws Outdated {
     List<OperationRow> rows = new ArrayList<>();
     addUnreplaced(tables().between(after, Math.min(upTo, view.written()), kinds), rows);
     if (upTo > view.written()) {
-      for (OperationRow row : view.recent().between(Math.max(after, view.written()), upTo, view.sequence())) {
+      for (OperationRow row :
+          view.recent().between(Math.max(after, view.written()), upTo, view.sequence())) {
         if (kinds.contains(row.indexEntry().kind())) {
           rows.add(row);
         }

@@ -87,9 +87,7 @@ public final class OpenWork {
     }
   }
 
-  /**
-   * These rows of operations were replaced by what is left of them. Each order is read once.
-   */
+  /** These rows of operations were replaced by what is left of them. Each order is read once. */
   public void erased(List<OperationRow> rows, long sequence, RecentRows recent) {
     Set<CallId> orders = new TreeSet<>();
     for (OperationRow row : rows) {
@@ -98,7 +96,8 @@ public final class OpenWork {
     }
     for (CallId order : orders) {
       // Erasing changes an order's version, but not where it stands.
-      List<Listing> now = read(order, sequence, recent).map(OrderProgress::listings).orElse(List.of());
+      List<Listing> now =
+          read(order, sequence, recent).map(OrderProgress::listings).orElse(List.of());
       remembered.remove(order);
       relist(List.of(), now, sequence, recent);
     }

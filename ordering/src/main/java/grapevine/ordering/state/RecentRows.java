@@ -7,6 +7,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -136,7 +138,9 @@ public final class RecentRows {
     return rows;
   }
 
-  /** The rows between two sequence numbers that no other has replaced up to a third, in sequence. */
+  /**
+   * The rows between two sequence numbers that no other has replaced up to a third, in sequence.
+   */
   List<OperationRow> between(long after, long last, long upTo) {
     SortedMap<Long, OperationRow> rows = new TreeMap<>();
     eachCall(

@@ -1,15 +1,22 @@
 package grapevine.ordering.erasure;
 
 import static grapevine.ordering.erasure.ErasingMembers.ALL;
-import static grapevine.ordering.erasure.ErasingMembers.millis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedResult;
 import grapevine.ordering.erasure.Erasure.Stage;
-import org.junit.jupiter.api.BeforeEach;
+import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Update;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** R27 to R29, as one member's steps follow them. */
 class EraserTest {
@@ -27,7 +34,9 @@ class EraserTest {
     ask();
     members.run();
 
-    assertThat(members.held()).doesNotContain("Ann", "Ring twice", "Too far").contains("Bob", order);
+    assertThat(members.held())
+        .doesNotContain("Ann", "Ring twice", "Too far")
+        .contains("Bob", order);
     assertThat(stage()).isEqualTo(Stage.COMPLETE);
     assertThat(members.erasure("e").orders()).isEqualTo(1);
   }
@@ -112,12 +121,14 @@ class EraserTest {
     long turn = members.erasure("e").turn();
     List<Hash128> rows = List.of(CanonicalHash.parseOrderId(order).orElseThrow());
 
-    assertThat(members.force(new EraseRows("e", turn - 1, rows, 1))).isEqualTo(ForcedResult.OVERTAKEN);
+    assertThat(members.force(new EraseRows("e", turn - 1, rows, 1)))
+        .isEqualTo(ForcedResult.OVERTAKEN);
     assertThat(members.held()).contains("Ann");
   }
 
   @Test
-  void an_order_with_more_rows_than_a_step_takes_is_erased_whole_and_counted_once() throws Exception {
+  void an_order_with_more_rows_than_a_step_takes_is_erased_whole_and_counted_once()
+      throws Exception {
     String order = members.finished("Ann", "g-ann", members.nowMillis);
     for (int i = 0; i < 2 * EraseRows.ROWS_MAX; i++) {
       members.write(order, "Ring twice", members.nowMillis);
@@ -173,7 +184,8 @@ class EraserTest {
 
     CommittedState state = members.committed();
     CallId callId = CanonicalHash.callIdOf(order).orElseThrow();
-    List<Listing> scanned = OrderProgress.of(callId, state.orderAndEvents(callId)).orElseThrow().listings();
+    List<Listing> scanned =
+        OrderProgress.of(callId, state.orderAndEvents(callId)).orElseThrow().listings();
     assertThat(scanned).hasSize(2);
     for (Listing listing : scanned) {
       assertThat(state.listed(ListRange.all(listing.list()), 9)).containsExactly(listing);

@@ -1,11 +1,52 @@
 package grapevine.ordering.erasure;
 
-import grapevine.ordering.orders.Order;
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.Operation;
+import grapevine.ordering.Service;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.ThreadKind;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.DeliverTo;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.OrderingState;
+import grapevine.ordering.state.ReadView;
+import grapevine.ordering.state.RowIndex;
+import grapevine.ordering.state.RowsOnDisk;
+import grapevine.ordering.state.WrittenRows;
+import grapevine.protocol.CallId;
+import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState.Timestamps;
+import grapevine.protocol.LogRecord;
+import grapevine.protocol.Member;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Token;
+import grapevine.protocol.Update;
+import grapevine.protocol.VectorTimestamp;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** Three members with an {@link Eraser} and a clock each. They share one state. */
 final class ErasingMembers {
@@ -47,7 +88,28 @@ final class ErasingMembers {
     DeliverTo to = new DeliverTo(key, "1 High Street", null, "07700900123");
     make(
         hash.toCallId(),
-        new PlaceOrder(id, customer, hash, atMillis, "gone", "R", Service.DELIVERY, null, lines, 120, 0, 0, 0, 0, 120, null, to, null, null, null, null));
+        new PlaceOrder(
+            id,
+            customer,
+            hash,
+            atMillis,
+            "gone",
+            "R",
+            Service.DELIVERY,
+            null,
+            lines,
+            120,
+            0,
+            0,
+            0,
+            0,
+            120,
+            null,
+            to,
+            null,
+            null,
+            null,
+            null));
     return id;
   }
 
@@ -58,12 +120,22 @@ final class ErasingMembers {
   }
 
   void reject(String order, String reason, long atMillis) {
-    make(new OrderCommand(order, null, Actor.RESTAURANT, OrderCommandKind.REJECT, reason, atMillis));
+    make(
+        new OrderCommand(order, null, Actor.RESTAURANT, OrderCommandKind.REJECT, reason, atMillis));
   }
 
   void write(String order, String text, long atMillis) {
     Author by = new Author("a-kitchen", "a-kitchen", "Kitchen");
-    make(new PostMessage(ThreadKind.ORDER, Threads.ofOrder(order), null, order, by, Role.RESTAURANT, text, atMillis));
+    make(
+        new PostMessage(
+            ThreadKind.ORDER,
+            Threads.ofOrder(order),
+            null,
+            order,
+            by,
+            Role.RESTAURANT,
+            text,
+            atMillis));
   }
 
   void make(Operation operation) {
@@ -106,7 +178,8 @@ final class ErasingMembers {
 
   /** A member's next step, which is not decided. */
   Optional<Update> look(MemberId member) throws CommittedState.Outdated {
-    return eraser(member).look(committed(), there, nowMillis + aheadMillis.getOrDefault(member, 0L));
+    return eraser(member)
+        .look(committed(), there, nowMillis + aheadMillis.getOrDefault(member, 0L));
   }
 
   /** Each member that is there purges if it has to, and takes one step. Then a second passes. */
@@ -179,8 +252,13 @@ final class ErasingMembers {
   }
 
   CommittedState committed() {
-    Timestamps timestamps = new Timestamps(executed, VectorTimestamp.ZERO, settled == null ? executed : settled, 0, 0, 1);
-    List<Member> members = ALL.stream().map(id -> new Member(id, Member.State.ACTIVE, "", 0, 0)).toList();
-    return new CommittedState(WrittenRows.NONE, new ReadView(timestamps, members, state.sequence(), 0, state.level(), state.recent()));
+    Timestamps timestamps =
+        new Timestamps(
+            executed, VectorTimestamp.ZERO, settled == null ? executed : settled, 0, 0, 1);
+    List<Member> members =
+        ALL.stream().map(id -> new Member(id, Member.State.ACTIVE, "", 0, 0)).toList();
+    return new CommittedState(
+        WrittenRows.NONE,
+        new ReadView(timestamps, members, state.sequence(), 0, state.level(), state.recent()));
   }
 }

@@ -4,8 +4,14 @@ import static grapevine.ordering.erasure.ErasingMembers.ALL;
 import static grapevine.ordering.erasure.ErasingMembers.millis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.erasure.Erasure.Stage;
-import org.junit.jupiter.api.BeforeEach;
+import grapevine.protocol.Update;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +47,8 @@ class RetentionTest {
   }
 
   @Test
-  void due_orders_go_with_their_reasons_and_messages_even_if_open_and_younger_ones_stay() throws Exception {
+  void due_orders_go_with_their_reasons_and_messages_even_if_open_and_younger_ones_stay()
+      throws Exception {
     long limit = Retention.dueAt(members.nowMillis, 13).beforeMillis();
     String young = members.place("Bob", "g-bob", limit);
     members.reject(young, "Sold out", OLD);
@@ -98,7 +105,8 @@ class RetentionTest {
   }
 
   @Test
-  void the_address_of_a_guest_goes_with_the_last_order_and_that_of_an_account_stays() throws Exception {
+  void the_address_of_a_guest_goes_with_the_last_order_and_that_of_an_account_stays()
+      throws Exception {
     for (String person : List.of("g-ann", "g-bob", "a-cat")) {
       members.make(new SetEmail(person, person + "@example.org", null, OLD));
       members.finished("first", person, OLD);
@@ -122,7 +130,8 @@ class RetentionTest {
 
   @ParameterizedTest
   @CsvSource({"0, 0", "120, 0", "13, 1"})
-  void a_longer_retention_stops_even_the_step_that_is_under_way(int months, int erased) throws Exception {
+  void a_longer_retention_stops_even_the_step_that_is_under_way(int months, int erased)
+      throws Exception {
     members.finished("Bob", "g-bob", LAST_YEAR);
     members.finished("Ann", "g-ann", OLD);
     keep(1);
@@ -164,7 +173,8 @@ class RetentionTest {
   }
 
   @Test
-  void a_person_is_erased_between_the_steps_of_retention_which_slows_for_the_purge() throws Exception {
+  void a_person_is_erased_between_the_steps_of_retention_which_slows_for_the_purge()
+      throws Exception {
     old(10 * EraseRows.ROWS_MAX);
     members.finished("Bob", "g-bob", LAST_YEAR);
     keep(13);
@@ -174,7 +184,8 @@ class RetentionTest {
     int before = members.steps.size();
 
     members.runUntil(() -> members.erasure("e").stage() == Stage.COMPLETE);
-    assertThat(members.steps.subList(before, members.steps.size())).noneMatch(EraseRows.class::isInstance);
+    assertThat(members.steps.subList(before, members.steps.size()))
+        .noneMatch(EraseRows.class::isInstance);
     assertThat(members.held()).doesNotContain("Bob").contains("Ann");
   }
 

@@ -37,7 +37,8 @@ public final class ReleaseWatch {
   private final ProcessRelease mine;
   private final ClusterTls tls;
   private final ClusterLevel level;
-  private final IntSupplier executed; private final boolean isDemo;
+  private final IntSupplier executed;
+  private final boolean isDemo;
   private final CoreView view;
   private final InputQueue queue;
   private final PeerLinks peers;
@@ -57,7 +58,8 @@ public final class ReleaseWatch {
   public ReleaseWatch(
       ClusterTls tls,
       IntSupplier executed,
-      boolean isDatabaseNew, boolean isDemo,
+      boolean isDatabaseNew,
+      boolean isDemo,
       BooleanSupplier hasMajority,
       CoreView view,
       InputQueue queue,
@@ -71,7 +73,8 @@ public final class ReleaseWatch {
     this.level = tls.level();
     String name = tls.me().name();
     this.mine = new ProcessRelease(name, ProcessRelease.HERE, level.known());
-    this.executed = executed; this.isDemo = isDemo;
+    this.executed = executed;
+    this.isDemo = isDemo;
     this.hasMajority = hasMajority;
     this.bootstrap = new Bootstrap(isDatabaseNew, level.known());
     this.proposedAtMillis = nowMillis() - PAUSE.toMillis();

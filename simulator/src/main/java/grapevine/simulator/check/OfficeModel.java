@@ -249,7 +249,11 @@ public final class OfficeModel implements Probe {
             isOpenToCouriers,
             false,
             true,
-            false, null, null, null, null);
+            false,
+            null,
+            null,
+            null,
+            null);
     now.put(new Settings.GetSettings(), new Settings.FoundSettings(settings));
     List<ListVouchers.Item> newestFirst = new ArrayList<>(vouchers.values());
     Collections.reverse(newestFirst);

@@ -35,7 +35,8 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
       Boolean postcodeLookups,
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlinePayments,
       @JsonInclude(JsonInclude.Include.NON_NULL) String publicUrl,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String mailFrom, @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) String mailFrom,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Integer retentionMonths) {}
 
   /**
    * @param playground true if this front end is for teaching; else null, and not written
@@ -67,7 +68,8 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
             body.postcodeLookups(),
             body.onlinePayments(),
             publicUrl(body.publicUrl()),
-            mailFrom(body.mailFrom()), retentionMonths(body.retentionMonths()));
+            mailFrom(body.mailFrom()),
+            retentionMonths(body.retentionMonths()));
     return requireUrlForMail(call, changes)
         .thenCompose(checked -> ForcedCall.decide(call, body, changes))
         .thenCompose(done -> call.readBack(new Settings.GetSettings()))
@@ -101,7 +103,9 @@ record SettingsApi(CallHandler calls, OperatorRights operators) {
     if (months != null && (months < 0 || months > Settings.RETENTION_MONTHS_MAX)) {
       throw ProblemCode.FIELD_INVALID.refusedAt(
           "/retentionMonths",
-          "Give 1 to " + Settings.RETENTION_MONTHS_MAX + " months, or 0 to keep personal data until somebody asks.");
+          "Give 1 to "
+              + Settings.RETENTION_MONTHS_MAX
+              + " months, or 0 to keep personal data until somebody asks.");
     }
     return months;
   }

@@ -140,7 +140,8 @@ record CommandOrder(CallHandler calls) {
             && call.level() >= FeatureLevel.SIXTH;
     OrderCommand facts =
         new OrderCommand(
-            command.orderId, call.level() >= FeatureLevel.SIXTH ? null : found.customerId(),
+            command.orderId,
+            call.level() >= FeatureLevel.SIXTH ? null : found.customerId(),
             by,
             command.kind,
             command.body.reason(),

@@ -71,7 +71,8 @@ class SettingsTest {
 
   @ParameterizedTest
   @CsvSource({"true,false,13", "true,true,0", "false,false,0", "false,true,0"})
-  void only_a_new_cluster_for_real_business_begins_with_a_retention(boolean isNew, boolean isDemo, int months) {
+  void only_a_new_cluster_for_real_business_begins_with_a_retention(
+      boolean isNew, boolean isDemo, int months) {
     if (!isDemo) {
       frontEnd.cluster().dropDemo();
     }
@@ -80,7 +81,8 @@ class SettingsTest {
     } else {
       frontEnd.cluster().raiseLevel();
     }
-    assertThat(done(frontEnd.get("/v1/settings")).path("retentionMonths").asInt()).isEqualTo(months);
+    assertThat(done(frontEnd.get("/v1/settings")).path("retentionMonths").asInt())
+        .isEqualTo(months);
   }
 
   @Test
@@ -101,10 +103,12 @@ class SettingsTest {
   @ParameterizedTest
   @ValueSource(strings = {"-1", "121", "1.5", "'13'"})
   void a_retention_is_a_whole_number_of_months_up_to_ten_years(String months) {
-    assertThat(change("{'retentionMonths':" + months + "}").refusal()).isEqualTo("400 FIELD_INVALID");
+    assertThat(change("{'retentionMonths':" + months + "}").refusal())
+        .isEqualTo("400 FIELD_INVALID");
   }
 
-  @Test void below_level_6_the_new_routes_wait_and_accounts_order_as_before() {
+  @Test
+  void below_level_6_the_new_routes_wait_and_accounts_order_as_before() {
     frontEnd.cluster().hasLevel(5);
     Person ann = Person.account(frontEnd, "ann", Role.CUSTOMER);
     assertThat(

@@ -59,7 +59,8 @@ final class Listeners {
     frontEnd
         .cluster()
         .force(
-            new ChangeSettings(null, null, null, null, null, "https://order.example.org", address, null));
+            new ChangeSettings(
+                null, null, null, null, null, "https://order.example.org", address, null));
   }
 
   /** What is sent now, in alphabetical order. */

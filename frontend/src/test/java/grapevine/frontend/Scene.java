@@ -109,7 +109,7 @@ final class Scene {
         .cluster()
         .force(
             new ChangeSettings(
-                null, null, false, null, true, "https://shop.example", "a@shop.example"));
+                null, null, false, null, true, "https://shop.example", "a@shop.example", null));
     ACCOUNTS.keySet().forEach(account -> signUp(frontEnd, account, account));
     frontEnd.cluster().give(FakeCluster.RESTAURANT, OWNER);
     frontEnd.cluster().give("another", OTHER_OWNER);

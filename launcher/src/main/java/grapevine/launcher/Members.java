@@ -99,6 +99,8 @@ final class Members {
     cluster.saveSettings();
     System.out.println(
         name + " was removed from the cluster; its data stays in " + data.resolve(name));
+    System.out.println(
+        "No erasure reaches the personal data in that directory: delete it when you need it no more.");
   }
 
   void addFrontEnd() throws IOException {

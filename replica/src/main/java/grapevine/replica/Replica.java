@@ -10,6 +10,7 @@ import grapevine.common.time.ThreadScheduler;
 import grapevine.common.tls.ClusterTls;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.database.ReplicaDatabase;
+import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.mail.MailSender;
 import grapevine.ordering.payments.PaymentProvider;
 import grapevine.replica.forced.ForcedLogFactory;
@@ -238,6 +239,11 @@ public final class Replica implements AutoCloseable {
   /** For tests: while this is set, commits fail as if the disk were full. */
   void pretendFull(boolean isFull) {
     database.pretendFull(isFull);
+  }
+
+  /** For tests: reads the committed state. The caller closes it. */
+  CommittedStates newReader() {
+    return database.newReader();
   }
 
   /** Stops all parts and frees the port. Acknowledged updates are already on the disk. */

@@ -29,6 +29,9 @@ import grapevine.replica.endpoint.ReplicaGauges;
 import grapevine.replica.endpoint.SnapshotEndpoint;
 import grapevine.replica.endpoint.StatusBroadcast;
 import grapevine.replica.endpoint.StatusPage;
+import grapevine.replica.erasure.ErasureJob;
+import grapevine.replica.erasure.ErasureMetrics;
+import grapevine.replica.erasure.PurgeJob;
 import grapevine.replica.expiry.Expiry;
 import grapevine.replica.forced.ForcedHost;
 import grapevine.replica.forced.ForcedLogFactory;
@@ -121,6 +124,8 @@ final class ReplicaParts {
   private final Expiry expiry;
   private final Adjuster adjuster;
   private final OutboxJob outbox;
+  private final PurgeJob purge;
+  private final ErasureJob erasure;
   private final Map<String, ProviderWorker> workers = new TreeMap<>();
   private final Chaos chaos;
   private final CallTracer tracer;
@@ -286,6 +291,8 @@ final class ReplicaParts {
             clock);
     adjuster = new Adjuster(view, queue, owned(database.adjustments()));
     outbox = outbox(performers);
+    purge = new PurgeJob(configuration.data(), forced, database, space, snapshots, clock);
+    erasure = erasure();
     providers.sources().forEach(source -> workers.put(source.provider(), worker(source)));
     gauges();
   }
@@ -298,15 +305,30 @@ final class ReplicaParts {
   private OutboxJob outbox(Performers performers) {
     return new OutboxJob(
         me,
-        () ->
-            view.report().isStarting() || resubmission.isPending()
-                ? List.of()
-                : peers.there(view.report()),
+        this::there,
         queue,
         owned(database.newReader()),
         owned(new PerformerThreads(configuration.name(), performers, database::newReader, clock)),
         new OutboxMetrics(process),
         clock);
+  }
+
+  private ErasureJob erasure() {
+    return new ErasureJob(
+        me,
+        this::there,
+        queue,
+        owned(database.newReader()),
+        purge,
+        new ErasureMetrics(process, clock),
+        clock);
+  }
+
+  /** The members that take turns at a job; none while this one must not act. */
+  private List<MemberId> there() {
+    return view.report().isStarting() || resubmission.isPending()
+        ? List.of()
+        : peers.there(view.report());
   }
 
   private ProviderWorker worker(ProviderSource source) {
@@ -344,7 +366,7 @@ final class ReplicaParts {
 
   private Resubmission resubmission() {
     try {
-      return new Resubmission(configuration.data(), view, queue);
+      return new Resubmission(configuration.data(), view, queue, owned(database.newReader()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -433,6 +455,8 @@ final class ReplicaParts {
     scheduler.repeat("scrub", Scrubber.PAUSE, Scrubber.PAUSE, scrubber::look);
     scheduler.repeat("reservations", Duration.ZERO, Adjuster.PAUSE, adjuster::look);
     scheduler.pace("outbox", Duration.ZERO, outbox::look);
+    scheduler.pace("erasure", Duration.ZERO, erasure::look);
+    scheduler.pace("purge", Duration.ZERO, purge::look);
     photos.start(scheduler);
     scheduler.pace("expiry", Duration.ZERO, expiry::look);
     scheduler.pace("releases", Duration.ZERO, releases::look);

@@ -4,12 +4,15 @@ import grapevine.common.time.Scheduler;
 import grapevine.database.BeyondRepairException;
 import grapevine.database.DatabaseRefusedException;
 import grapevine.database.Salvage;
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.erasure.Forgotten;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaReport;
+import grapevine.protocol.Update;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.OwnUpdates;
@@ -24,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Resubmits the updates that only the disk of a retired member had, after it has returned as a new
  * member (R17). They keep their call ids, so an update that is submitted twice is applied once.
+ * What an erasure has removed meanwhile is left out of them (R30).
  *
  * <p>Until this has ended, front ends' calls are refused. If an update is refused ten times, it
  * ends early: this update and the later ones stay on the disk until the next start.
@@ -35,13 +39,17 @@ public final class Resubmission {
 
   private final CoreView view;
   private final OwnUpdates updates;
+  private final CommittedStates states;
+  private final Forgotten forgotten = new Forgotten();
   private final ArrayDeque<Path> retired;
   // What is left of the first directory; null until it is read.
   private ArrayDeque<LogRecord> records;
   private int tries;
   private volatile boolean isPending;
 
-  public Resubmission(Path data, CoreView view, InputQueue queue) throws IOException {
+  public Resubmission(Path data, CoreView view, InputQueue queue, CommittedStates states)
+      throws IOException {
+    this.states = states;
     this.view = view;
     this.updates = new OwnUpdates(queue);
     this.retired = new ArrayDeque<>(RetiredData.in(data));
@@ -91,12 +99,16 @@ public final class Resubmission {
       } else {
         LOG.error(
             "the update of record {} was not accepted. It and all later ones stay in {}. Restart"
-                + " this replica manager to try again",
+                + " this replica manager to try again. No erasure reaches that directory",
             records.element().dot(),
             directory);
       }
     } catch (BeyondRepairException | DatabaseRefusedException e) {
-      LOG.error("cannot read the updates that only {} had; they stay in {}", old, directory, e);
+      LOG.error(
+          "cannot read the updates that only {} had; they stay in {}, which no erasure reaches. Delete it when you need it no more",
+          old,
+          directory,
+          e);
     } catch (IOException e) {
       LOG.warn("cannot delete {}, which is no longer needed: {}", directory, e.toString());
     }
@@ -116,8 +128,8 @@ public final class Resubmission {
   }
 
   private boolean isTaken(LogRecord record) throws InterruptedException {
-    Outcome outcome =
-        updates.submit(record.update()).map(ReplicaReply::outcome).orElse(Outcome.BUSY);
+    Update update = states.newest(state -> forgotten.toResubmit(record, state));
+    Outcome outcome = updates.submit(update).map(ReplicaReply::outcome).orElse(Outcome.BUSY);
     if (outcome == Outcome.CONFLICT) {
       LOG.warn("{} is skipped: its key was used again for another request", record.dot());
     }

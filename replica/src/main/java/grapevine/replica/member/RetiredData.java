@@ -30,6 +30,9 @@ public final class RetiredData {
           "replica.db",
           "forced");
 
+  /** What repairs keep of a database, or leave when they are interrupted. */
+  private static final String COPIES = "{replica.db.damaged-*,snapshot.download,install}";
+
   private RetiredData() {}
 
   /**
@@ -43,6 +46,12 @@ public final class RetiredData {
       Path file = data.resolve(name);
       if (Files.exists(file)) {
         Files.move(file, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+      }
+    }
+    // R30: the new member may come too late for an erasure, which would have deleted these.
+    try (DirectoryStream<Path> copies = Files.newDirectoryStream(data, COPIES)) {
+      for (Path copy : copies) {
+        Files.move(copy, directory.resolve(copy.getFileName()), StandardCopyOption.ATOMIC_MOVE);
       }
     }
     DurableFiles.syncDirectory(directory);
@@ -71,5 +80,6 @@ public final class RetiredData {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
+    DurableFiles.syncDirectory(directory.toAbsolutePath().getParent());
   }
 }

@@ -2,6 +2,7 @@ package grapevine.replica.repair;
 
 import grapevine.common.Sha256;
 import grapevine.database.DiskRoom;
+import grapevine.database.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,7 +15,9 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -79,6 +82,26 @@ public final class SnapshotStore {
   /** Finds an earlier copy that is still kept. */
   public synchronized Optional<Snapshot> find(String sha256) {
     return kept.stream().filter(snapshot -> snapshot.sha256.equals(sha256)).findFirst();
+  }
+
+  /** Waits until the copy that is being made is complete, and deletes all copies. */
+  public void forget() throws IOException, InterruptedException {
+    FutureTask<Void> deletion =
+        new FutureTask<>(
+            () -> {
+              makeRoom(0);
+              if (Files.isDirectory(directory)) {
+                removeAll();
+                DurableFiles.syncDirectory(directory);
+              }
+              return null;
+            });
+    maker.execute(deletion);
+    try {
+      deletion.get();
+    } catch (ExecutionException e) {
+      throw new IOException("cannot empty " + directory, e.getCause());
+    }
   }
 
   private void run() {

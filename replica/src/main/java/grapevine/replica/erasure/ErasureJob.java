@@ -1,0 +1,74 @@
+package grapevine.replica.erasure;
+
+import grapevine.common.time.HostClock;
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.erasure.Eraser;
+import grapevine.ordering.state.CommittedState;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.Update;
+import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.OwnUpdates;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The job that owns this replica manager's {@link Eraser}, and does what it asks for. */
+public final class ErasureJob {
+  private static final Duration PAUSE_IDLE = Duration.ofMillis(500);
+  private static final Duration PAUSE_WAITING = Duration.ofMillis(100);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
+
+  /** The pause is so many times as long as the look, so ordinary calls keep most of the time. */
+  private static final int PAUSES = 4;
+
+  private final Supplier<List<MemberId>> there;
+  private final OwnUpdates updates;
+  private final CommittedStates states;
+  private final PurgeJob purge;
+  private final ErasureMetrics metrics;
+  private final HostClock clock;
+  private final Eraser eraser;
+
+  /**
+   * @param there as in {@link Eraser#look}
+   */
+  public ErasureJob(
+      MemberId me,
+      Supplier<List<MemberId>> there,
+      InputQueue queue,
+      CommittedStates states,
+      PurgeJob purge,
+      ErasureMetrics metrics,
+      HostClock clock) {
+
+    this.there = there;
+    this.updates = new OwnUpdates(queue);
+    this.states = states;
+    this.purge = purge;
+    this.metrics = metrics;
+    this.clock = clock;
+    this.eraser = new Eraser(me);
+  }
+
+  /** Makes one look, and waits until its step is decided. Returns the pause before the next. */
+  public Duration look() throws InterruptedException {
+    long beganNanos = clock.nanos();
+    eraser.purged(purge.done());
+    Optional<Update> step = states.newest(this::read);
+    boolean isDecided = step.isPresent() && updates.force(step.get()).isPresent();
+    Duration least = isDecided ? Duration.ZERO : metrics.isAnyOpen() ? PAUSE_WAITING : PAUSE_IDLE;
+    long pauseNanos = Math.max(least.toNanos(), PAUSES * (clock.nanos() - beganNanos));
+    return Duration.ofNanos(Math.min(pauseNanos, PAUSE_MAX.toNanos()));
+  }
+
+  private Optional<Update> read(CommittedState state) throws CommittedState.Outdated {
+    metrics.measure(state);
+    List<MemberId> heard = there.get();
+    long forcedIndex = state.timestamps().forcedIndex();
+    if (metrics.isAnyOpen()) {
+      eraser.toPurge(state, heard).ifPresent(turn -> purge.want(turn, forcedIndex));
+    }
+    return eraser.look(state, heard, clock.millis());
+  }
+}

@@ -1,0 +1,167 @@
+package grapevine.replica.erasure;
+
+import grapevine.common.time.HostClock;
+import grapevine.database.DiskRoom;
+import grapevine.database.ReplicaDatabase;
+import grapevine.replica.forced.ForcedHost;
+import grapevine.replica.input.DiskSpace;
+import grapevine.replica.member.RetiredData;
+import grapevine.replica.repair.SnapshotStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The job that clears this member's files of all that was erased (R29): the forced log, the
+ * database and its copies. It can take minutes, so it runs beside the {@link ErasureJob}. A purge
+ * that a crash has interrupted is not confirmed, and the next start repeats it.
+ */
+public final class PurgeJob {
+  private static final Duration PAUSE_IDLE = Duration.ofMillis(250);
+  private static final Duration PAUSE_WAITING = Duration.ofMillis(50);
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
+
+  /** The pause is so many times as long as the work, however many erasures there are. */
+  private static final int PAUSES = 10;
+
+  /** The work can include a long wait for a member. */
+  private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
+
+  /** A wait is logged when it has lasted this long, and again after each such time. */
+  private static final long WAIT_SAID_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private static final Logger LOG = LoggerFactory.getLogger(PurgeJob.class);
+
+  private record Due(long turn, long forcedIndex) {}
+
+  private final Path data;
+  private final ForcedHost forced;
+  private final ReplicaDatabase database;
+  private final DiskSpace space;
+  private final SnapshotStore snapshots;
+  private final HostClock clock;
+
+  private volatile Due wanted = new Due(0, 0);
+  private volatile long done;
+  // Null between purges.
+  private Due begun;
+  private long saidNanos;
+
+  public PurgeJob(
+      Path data,
+      ForcedHost forced,
+      ReplicaDatabase database,
+      DiskSpace space,
+      SnapshotStore snapshots,
+      HostClock clock) {
+    this.data = data;
+    this.forced = forced;
+    this.database = database;
+    this.space = space;
+    this.snapshots = snapshots;
+    this.clock = clock;
+  }
+
+  /**
+   * From the erasure job's thread.
+   *
+   * @param forcedIndex the forced log has to drop its entries up to this one
+   */
+  void want(long turn, long forcedIndex) {
+    if (turn > wanted.turn()) {
+      wanted = new Due(turn, forcedIndex);
+    }
+  }
+
+  /** The files hold nothing that was erased up to this turn. From any thread. */
+  long done() {
+    return done;
+  }
+
+  /** Goes on with the purge that is wanted, if there is one. Returns the pause before the next. */
+  public Duration look() throws InterruptedException {
+    if (begun == null && wanted.turn() <= done) {
+      return PAUSE_IDLE;
+    }
+    long beganNanos = clock.nanos();
+    if (begun == null) {
+      begun = wanted;
+      saidNanos = beganNanos;
+    }
+    try {
+      Optional<String> obstacle = obstacle();
+      if (obstacle.isPresent()) {
+        sayWait(obstacle.get());
+        return PAUSE_WAITING;
+      }
+      purgeDatabase();
+      // Last, because a copy that was begun before now can hold what the database held.
+      snapshots.forget();
+    } catch (IOException | ExecutionException | RuntimeException e) {
+      sayFailure(e);
+      return PAUSE_AFTER_FAILURE.plus(pauseAfter(clock.nanos() - beganNanos));
+    }
+    Duration took = Duration.ofNanos(clock.nanos() - beganNanos);
+    LOG.info("the files are cleared of what was erased, in {} ms", took.toMillis());
+    done = begun.turn();
+    begun = null;
+    return pauseAfter(took.toNanos());
+  }
+
+  private static Duration pauseAfter(long workNanos) {
+    return Duration.ofNanos(Math.min(PAUSES * workNanos, PAUSE_MAX.toNanos()));
+  }
+
+  private Optional<String> obstacle() throws IOException {
+    List<Path> retired = RetiredData.in(data);
+    if (!retired.isEmpty()) {
+      return Optional.of(
+          retired.get(0)
+              + " holds updates that are not resubmitted yet. If they cannot be, delete it");
+    }
+    return forced.forget(begun.forcedIndex())
+        ? Optional.empty()
+        : Optional.of(
+            "the forced log needs every member before it drops its entries. Start or retire those"
+                + " that are away");
+  }
+
+  private void purgeDatabase() throws InterruptedException, ExecutionException {
+    Future<Void> purged = database.purge(space::canSpare);
+    while (true) {
+      try {
+        purged.get(WAIT_SAID_NANOS, TimeUnit.NANOSECONDS);
+        return;
+      } catch (TimeoutException e) {
+        sayWait("the database is being cleared, for which every member must have its records");
+      }
+    }
+  }
+
+  private void sayWait(String reason) {
+    if (clock.nanos() - saidNanos >= WAIT_SAID_NANOS) {
+      saidNanos = clock.nanos();
+      LOG.warn("an erasure waits: {}", reason);
+    }
+  }
+
+  private void sayFailure(Exception e) {
+    if (DiskRoom.isMissingFor(e)) {
+      LOG.error(
+          "an erasure waits, because there is no room to clear the files in {}: {}. Free some"
+              + " space, and it goes on by itself",
+          data,
+          e.getMessage());
+    } else {
+      LOG.error("the files in {} were not cleared, and it is tried again: check the disk", data, e);
+    }
+  }
+}

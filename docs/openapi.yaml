@@ -2763,6 +2763,32 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/record:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [office]
+      summary: Who did what with special rights, and when (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: >-
+        The newest entry comes first. An entry is written in the same decision as its deed, and only if the deed changed something. Nobody can
+        change or remove one. Entries hold ids; the names are looked up now, so that of an erased account is "Erased".
+      parameters:
+        - {name: kind, in: query, schema: {$ref: '#/components/schemas/DeedKind'}, example: REFUND}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+      responses:
+        '200':
+          description: A page of the record.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/RecordPage'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
   /v1/office/stuck:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
     get:
@@ -3814,6 +3840,8 @@ paths:
       summary: All that is known of you, or of somebody else (operators)
       x-roles: [anybody]
       security: [{}, {guest: []}, {session: []}, {clusterCredential: []}]
+      description: >-
+        An operator's export of somebody else's data gets an entry in `/v1/record`, so it needs a majority.
       parameters:
         - {name: account, in: query, description: 'For operators: a name or an id', schema: {$ref: '#/components/schemas/ShortText'}}
         - {name: order, in: query, description: 'For operators: the guest, caller or account of this order', schema: {$ref: '#/components/schemas/Id'}}
@@ -3831,6 +3859,8 @@ paths:
         '409': {$ref: '#/components/responses/ExportTooLarge'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
+        '504': {$ref: '#/components/responses/Unknown'}
+        '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
   /v1/privacy:
     parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
@@ -5031,7 +5061,7 @@ components:
         tags: [commands]
         summary: Cancel an order (customer until the kitchen has started, restaurant)
         x-roles: [its-customer, its-owner, its-manager, its-cook, OPERATOR]
-        description: Repeating the command returns 200 and changes nothing. The body is optional. An operator gives a reason, and can also cancel a COMPLETED order.
+        description: Repeating the command returns 200 and changes nothing. The body is optional. An operator gives a reason, and can also cancel a COMPLETED order, which needs a majority.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:
           content:
@@ -5049,7 +5079,7 @@ components:
           '415': {$ref: '#/components/responses/NotJson'}
           '422': {$ref: '#/components/responses/KeyReused'}
           '429': {$ref: '#/components/responses/TooMany'}
-          '503': {$ref: '#/components/responses/Unavailable'}
+          '503': {$ref: '#/components/responses/Undecided'}
           '504': {$ref: '#/components/responses/Unknown'}
           '507': {$ref: '#/components/responses/DiskFull'}
           default: {$ref: '#/components/responses/AnyRequest'}
@@ -5122,7 +5152,7 @@ components:
         x-roles: [its-owner, its-manager, its-cook]
         description: >-
           Fees and tip stay as agreed. The discount is at most the price of the dishes that are left. The customer can cancel the order until it is READY. If two people take dishes off at the same time,
-          the smallest quantity of each line counts. An operator corrects a COMPLETED order in this way, with a reason.
+          the smallest quantity of each line counts. An operator corrects a COMPLETED order in this way, with a reason. That needs a majority.
         parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
         requestBody:
           required: true
@@ -6796,6 +6826,70 @@ components:
       required: [items, nextCursor]
       properties:
         items: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/Comparison'}}
+        nextCursor: {$ref: '#/components/schemas/NextCursor'}
+    DeedKind:
+      enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
+        ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION]
+      description: ORDER_CANCELLED and ORDER_SHORTENED are an operator's corrections of a completed order
+    NamedInRecord:
+      type: object
+      additionalProperties: false
+      required: [id]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+    RecordEntry:
+      type: object
+      additionalProperties: false
+      required: [id, at, kind, by, details]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        at: {$ref: '#/components/schemas/Time'}
+        kind: {$ref: '#/components/schemas/DeedKind'}
+        by:
+          type: object
+          additionalProperties: false
+          required: [kind]
+          properties:
+            kind: {enum: [ACCOUNT, CREDENTIAL, CLUSTER]}
+            id: {$ref: '#/components/schemas/Id'}
+            name: {type: string}
+        account: {$ref: '#/components/schemas/NamedInRecord'}
+        restaurant: {$ref: '#/components/schemas/NamedInRecord'}
+        order:
+          type: object
+          additionalProperties: false
+          required: [id, number]
+          properties:
+            id: {$ref: '#/components/schemas/Id'}
+            number: {type: string}
+        details:
+          type: object
+          additionalProperties: false
+          properties:
+            pence: {$ref: '#/components/schemas/Pence'}
+            refundId: {$ref: '#/components/schemas/Id'}
+            lines: {type: array, maxItems: 50, items: {type: object}, description: 'The `quantity` that is left of each `line`'}
+            role: {$ref: '#/components/schemas/Role'}
+            job: {$ref: '#/components/schemas/Job'}
+            erasureId: {$ref: '#/components/schemas/Id'}
+            months: {type: integer, minimum: 1, description: The retention}
+            changes:
+              type: array
+              description: >-
+                The fields of the settings, and `addressExceptions`. `from` is null if there was no value or the default counted. Of `mailFrom`
+                only the domain is kept.
+              items:
+                type: object
+                additionalProperties: false
+                required: [setting, from, to]
+                properties: {setting: {type: string}, from: {}, to: {}}
+    RecordPage:
+      type: object
+      additionalProperties: false
+      required: [items, nextCursor]
+      properties:
+        items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/RecordEntry'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
     SoughtOrders:
       type: object

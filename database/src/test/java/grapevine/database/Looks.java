@@ -82,6 +82,7 @@ final class Looks {
     all.add(new OfficeQuery.SeekStuck(Stuck.UNANSWERED, Universe.NOW, null));
     all.add(new OfficeQuery.ListCases(null, null));
     all.add(new OfficeQuery.ListComparisons(null));
+    all.add(new OfficeQuery.ListRecord(null, LIMIT, null));
     all.add(new ListVouchers(null, null, LIMIT, null));
     all.add(new MessageQuery.ListNotices(LIMIT, null));
     all.add(new DeliveryQuery.ListOffers(null, LIMIT, null, Universe.NOW));

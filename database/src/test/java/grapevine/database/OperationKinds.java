@@ -6,6 +6,7 @@ import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Service;
 import grapevine.ordering.Timing;
+import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.EndSession;
 import grapevine.ordering.accounts.GiveRestaurant;
@@ -13,6 +14,7 @@ import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.ordering.cluster.RetireProcess;
 import grapevine.ordering.deliveries.ClaimDelivery;
@@ -22,6 +24,8 @@ import grapevine.ordering.messages.PostMessage;
 import grapevine.ordering.messages.PostNotice;
 import grapevine.ordering.messages.ThreadKind;
 import grapevine.ordering.messages.Threads;
+import grapevine.ordering.office.NoteExport;
+import grapevine.ordering.office.Recorded;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.HandOver;
@@ -32,6 +36,7 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Privacy;
 import grapevine.ordering.orders.Quarter;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.orders.RefundOrder;
 import grapevine.ordering.orders.ReservePlaces;
 import grapevine.ordering.orders.Reserved;
 import grapevine.ordering.orders.SetQuarterLimit;
@@ -92,6 +97,11 @@ final class OperationKinds {
             new ReservePlaces(
                 some.pick(Universe.RESTAURANTS),
                 List.of(new ReservePlaces.Place(some.order(), Quarter.of(some.millis())))));
+    all.put(Recorded.class, OperationKinds::recorded);
+    all.put(
+        NoteExport.class,
+        (some, call) ->
+            new NoteExport(call.toString(), account(some), some.millis(), account(some), null));
     all.put(RegisterName.class, (some, call) -> registerName(some));
     all.put(ClaimDelivery.class, (some, call) -> new ClaimDelivery(some.order(), account(some)));
     all.put(
@@ -224,6 +234,14 @@ final class OperationKinds {
         some.chance(0.2) ? true : null,
         PaymentKinds.billing(some),
         some.chance(0.5) ? true : null);
+  }
+
+  private static Operation recorded(Universe some, CallId call) {
+    Class<? extends Operation> kind =
+        some.pick(
+            List.of(
+                ApproveCourier.class, ChangeSettings.class, RefundOrder.class, ShortenOrder.class));
+    return new Recorded(call.toString(), account(some), some.millis(), make(kind, some, call));
   }
 
   private static Timing timing(Universe some) {

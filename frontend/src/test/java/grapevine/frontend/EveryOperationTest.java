@@ -355,6 +355,7 @@ class EveryOperationTest {
     }
     post("/v1/office/comparisons", "{\"account\":\"\"}", OPERATOR);
     done(frontEnd.get("/v1/office/comparisons", OPERATOR));
+    done(frontEnd.get("/v1/record", OPERATOR));
     done(frontEnd.post(order + "/payment/check", "", guest));
     post(order + "/pay-at-door", "{\"method\":\"CASH\"}", guest);
     frontEnd.cluster().move(placed.text("id"), OrderStatus.COMPLETED);

@@ -13,6 +13,11 @@ public interface ForcedOperation extends Operation {
     return false;
   }
 
+  /** The operation that this one carries, and whose row it gets; null if there is none. */
+  default Operation wrapped() {
+    return null;
+  }
+
   /** The rows that go through {@link grapevine.ordering.state.Blanks} if it is done (R28). */
   default List<CallId> erases() {
     return List.of();

@@ -3,7 +3,9 @@ package grapevine.ordering;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.protocol.CallId;
+import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
+import grapevine.protocol.Update;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,15 +27,32 @@ public final class ForcedRules {
    * @param getsRow whether the operation is now an order, or an event of one
    * @param erases the rows to erase
    * @param audience under which an erasure finds the decision, if no row leads to it; else null
+   * @param wrapped as in {@link ForcedOperation#wrapped}
    */
   public record Ruling(
-      ForcedResult result, boolean getsRow, List<CallId> erases, String audience) {}
+      ForcedResult result,
+      boolean getsRow,
+      List<CallId> erases,
+      String audience,
+      Operation wrapped) {
+    /** What the row of the decided record holds. */
+    public LogRecord rowOf(LogRecord record) {
+      if (wrapped == null) {
+        return record;
+      }
+      Update all = record.update();
+      Payload body = Payload.of(Json.bytes(wrapped));
+      return new LogRecord(
+          record.dot(),
+          new Update(all.callId(), all.prev(), all.lamport(), all.requestHash(), body));
+    }
+  }
 
   /** Decides the first operation of a call id, and writes the facts that it changes. */
   public static Ruling decide(CallId callId, Payload payload, ForcedState state) {
     Optional<ForcedOperation> operation = understood(callId, payload);
     if (operation.isEmpty()) {
-      return new Ruling(new ForcedResult.NotUnderstood(), false, List.of(), null);
+      return new Ruling(new ForcedResult.NotUnderstood(), false, List.of(), null, null);
     }
     ForcedOperation forced = operation.get();
     ForcedResult result = forced.decide(state);
@@ -43,7 +62,8 @@ public final class ForcedRules {
         result,
         getsRow,
         result instanceof ForcedResult.Done ? forced.erases() : List.of(),
-        isListed ? Erased.audienceOf(forced.person()) : null);
+        isListed ? Erased.audienceOf(forced.person()) : null,
+        forced.wrapped());
   }
 
   private static Optional<ForcedOperation> understood(CallId callId, Payload payload) {

@@ -11,6 +11,8 @@ import grapevine.ordering.deliveries.DeliveryOperations;
 import grapevine.ordering.erasure.ErasureOperations;
 import grapevine.ordering.mail.MailOperations;
 import grapevine.ordering.messages.MessageOperations;
+import grapevine.ordering.office.NoteExport;
+import grapevine.ordering.office.Recorded;
 import grapevine.ordering.orders.OrderOperations;
 import grapevine.ordering.outbox.OutboxOperations;
 import grapevine.ordering.payments.PaymentOperations;
@@ -49,6 +51,7 @@ public final class OperationTypes extends TypeIdResolverBase {
               OrderOperations.TYPES,
               DeliveryOperations.TYPES,
               List.of(Tell.TYPE),
+              List.of(Recorded.TYPE, NoteExport.TYPE),
               MailOperations.TYPES,
               MessageOperations.TYPES,
               ErasureOperations.TYPES,

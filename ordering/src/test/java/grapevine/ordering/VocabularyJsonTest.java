@@ -7,6 +7,7 @@ import grapevine.common.Json;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.ordering.accounts.AccountQuery;
 import grapevine.ordering.accounts.Approval;
+import grapevine.ordering.accounts.DeleteAccount;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.accounts.Role;
@@ -32,7 +33,11 @@ import grapevine.ordering.mail.NoteKeptBack;
 import grapevine.ordering.mail.RequestMail;
 import grapevine.ordering.mail.RequestReset;
 import grapevine.ordering.mail.StopMail;
+import grapevine.ordering.office.Deed;
+import grapevine.ordering.office.NoteExport;
 import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.office.RecordEntry;
+import grapevine.ordering.office.Recorded;
 import grapevine.ordering.office.Stuck;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.AdjustReservation;
@@ -133,6 +138,30 @@ class VocabularyJsonTest {
         "choices":["Mild"]}],"subtotalPence":1700,"discountPence":0,"deliveryFeePence":250,"serviceFeePence":50,\
         "tipPence":0,"totalPence":2000,"voucher":null,"deliverTo":{"name":"Ann","line1":"1 Stockton Road",\
         "line2":null,"phone":"07700 900000"},"note":null}\
+        """);
+  }
+
+  @Test
+  void a_use_of_special_rights_is_written_with_ids_and_amounts() {
+    assertReadsBack(
+        new Recorded("r", "a", 5, new DeleteAccount("b", 5)),
+        Operation.class,
+        """
+        {"op":"recorded","entryId":"r","by":"a","atMillis":5,\
+        "operation":{"op":"delete-account","accountId":"b","atMillis":5}}\
+        """);
+    assertReadsBack(
+        new NoteExport("r", null, 5, "b", null),
+        Operation.class,
+        """
+        {"op":"note-export","entryId":"r","by":null,"atMillis":5,"accountId":"b","orderId":null}\
+        """);
+    assertReadsBack(
+        new RecordEntry("a", 5, Deed.of(Deed.Kind.REFUND, null, "r", "o-1").with("pence", 35)),
+        RecordEntry.class,
+        """
+        {"by":"a","atMillis":5,"deed":{"kind":"REFUND","restaurantId":"r","orderId":"o-1",\
+        "details":{"pence":35}},"audience":"record/REFUND"}\
         """);
   }
 

@@ -50,6 +50,7 @@ public final class ClusterCall {
   private final CallTraces traces = new CallTraces();
   private Optional<Token> token;
   private Viewer viewer;
+  private boolean hasShownCredential;
 
   /**
    * @param forcedSeen the highest F that any client of this front end has seen
@@ -137,6 +138,15 @@ public final class ClusterCall {
   ClusterCall admit(Viewer checked) {
     viewer = checked;
     return this;
+  }
+
+  /** Whether {@link OperatorRights} has found the cluster's credential in the request. */
+  boolean hasShownCredential() {
+    return hasShownCredential;
+  }
+
+  void admitCredential() {
+    hasShownCredential = true;
   }
 
   /** True for an account, and else null: queries say this only from feature level 6 on. */
@@ -267,7 +277,7 @@ public final class ClusterCall {
             callId.toCallId(),
             token.orElse(Token.EMPTY),
             requestHash.low(),
-            Payload.of(Json.bytes(operation)))
+            Payload.of(Json.bytes(SpecialRights.recorded(this, callId, operation))))
         .thenApply(this::ruled);
   }
 

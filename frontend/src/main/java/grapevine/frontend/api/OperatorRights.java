@@ -51,6 +51,7 @@ public final class OperatorRights {
       throw ProblemCode.CREDENTIAL_REQUIRED.refused(
           "The credential in " + HEADER + " is wrong. ./grapevine credential prints it.");
     }
+    credential.ifPresent(right -> call.admitCredential());
     return credential.isPresent();
   }
 }

@@ -77,9 +77,12 @@ public record Link(
             .filter(fact -> !fact.used())
             .map(AccountFacts.LinkFact::link)
             .filter(found -> atMillis < found.expiresAtMillis);
-    return link.isPresent() && link.get().isBacked(facts) && link.get().isNeeded(facts)
-        ? link
-        : Optional.empty();
+    return link.isPresent() && link.get().holds(facts) ? link : Optional.empty();
+  }
+
+  /** Whether its reason is still there. */
+  public <E extends Exception> boolean holds(AccountFacts.Source<E> facts) throws E {
+    return isBacked(facts) && isNeeded(facts);
   }
 
   /** Whether its issuer could still make it. */

@@ -56,7 +56,9 @@ public record OfficeAnswers(
     if (query instanceof OfficeQuery.ListCases list) {
       return new MoneyReader(committed, orders).cases(list);
     }
-
+    if (query instanceof OfficeQuery.ListRecord list) {
+      return new RecordReader(committed, facts, kitchens).page(list);
+    }
     if (query instanceof OfficeQuery.ListComparisons list) {
       return new MoneyReader(committed, orders).comparisons(list);
     }

@@ -145,6 +145,27 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
     }
   }
 
+  /**
+   * The record of special rights, the newest entry first.
+   *
+   * @param kind null for all
+   */
+  record ListRecord(Deed.Kind kind, int limit, String cursor) implements OfficeQuery<FoundRecord> {
+    public ListRecord {
+      Bounds.page(limit, cursor);
+    }
+  }
+
+  /** The names are today's, so an erasure needs to change no entry. Each is null without an id. */
+  record NamedEntry(
+      String id, RecordEntry entry, String byName, String accountName, String restaurantName) {}
+
+  record FoundRecord(List<NamedEntry> items, String nextCursor) implements Answer {
+    public FoundRecord {
+      items = List.copyOf(items);
+    }
+  }
+
   private static void require(String text, String cursor) {
     Bounds.present("text", text);
     Bounds.optional("text", text, Bounds.NAME_CHARS);

@@ -122,7 +122,7 @@ public final class OrderingState implements Value, ExecutedOperations {
     facts.put(ForcedFacts.decisionKey(record.callId()), Json.bytes(decision));
     // The order comes before its reservation, which OpenWork would otherwise take for an orphan.
     if (ruling.getsRow()) {
-      putDecided(record);
+      putDecided(ruling.rowOf(record));
     }
     facts.all().forEach((key, value) -> putFact(key, value, record));
     erase(ruling.erases(), record);

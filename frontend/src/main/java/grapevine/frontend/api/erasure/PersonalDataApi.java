@@ -5,6 +5,7 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.SpecialRights;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.QueryParameters;
@@ -99,7 +100,14 @@ public final class PersonalDataApi {
   private CompletableFuture<Reply> ofAnother(ClusterCall call, String account, String order) {
     operators.require(call);
     return call.ask(new ErasureQuery.FindScope(account, Stream.ofNullable(order).toList(), true))
-        .thenCompose(seen -> read(call, seen.answer().scope()));
+        .thenApply(seen -> seen.answer().scope())
+        .thenCompose(
+            scope ->
+                read(call, scope)
+                    .thenCompose(
+                        reply ->
+                            SpecialRights.noteExport(call, scope.accountId(), order)
+                                .thenApply(noted -> reply)));
   }
 
   private CompletableFuture<Reply> read(ClusterCall call, Scope scope) {

@@ -36,6 +36,7 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
         .get("/v1/office/orders", this::orders, "q", "restaurantId", "days", "cursor")
         .get("/v1/office/stuck", this::stuck, "reason", "cursor");
     new MoneyApi(calls, operators).addTo(router);
+    new RecordApi(calls, operators).addTo(router);
   }
 
   private record Restaurants(List<OfficeQuery.Entry> items, String nextCursor, int looked) {}
@@ -108,7 +109,7 @@ public record OfficeApi(CallHandler calls, OperatorRights operators) {
     return parameters.text("q", Bounds.NAME_CHARS).orElse("").strip();
   }
 
-  private static <E extends Enum<E>> Optional<E> choice(
+  static <E extends Enum<E>> Optional<E> choice(
       QueryParameters parameters, String name, E[] choices) {
     return parameters
         .text(name)

@@ -1,10 +1,12 @@
 package grapevine.frontend.api.orders;
 
+import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
+import grapevine.frontend.api.ForcedCall;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.ReadRetry;
 import grapevine.frontend.http.Problem;
@@ -12,6 +14,7 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Operation;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.Timing;
 import grapevine.ordering.accounts.Role;
@@ -26,6 +29,7 @@ import grapevine.ordering.orders.OrderMove.Verdict;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.OrderView;
+import grapevine.protocol.FrontEndEffect.Acknowledged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -150,19 +154,38 @@ record CommandOrder(CallHandler calls) {
             dueAt(command.kind, found.order(), now),
             endsDelivery ? found.order().courier() : null,
             (completes && found.order().isPaidOnline()) ? true : null);
-    return call.update(
-            call.callId(),
-            CanonicalHash.requestHash(
-                OrderApi.pathOf(command.orderId) + "/" + command.kind.word(),
-                Json.bytes(command.body.body())),
-            facts)
+    boolean isCorrection = command.kind == OrderCommandKind.CANCEL && isCorrection(call, found);
+    return send(call, command.kind.word(), command.body.body(), facts, isCorrection)
         .thenCompose(
-            acknowledged -> {
+            durability -> {
               Order shown = OrderView.of(call.viewer(), found.actors()).show(after(found, facts));
-              Reply reply = Reply.json(200, ShownOrder.changed(shown, acknowledged.durability()));
+              Reply reply = Reply.json(200, ShownOrder.changed(shown, durability));
               return facts.target().isLost()
                   ? ReservationRelease.of(call, command.orderId).thenApply(done -> reply)
                   : CompletableFuture.completedFuture(reply);
+            });
+  }
+
+  /**
+   * Makes an event of an order, and gives its durability. A correction is forced, so that it gets
+   * its entry in the record of special rights.
+   *
+   * @param word the last part of the request's path
+   */
+  static CompletableFuture<Integer> send(
+      ClusterCall call, String word, Object body, Operation event, boolean isCorrection) {
+    Hash128 requestHash =
+        CanonicalHash.requestHash(
+            OrderApi.pathOf(event.orderId()) + "/" + word,
+            Json.bytes(isCorrection ? call.salted(body) : body));
+    if (!isCorrection) {
+      return call.update(call.callId(), requestHash, event).thenApply(Acknowledged::durability);
+    }
+    return call.force(call.callId(), requestHash, event)
+        .thenApply(
+            ruled -> {
+              ForcedCall.requireDone(ruled.result());
+              return ruled.durability();
             });
   }
 

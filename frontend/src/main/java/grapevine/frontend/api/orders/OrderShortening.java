@@ -1,6 +1,5 @@
 package grapevine.frontend.api.orders;
 
-import grapevine.common.Json;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.PathIds;
@@ -9,7 +8,6 @@ import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Bounds;
-import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.answer.ShownOrder;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
@@ -86,17 +84,13 @@ final class OrderShortening {
     ShortenOrder facts =
         new ShortenOrder(
             order.id(), body.lines(), body.reason(), call.nowMillis(), isCorrection ? true : null);
-    return call.update(
-            call.callId(),
-            CanonicalHash.requestHash(OrderApi.pathOf(order.id()) + "/shorten", Json.bytes(body)),
-            facts)
+    return CommandOrder.send(call, "shorten", body, facts, isCorrection)
         .thenApply(
-            acknowledged ->
+            durability ->
                 Reply.json(
                     200,
                     ShownOrder.changed(
-                        after.after(found.exactStatus(), facts.event()),
-                        acknowledged.durability())));
+                        after.after(found.exactStatus(), facts.event()), durability)));
   }
 
   private static void requireLines(Body body, Order order) {

@@ -1,0 +1,54 @@
+package grapevine.frontend.api;
+
+import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Deeds;
+import grapevine.ordering.Operation;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.office.NoteExport;
+import grapevine.ordering.office.Recorded;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Puts what callers do with special rights into the record. {@link ClusterCall#force} sends every
+ * forced update through here, so no endpoint can forget it.
+ */
+public final class SpecialRights {
+  private SpecialRights() {}
+
+  /** The operation as it is sent. Below feature level 6 there is no record (R26). */
+  static Operation recorded(ClusterCall call, Hash128 callId, Operation operation) {
+    boolean isOperator = call.hasShownCredential() || call.viewer().is(Role.OPERATOR);
+    return call.level() >= FeatureLevel.SIXTH && Deeds.isSpecial(operation, isOperator)
+        ? new Recorded(callId.hex(), by(call), call.nowMillis(), operation)
+        : operation;
+  }
+
+  /**
+   * Must complete before an operator gets somebody's data. A read has no key, so those of one
+   * minute count as retries.
+   *
+   * @param accountId null for a guest or a caller
+   * @param orderId null if the account was named
+   */
+  public static CompletableFuture<Void> noteExport(
+      ClusterCall call, String accountId, String orderId) {
+    long now = call.nowMillis();
+    List<Object> parts =
+        Arrays.asList(by(call), accountId, orderId, TimeUnit.MILLISECONDS.toMinutes(now));
+    Hash128 id = Hash128.of("grapevine/export/1", Json.bytes(parts));
+    return call.force(id, id, new NoteExport(id.hex(), by(call), now, accountId, orderId))
+        .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
+  }
+
+  /** Null if the right comes from the cluster's credential. */
+  private static String by(ClusterCall call) {
+    return call.hasShownCredential() && !call.viewer().is(Role.OPERATOR)
+        ? null
+        : call.viewer().accountId();
+  }
+}

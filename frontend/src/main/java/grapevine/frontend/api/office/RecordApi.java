@@ -1,0 +1,94 @@
+package grapevine.frontend.api.office;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.api.Paging;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Rfc3339;
+import grapevine.ordering.office.Deed;
+import grapevine.ordering.office.OfficeQuery;
+import grapevine.ordering.office.RecordEntry;
+import grapevine.ordering.orders.OrderNumber;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code GET /v1/record}: who did what with special rights, and when. Nothing here changes it. */
+record RecordApi(CallHandler calls, OperatorRights operators) {
+  void addTo(Router router) {
+    router.get("/v1/record", this::list, "kind", "limit", "cursor");
+  }
+
+  private record Page(List<Shown> items, String nextCursor) {}
+
+  private enum Doer {
+    ACCOUNT,
+    CREDENTIAL,
+    CLUSTER
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record By(Doer kind, String id, String name) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Named(String id, String name) {
+    static Named of(String id, String name) {
+      return id == null ? null : new Named(id, name);
+    }
+  }
+
+  private record Numbered(String id, String number) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Shown(
+      String id,
+      String at,
+      Deed.Kind kind,
+      By by,
+      Named account,
+      Named restaurant,
+      Numbered order,
+      Map<String, JsonNode> details) {
+    static Shown of(OfficeQuery.NamedEntry found) {
+      RecordEntry entry = found.entry();
+      Deed deed = entry.deed();
+      Doer nobody = deed.kind() == Deed.Kind.RETENTION ? Doer.CLUSTER : Doer.CREDENTIAL;
+      String orderId = deed.orderId();
+      return new Shown(
+          found.id(),
+          Rfc3339.ofMillis(entry.atMillis()),
+          deed.kind(),
+          new By(entry.by() == null ? nobody : Doer.ACCOUNT, entry.by(), found.byName()),
+          Named.of(deed.accountId(), found.accountName()),
+          Named.of(deed.restaurantId(), found.restaurantName()),
+          orderId == null ? null : new Numbered(orderId, OrderNumber.of(orderId)),
+          deed.details());
+    }
+  }
+
+  private CompletableFuture<Reply> list(ApiRequest request) {
+    QueryParameters parameters = request.parameters();
+    OfficeQuery.ListRecord query =
+        new OfficeQuery.ListRecord(
+            OfficeApi.choice(parameters, "kind", Deed.Kind.values()).orElse(null),
+            Paging.limit(parameters),
+            Paging.cursor(parameters));
+    return calls.answer(
+        request,
+        call -> {
+          operators.require(call);
+          return call.whenOn(FeatureLevel.SIXTH)
+              .thenCompose(ready -> call.show(query, RecordApi::page));
+        });
+  }
+
+  private static Page page(OfficeQuery.FoundRecord found) {
+    return new Page(found.items().stream().map(Shown::of).toList(), found.nextCursor());
+  }
+}

@@ -1,0 +1,42 @@
+package grapevine.ordering.office;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.OperationType;
+
+/**
+ * Forced: an operator gets somebody's personal data. That changes nothing but the record.
+ *
+ * @param by the account; null for the cluster's credential
+ * @param accountId whose data it is; null for a guest or a caller
+ * @param orderId by which the operator has named the person; else null
+ */
+public record NoteExport(String entryId, String by, long atMillis, String accountId, String orderId)
+    implements ForcedOperation {
+  public static final OperationType TYPE = new OperationType("note-export", NoteExport.class);
+
+  public NoteExport {
+    Bounds.required("entryId", entryId, Bounds.ID_CHARS);
+    Bounds.optional("by", by, Bounds.ID_CHARS);
+    Bounds.optional("accountId", accountId, Bounds.ID_CHARS);
+    if (orderId != null) {
+      CanonicalHash.requireOrderId(orderId);
+    }
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SIXTH;
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    Deed deed = Deed.of(Deed.Kind.EXPORT, accountId, null, orderId);
+    new RecordEntry(by, atMillis, deed).keep(entryId, state);
+    return ForcedResult.DONE;
+  }
+}

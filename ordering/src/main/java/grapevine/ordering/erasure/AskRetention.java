@@ -9,6 +9,8 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.cluster.SettingsFact;
+import grapevine.ordering.office.Deed;
+import grapevine.ordering.office.RecordEntry;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,6 +60,9 @@ public record AskRetention(String member, long atMillis, int majority) implement
     String id =
         "e-" + Hash128.of("grapevine/retention/1", Json.bytes(last), Json.bytes(this)).base32();
     state.keep(Retention.KEY, new Retention(id, agreedMillis, months, new TreeMap<>()));
+    Deed deed =
+        Deed.of(Deed.Kind.RETENTION, null, null, null).with("erasureId", id).with("months", months);
+    new RecordEntry(null, agreedMillis, deed).keep(id, state);
     return new AskErasure(id, Retention.dueAt(agreedMillis, months), agreedMillis).decide(state);
   }
 }

@@ -59,12 +59,13 @@ final class MatchingOrders extends OrderWalk<OperationRow> {
     boolean isMeant =
         number.isPresent()
             ? number.get().equals(OrderNumber.of(id))
-            : row.as(PlaceOrder.class).filter(this::matches).isPresent();
+            : row.as(PlaceOrder.class).filter(order -> matches(order, row.isErased())).isPresent();
     return isMeant ? orders.find(id).map(OrderReader.Found::order) : Optional.empty();
   }
 
-  private boolean matches(PlaceOrder order) {
-    DeliverTo to = order.deliverTo();
+  private boolean matches(PlaceOrder order, boolean isErased) {
+    // The word that stands for an erased name is nobody's name.
+    DeliverTo to = isErased ? null : order.deliverTo();
     String words = OrderNumber.of(order.orderId()) + " " + order.restaurantName();
     return text.matches(
         to == null ? words : String.join(" ", words, to.name(), to.line1()),

@@ -14,6 +14,7 @@ import grapevine.ordering.Rfc3339;
 import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.OrderStatus;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -202,6 +203,24 @@ class RecordApiTest {
             "Erased COURIER_APPROVED Erased",
             "CREDENTIAL ACCOUNT_CREATED Erased {'role':'OPERATOR'}");
     assertThat(stored()).doesNotContainIgnoringCase("Zelda", "Yorick");
+  }
+
+  @Test
+  void retention_records_its_own_runs() {
+    completed();
+    done(credential.put("/v1/settings", "{'retentionMonths':1}"));
+    frontEnd.setClock(frontEnd.nowMillis() + Duration.ofDays(40).toMillis());
+    operator = credential;
+
+    erase();
+
+    String id = credential.ids("/v1/erasures").get(0);
+    assertThat(lines(""))
+        .containsExactly(
+            "CLUSTER RETENTION {'erasureId':'" + id + "','months':1}",
+            "CREDENTIAL SETTINGS {'changes':[{'setting':'retentionMonths','from':null,'to':1}]}");
+    assertThat(credential.ids("/v1/office/orders?days=366&q=erased")).isEmpty();
+    assertThat(credential.ids("/v1/office/orders?days=366")).hasSize(1);
   }
 
   @Test

@@ -8,6 +8,7 @@ import grapevine.protocol.CallId;
 import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -75,6 +76,21 @@ final class OpenWorkTable {
         OperationTable.column(range.after().callId().low()),
         range.untilMillis(),
         limit);
+  }
+
+  boolean hasAny(ListCursor place, List<Long> lists) {
+    List<Long> values =
+        new ArrayList<>(
+            List.of(
+                place.atMillis(),
+                OperationTable.column(place.callId().high()),
+                OperationTable.column(place.callId().low())));
+    values.addAll(lists);
+    String sql =
+        "SELECT 1 FROM open_work WHERE at_millis = ? AND call_high = ? AND call_low = ? AND list IN (?"
+            + ", ?".repeat(lists.size() - 1)
+            + ")";
+    return connection.first(row -> row.getLong(1), sql, values.toArray()).isPresent();
   }
 
   void put(Listing listing) {

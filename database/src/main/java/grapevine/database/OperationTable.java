@@ -1,6 +1,7 @@
 package grapevine.database;
 
 import grapevine.ordering.Subjects;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
@@ -226,6 +227,41 @@ final class OperationTable implements WrittenRows {
     // reach the disk.
     connection.update("DELETE FROM operation WHERE id = ?", row.sequence());
     insert(row, whole);
+    return true;
+  }
+
+  /**
+   * Puts what is left of an order or an event into the row that it had, under its old sequence
+   * number. That writes half as many pages as a new row, whose index entries lie all over the file.
+   * Returns false if no row is filed as this one.
+   */
+  boolean overwrite(OperationRow left) {
+    IndexEntry entry = left.indexEntry();
+    Optional<Long> id =
+        connection.first(
+            row -> row.getLong(1),
+            "SELECT id FROM operation INDEXED BY operation_by_call WHERE call_high = ? AND call_low = ? AND kind = ?"
+                + " AND audience IS ? AND at_millis = ? AND (kind = ? OR subject IS ?)",
+            column(left.callId().high()),
+            column(left.callId().low()),
+            entry.kind().number(),
+            entry.audience(),
+            entry.atMillis(),
+            OperationKind.ORDER.number(),
+            entry.subject());
+    if (id.isEmpty()) {
+      return false;
+    }
+    byte[] stored = StoredOperation.encode(left.at(id.get()), members);
+    if (entry.kind() == OperationKind.ORDER) {
+      connection.update(
+          "UPDATE operation SET subject = ?, row = ? WHERE id = ?",
+          entry.subject(),
+          stored,
+          id.get());
+    } else {
+      connection.update("UPDATE operation SET row = ? WHERE id = ?", stored, id.get());
+    }
     return true;
   }
 

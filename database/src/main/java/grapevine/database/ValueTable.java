@@ -1,5 +1,6 @@
 package grapevine.database;
 
+import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RecentRows;
 import grapevine.ordering.state.RowsOnDisk;
@@ -56,6 +57,11 @@ final class ValueTable implements RowsOnDisk {
   }
 
   @Override
+  public boolean mayBeListed(ListCursor place, List<Long> lists) {
+    return reads.lists().hasAny(place, lists);
+  }
+
+  @Override
   public boolean hasOrphans() {
     return openWork.hasOrphans();
   }
@@ -71,6 +77,9 @@ final class ValueTable implements RowsOnDisk {
    */
   void write(RecentRows recent, StateRow state, boolean hasOrphans) {
     for (OperationRow row : recent.all()) {
+      if (row.isErased() && table.overwrite(row)) {
+        continue;
+      }
       if (mayContain(row.callId())) {
         table.delete(row.callId());
       }

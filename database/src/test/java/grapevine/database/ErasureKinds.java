@@ -1,5 +1,6 @@
 package grapevine.database;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Hash128;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.Operation;
@@ -7,8 +8,10 @@ import grapevine.ordering.Query;
 import grapevine.ordering.accounts.AccountFacts;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.UniqueName;
+import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.erasure.AdvanceErasure;
 import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.AskRetention;
 import grapevine.ordering.erasure.ConfirmErasures;
 import grapevine.ordering.erasure.EraseRows;
 import grapevine.ordering.erasure.Erasure;
@@ -41,6 +44,10 @@ final class ErasureKinds {
             new AskErasure(
                 some.pick(IDS), Scope.ofAccount(some.pick(Universe.ACCOUNTS)), some.millis()));
     all.put(
+        AskRetention.class,
+        (some, call) ->
+            new AskRetention(some.pick(List.of("rm1", "rm2")), Universe.NOW, 1 + some.below(2)));
+    all.put(
         AdvanceErasure.class,
         (some, call) -> new AdvanceErasure(some.pick(IDS), turn(some), some.millis()));
     all.put(EraseRows.class, (some, call) -> new EraseRows(IDS.get(0), turn(some), facts(some), 0));
@@ -55,6 +62,7 @@ final class ErasureKinds {
   static List<Operation> begun() {
     String id = IDS.get(0);
     return List.of(
+        ChangeSettings.ofRetention(13),
         new AskErasure(id, Scope.ofGuest(Samples.CUSTOMER), Universe.NOW),
         new AdvanceErasure(id, 1, Universe.NOW),
         new AdvanceErasure(id, 2, Universe.NOW));
@@ -63,6 +71,7 @@ final class ErasureKinds {
   /** What the members read of erasures, and the lists in which they find a person's rows. */
   static String factsAndLists(CommittedState state) throws CommittedState.Outdated {
     List<Object> all = new ArrayList<>(List.of(ErasureTurns.in(state::fact)));
+    all.add(state.fact(ForcedFacts.key("retention"), JsonNode.class));
     for (String id : IDS) {
       all.add(state.fact(Erasure.key(id), Erasure.class));
     }

@@ -16,11 +16,13 @@ public final class ForcedFacts {
    * How a call id was decided.
    *
    * @param audience as in {@link ForcedRules.Ruling}; null is not written
+   * @param placedAtMillis of a refused order, so that retention finds it; null is not written
    */
   public record DecisionFact(
       long requestHash,
       ForcedResult result,
-      @JsonInclude(JsonInclude.Include.NON_NULL) String audience) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) String audience,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Long placedAtMillis) {}
 
   /** The first part of a key. */
   public static String kindOf(String key) {

@@ -2,6 +2,7 @@ package grapevine.ordering;
 
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.orders.PlaceOrder;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
@@ -27,6 +28,7 @@ public final class ForcedRules {
    * @param getsRow whether the operation is now an order, or an event of one
    * @param erases the rows to erase
    * @param audience under which an erasure finds the decision, if no row leads to it; else null
+   * @param placedAtMillis if it has an audience and refuses an order; else null
    * @param wrapped as in {@link ForcedOperation#wrapped}
    */
   public record Ruling(
@@ -34,6 +36,7 @@ public final class ForcedRules {
       boolean getsRow,
       List<CallId> erases,
       String audience,
+      Long placedAtMillis,
       Operation wrapped) {
     /** What the row of the decided record holds. */
     public LogRecord rowOf(LogRecord record) {
@@ -52,7 +55,7 @@ public final class ForcedRules {
   public static Ruling decide(CallId callId, Payload payload, ForcedState state) {
     Optional<ForcedOperation> operation = understood(callId, payload);
     if (operation.isEmpty()) {
-      return new Ruling(new ForcedResult.NotUnderstood(), false, List.of(), null, null);
+      return new Ruling(new ForcedResult.NotUnderstood(), false, List.of(), null, null, null);
     }
     ForcedOperation forced = operation.get();
     ForcedResult result = forced.decide(state);
@@ -63,6 +66,7 @@ public final class ForcedRules {
         getsRow,
         result instanceof ForcedResult.Done ? forced.erases() : List.of(),
         isListed ? Erased.audienceOf(forced.person()) : null,
+        isListed && forced instanceof PlaceOrder order ? order.placedAtMillis() : null,
         forced.wrapped());
   }
 

@@ -319,6 +319,7 @@ final class ReplicaParts {
         this::there,
         queue,
         owned(database.newReader()),
+        database::recentRows,
         purge,
         new ErasureMetrics(process, clock),
         clock);

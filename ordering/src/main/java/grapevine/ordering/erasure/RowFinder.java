@@ -5,6 +5,7 @@ import grapevine.common.Json;
 import grapevine.common.LastUsed;
 import grapevine.common.security.GuestSigner;
 import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.contacts.ContactKeys;
@@ -15,6 +16,7 @@ import grapevine.ordering.messages.Threads;
 import grapevine.ordering.state.Authored;
 import grapevine.ordering.state.Blanks;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -55,7 +57,8 @@ public final class RowFinder {
           OperationKind.ORDER_EVENT,
           PostMessage.KIND,
           SetEmail.KIND,
-          SetSubscription.KIND);
+          SetSubscription.KIND,
+          OperationKind.FACT);
 
   /** By the number of the block. Blocks without personal data of orders are left out. */
   private final NavigableMap<Long, Long> oldestMillis = new TreeMap<>();
@@ -122,7 +125,9 @@ public final class RowFinder {
           remains.leaveSome();
           return UNREAD;
         }
-        if (Blanks.changes(row)) {
+        if (row.indexEntry().kind() == OperationKind.FACT) {
+          oldest = Math.min(oldest, refusal(row));
+        } else if (Blanks.changes(row)) {
           oldest = Math.min(oldest, remains.has(row) ? UNREAD : visit(row));
         }
       }
@@ -151,6 +156,20 @@ public final class RowFinder {
         return contactOf(email.person());
       }
       return operation instanceof SetSubscription push ? contactOf(push.person()) : NEVER;
+    }
+
+    /** A refused order has left only its decision, with the hash of its request. */
+    private long refusal(OperationRow fact) {
+      String key = fact.indexEntry().audience() == null ? "" : Fact.keyIn(fact);
+      Long atMillis =
+          !ForcedFacts.kindOf(key).equals("decision")
+              ? null
+              : Json.readOwn(Fact.valueIn(fact, key), ForcedFacts.DecisionFact.class)
+                  .placedAtMillis();
+      if (atMillis != null && atMillis < beforeMillis) {
+        remains.add(fact);
+      }
+      return atMillis == null ? NEVER : atMillis;
     }
 
     private long order(OperationRow order) throws CommittedState.Outdated {

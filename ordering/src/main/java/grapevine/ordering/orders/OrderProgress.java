@@ -219,6 +219,12 @@ public record OrderProgress(
     return cooking == OrderChange.Cooking.BEGUN ? Reserved.PORTIONS : Reserved.NOTHING;
   }
 
+  /** An order that stands in any list stands in one of these, under the time of its own row. */
+  public static List<Long> listsAtDueTime(IndexEntry order) {
+    long board = Objects.requireNonNullElse(order.audience(), UNANSWERED);
+    return List.of(TO_ADJUST, BOOKS_BEHIND, UNANNOUNCED, board, Subjects.forLater(board));
+  }
+
   /** Where the order stands now: nowhere, once it is finished and nothing has to follow it. */
   public List<Listing> listings() {
     List<Listing> listings = new ArrayList<>();

@@ -21,7 +21,7 @@ public final class ChangedKeys {
    * in one step, and new orders would wait while all their lists are read. Front ends check each
    * list every ten seconds anyway.
    */
-  static final int ERASED_MAX = 16;
+  public static final int ERASED_MAX = 16;
 
   private final TreeSet<Long> keys = new TreeSet<>();
   private ChangeListener listener = ChangeListener.NONE;

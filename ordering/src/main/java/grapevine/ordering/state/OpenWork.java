@@ -11,6 +11,7 @@ import grapevine.ordering.orders.StartTelling;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,12 +88,30 @@ public final class OpenWork {
     }
   }
 
-  /** These rows of operations were replaced by what is left of them. Each order is read once. */
+  /**
+   * These rows of operations were replaced by what is left of them. Each listed order is read once.
+   */
   public void erased(List<OperationRow> rows, long sequence, RecentRows recent) {
+    // Retention erases hundreds of orders in a step, and hardly any of them stands in a list.
+    Set<CallId> moved = recent.listings().calls();
+    Set<Long> unlisted = new HashSet<>();
+    for (OperationRow row : rows) {
+      if (row.indexEntry().kind() == OperationKind.ORDER
+          && !moved.contains(row.callId())
+          && !disk.mayBeListed(
+              ListCursor.at(row), OrderProgress.listsAtDueTime(row.indexEntry()))) {
+        unlisted.add(Subjects.ofOrder(row.callId()));
+        remembered.remove(row.callId());
+      }
+    }
     Set<CallId> orders = new TreeSet<>();
     for (OperationRow row : rows) {
       relist(ownListings(row), List.of(), sequence, recent);
-      orderOf(row).ifPresent(orders::add);
+      boolean isEvent = row.indexEntry().kind() == OperationKind.ORDER_EVENT;
+      if (!unlisted.contains(
+          isEvent ? row.indexEntry().subject() : Subjects.ofOrder(row.callId()))) {
+        orderOf(row).ifPresent(orders::add);
+      }
     }
     for (CallId order : orders) {
       // Erasing changes an order's version, but not where it stands.

@@ -78,7 +78,7 @@ public record OperationRow(
   }
 
   /** The same row with another sequence number. */
-  OperationRow at(long newSequence) {
+  public OperationRow at(long newSequence) {
     return new OperationRow(newSequence, callId, indexEntry, lamport, requestHash, body, dot);
   }
 

@@ -118,7 +118,11 @@ public final class OrderingState implements Value, ExecutedOperations {
     ForcedRules.Ruling ruling =
         ForcedRules.decide(record.callId(), record.update().operation(), facts);
     DecisionFact decision =
-        new DecisionFact(record.update().requestHash(), ruling.result(), ruling.audience());
+        new DecisionFact(
+            record.update().requestHash(),
+            ruling.result(),
+            ruling.audience(),
+            ruling.placedAtMillis());
     facts.put(ForcedFacts.decisionKey(record.callId()), Json.bytes(decision));
     // The order comes before its reservation, which OpenWork would otherwise take for an orphan.
     if (ruling.getsRow()) {

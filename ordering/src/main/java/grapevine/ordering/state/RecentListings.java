@@ -1,9 +1,12 @@
 package grapevine.ordering.state;
 
+import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,6 +64,17 @@ public final class RecentListings {
       }
     }
     return last;
+  }
+
+  /** The call ids whose entries have changed. Only to be looked up. */
+  Set<CallId> calls() {
+    Set<CallId> calls = before == null ? new HashSet<>() : before.calls();
+    for (Chain chain : byList.values()) {
+      for (Chain each = chain; each != null; each = each.older) {
+        calls.add(each.change.listing.place().callId());
+      }
+    }
+    return calls;
   }
 
   /** The last change of each place of each list, sorted by list and place. */

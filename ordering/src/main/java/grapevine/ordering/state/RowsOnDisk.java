@@ -16,6 +16,11 @@ public interface RowsOnDisk {
     return List.of();
   }
 
+  /** False if none of these lists has an entry at this place on the disk. */
+  default boolean mayBeListed(ListCursor place, List<Long> lists) {
+    return true;
+  }
+
   /** As {@link OpenWork#hasOrphans}, for these rows. */
   default boolean hasOrphans() {
     return false;

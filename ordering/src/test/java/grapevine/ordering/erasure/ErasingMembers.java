@@ -4,6 +4,7 @@ import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Service;
@@ -20,6 +21,7 @@ import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.QuotedLine;
+import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OrderingState;
@@ -82,35 +84,46 @@ final class ErasingMembers {
 
   /** An order that stays open. Its customer's name is the key. */
   String place(String key, String customer, long atMillis) {
+    PlaceOrder order = order(key, customer, atMillis);
+    make(order.requestHash().toCallId(), order);
+    return order.orderId();
+  }
+
+  /** An order that is refused, because its dish has run out. Returns the key of its decision. */
+  String refuse(String customer, long atMillis) {
+    force(new SetStock("gone", "pie", 0));
+    PlaceOrder order = order("refused", customer, atMillis);
+    decide(update(order.requestHash().toCallId(), order));
+    return ForcedFacts.decisionKey(order.requestHash().toCallId());
+  }
+
+  private static PlaceOrder order(String key, String customer, long atMillis) {
     Hash128 hash = CanonicalHash.callId(customer, key);
     String id = CanonicalHash.orderId(hash);
     List<QuotedLine> lines = List.of(new QuotedLine("pie", "Pie", 2, 60, 120, List.of()));
     DeliverTo to = new DeliverTo(key, "1 High Street", null, "07700900123");
-    make(
-        hash.toCallId(),
-        new PlaceOrder(
-            id,
-            customer,
-            hash,
-            atMillis,
-            "gone",
-            "R",
-            Service.DELIVERY,
-            null,
-            lines,
-            120,
-            0,
-            0,
-            0,
-            0,
-            120,
-            null,
-            to,
-            null,
-            null,
-            null,
-            null));
-    return id;
+    return new PlaceOrder(
+        id,
+        customer,
+        hash,
+        atMillis,
+        "gone",
+        "R",
+        Service.DELIVERY,
+        null,
+        lines,
+        120,
+        0,
+        0,
+        0,
+        0,
+        120,
+        null,
+        to,
+        null,
+        null,
+        null,
+        null);
   }
 
   String finished(String key, String customer, long atMillis) {

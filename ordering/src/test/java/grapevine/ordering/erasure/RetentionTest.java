@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
 import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Erased;
+import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.cluster.ChangeSettings;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.erasure.Erasure.Stage;
 import grapevine.protocol.Update;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +118,22 @@ class RetentionTest {
     keep(13);
     members.run();
     assertThat(members.held()).doesNotContain("g-ann@").contains("g-bob@", "a-cat@");
+  }
+
+  @Test
+  void a_refused_order_loses_the_hash_of_its_request_when_it_is_due() throws Exception {
+    List<String> decisions =
+        List.of(members.refuse("a-ann", OLD), members.refuse("a-bob", LAST_YEAR));
+    keep(13);
+    members.run();
+    List<Boolean> areErased = new ArrayList<>();
+    for (String key : decisions) {
+      areErased.add(
+          members.committed().fact(key, ForcedFacts.DecisionFact.class).orElseThrow().requestHash()
+              == Erased.REQUEST_HASH);
+    }
+    assertThat(areErased).containsExactly(true, false);
+    assertThat(members.held()).doesNotContain("a-ann").contains("a-bob");
   }
 
   @Test

@@ -11,6 +11,7 @@ import grapevine.replica.input.OwnUpdates;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** The job that owns this replica manager's {@link Eraser}, and does what it asks for. */
@@ -22,9 +23,16 @@ public final class ErasureJob {
   /** The pause is so many times as long as the look, so ordinary calls keep most of the time. */
   private static final int PAUSES = 4;
 
+  /** The same after a step, whose time includes the wait for its decision. */
+  private static final int PAUSES_AFTER_STEP = 1;
+
+  /** With more rows in memory, the tables fall behind the steps. At twice as many, calls wait. */
+  private static final int UNWRITTEN_MAX = 4_096;
+
   private final Supplier<List<MemberId>> there;
   private final OwnUpdates updates;
   private final CommittedStates states;
+  private final IntSupplier unwritten;
   private final PurgeJob purge;
   private final ErasureMetrics metrics;
   private final HostClock clock;
@@ -32,12 +40,14 @@ public final class ErasureJob {
 
   /**
    * @param there as in {@link Eraser#look}
+   * @param unwritten how many rows the tables lack
    */
   public ErasureJob(
       MemberId me,
       Supplier<List<MemberId>> there,
       InputQueue queue,
       CommittedStates states,
+      IntSupplier unwritten,
       PurgeJob purge,
       ErasureMetrics metrics,
       HostClock clock) {
@@ -45,6 +55,7 @@ public final class ErasureJob {
     this.there = there;
     this.updates = new OwnUpdates(queue);
     this.states = states;
+    this.unwritten = unwritten;
     this.purge = purge;
     this.metrics = metrics;
     this.clock = clock;
@@ -58,7 +69,8 @@ public final class ErasureJob {
     Optional<Update> step = states.newest(this::read);
     boolean isDecided = step.isPresent() && updates.force(step.get()).isPresent();
     Duration least = isDecided ? Duration.ZERO : metrics.isAnyOpen() ? PAUSE_WAITING : PAUSE_IDLE;
-    long pauseNanos = Math.max(least.toNanos(), PAUSES * (clock.nanos() - beganNanos));
+    int pauses = isDecided && unwritten.getAsInt() <= UNWRITTEN_MAX ? PAUSES_AFTER_STEP : PAUSES;
+    long pauseNanos = Math.max(least.toNanos(), pauses * (clock.nanos() - beganNanos));
     return Duration.ofNanos(Math.min(pauseNanos, PAUSE_MAX.toNanos()));
   }
 

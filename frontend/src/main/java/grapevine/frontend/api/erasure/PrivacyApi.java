@@ -42,7 +42,7 @@ public record PrivacyApi(CallHandler calls) {
   private Shown shown(ErasureQuery.FoundPrivacy found) {
     Settings settings = found.settings().at(calls.isPlayground());
     return new Shown(
-        null,
+        settings.retentionMonths(),
         found.providers().asksForPostcodes(),
         found.providers().asks(),
         settings.onlinePayments(),

@@ -24,6 +24,12 @@ import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.deliveries.ClaimDelivery;
 import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
+import grapevine.ordering.erasure.AdvanceErasure;
+import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.ConfirmErasures;
+import grapevine.ordering.erasure.EraseRows;
+import grapevine.ordering.erasure.ErasureTurns;
+import grapevine.ordering.erasure.Scope;
 import grapevine.ordering.mail.Addressee;
 import grapevine.ordering.mail.AdmitMail;
 import grapevine.ordering.mail.ConfirmAddress;
@@ -639,6 +645,22 @@ class VocabularyJsonTest {
             new ConfirmAddress("p", hashes, 5),
                 "{'op':'confirm-address','personId':'p'," + hashed + ",'atMillis':5}",
             new StopMail("m", true), "{'op':'stop-mail','mailbox':'m','stopped':true}")
+        .forEach(
+            (operation, json) ->
+                assertReadsBack(operation, Operation.class, json.replace('\'', '"')));
+  }
+
+  @Test
+  void the_operations_of_erasures_hold_only_ids() {
+    Map.<Operation, String>of(
+            new AskErasure("e", new Scope("a", List.of("g"), null, null), 5),
+                "{'op':'ask-erasure','id':'e','scope':{'accountId':'a','guestIds':['g']},'atMillis':5}",
+            new AdvanceErasure("e", 2, 5),
+                "{'op':'advance-erasure','id':'e','turn':2,'atMillis':5}",
+            new EraseRows("e", 2, List.of(HASH), 1),
+                "{'op':'erase-rows','id':'e','turn':2,'rows':['" + HASH + "'],'orders':1}",
+            new ConfirmErasures("m", new ErasureTurns.Confirmed(2, 1)),
+                "{'op':'confirm-erasures','member':'m','confirmed':{'executed':2,'purged':1}}")
         .forEach(
             (operation, json) ->
                 assertReadsBack(operation, Operation.class, json.replace('\'', '"')));

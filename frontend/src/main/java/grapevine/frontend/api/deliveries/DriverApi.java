@@ -93,8 +93,9 @@ record DriverApi(CallHandler calls) {
                 driver(call, order.restaurantId(), body.driver())
                     .thenCompose(
                         driver ->
+                            // With the id, because the hash of a name would outlive its erasure.
                             call.update(
-                                call.salted(body),
+                                new To(driver),
                                 new HandOver(
                                     order.id(), driver, Actor.RESTAURANT, call.nowMillis()))))
         .thenCompose(acknowledged -> OrderApi.changed(call));

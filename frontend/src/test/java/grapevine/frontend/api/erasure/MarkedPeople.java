@@ -82,7 +82,10 @@ final class MarkedPeople {
 
   void live() {
     done(
-        "POST", "/v1/vouchers", "{'code':'ONCE','discountPence':100,'limit':9,'limitPerCustomer':1}", operator);
+        "POST",
+        "/v1/vouchers",
+        "{'code':'ONCE','discountPence':100,'limit':9,'limitPerCustomer':1}",
+        operator);
     hireDriver();
     String[] before = guest("g-before");
     orderAndReview(before, "");

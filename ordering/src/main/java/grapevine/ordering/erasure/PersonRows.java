@@ -23,6 +23,7 @@ import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.state.Authored;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Fact;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
@@ -31,6 +32,7 @@ import grapevine.protocol.CallId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -56,13 +58,7 @@ public record PersonRows(Scope scope, CommittedState state) {
     each(
         others(),
         row -> {
-          boolean areAnswersAdded = true;
-          for (OperationRow answer : answersTo(row)) {
-            areAnswersAdded &= remains.add(answer);
-          }
-          if (areAnswersAdded) {
-            remains.add(row);
-          }
+          add(row, remains);
           return !remains.isFull();
         });
     if (scope.accountId() != null) {
@@ -114,9 +110,7 @@ public record PersonRows(Scope scope, CommittedState state) {
     List<RowList> lists = new ArrayList<>();
     for (String id : ids()) {
       // Names and their messages pass to the account that takes a guest over.
-      boolean hasNames =
-          !scope.guestIds().contains(id)
-              || state.fact(AccountFacts.guestKey(id), AccountFacts.GuestFact.class).isEmpty();
+      boolean hasNames = !scope.guestIds().contains(id) || !isTakenOver(id);
       lists.add(RowList.listed(state, Authored.by(id)).filter(row -> hasNames || !isName(row)));
       String inbox = Threads.inboxOf(id);
       if (hasNames) {
@@ -173,12 +167,44 @@ public record PersonRows(Scope scope, CommittedState state) {
     return List.copyOf(ids);
   }
 
-  private static void addAccount(String accountId, Remains remains) throws CommittedState.Outdated {
-    remains.addFact(AccountFacts.accountKey(accountId));
+  /** The rows that are found through this one go first. */
+  private void add(OperationRow row, Remains remains) throws CommittedState.Outdated {
+    boolean isAll = true;
+    for (OperationRow behind :
+        isName(row) || isAccount(row) ? EarlyDecisions.of(row, state) : answersTo(row)) {
+      isAll &= remains.add(behind);
+    }
+    if (isAll) {
+      remains.add(row);
+    }
+  }
+
+  private static boolean isAccount(OperationRow row) {
+    return Objects.equals(row.indexEntry().subject(), IndexEntry.ACCOUNTS);
+  }
+
+  private void addAccount(String accountId, Remains remains) throws CommittedState.Outdated {
+    Optional<OperationRow> account =
+        state.operation(Fact.callId(AccountFacts.accountKey(accountId)));
+    if (account.isPresent()) {
+      add(account.get(), remains);
+    }
+    Optional<OperationRow> owned = state.operation(Fact.callId(AccountFacts.ownedKey(accountId)));
+    if (owned.isPresent()) {
+      EarlyDecisions.of(owned.get(), state).forEach(remains::add);
+    }
     Optional<CallId> created = CanonicalHash.callIdOfAccount(accountId);
     if (created.isPresent()) {
       remains.addFact(ForcedFacts.decisionKey(created.get()));
     }
+  }
+
+  private boolean isTakenOver(String guestId) throws CommittedState.Outdated {
+    Optional<AccountFacts.GuestFact> guest =
+        state.fact(AccountFacts.guestKey(guestId), AccountFacts.GuestFact.class);
+    return guest.isPresent()
+        && AccountFacts.<CommittedState.Outdated>living(state::fact, guest.get().accountId())
+            .isPresent();
   }
 
   /** A guest's id does not open what was done with the account that was made from it. */

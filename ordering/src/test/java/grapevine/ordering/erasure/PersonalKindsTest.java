@@ -47,7 +47,7 @@ class PersonalKindsTest {
       """
       end-session claim-delivery release-delivery adjust-reservation reserve-places pay-at-door
       start-telling take-action announce stop-mail
-      ask-erasure advance-erasure erase-rows confirm-erasures
+      ask-erasure ask-retention advance-erasure erase-rows confirm-erasures
       ask-provider compare-now follow-order mark-repaid note-case note-comparison note-statement
       tick-off issue-voucher end-voucher change-settings raise-level retire-process
       add-webhook switch-webhook test-webhook resend-delivery set-address-exceptions
@@ -69,7 +69,7 @@ class PersonalKindsTest {
       """
       guest link owner owned staff claim told announced mail-stopped erasure erasure-turns
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
-      voucher vouchers vouchers-of webhook webhooks
+      retention voucher vouchers vouchers-of webhook webhooks
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

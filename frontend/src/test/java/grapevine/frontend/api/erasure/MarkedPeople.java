@@ -60,7 +60,8 @@ final class MarkedPeople {
     FakeCluster cluster = frontEnd.cluster();
     cluster.raiseLevel();
     cluster.force(
-        new ChangeSettings(null, null, null, null, null, "https://shop.example", "a@shop.example", null));
+        new ChangeSettings(
+            null, null, null, null, null, "https://shop.example", "a@shop.example", null));
     operator = account("boss", Role.OPERATOR);
     cook = account("vine", Role.RESTAURANT);
     friend = account("friend", Role.CUSTOMER);

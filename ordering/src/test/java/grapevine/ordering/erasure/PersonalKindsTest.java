@@ -32,7 +32,7 @@ class PersonalKindsTest {
   private static final String PERSONAL_REQUESTS =
       """
       create-account delete-account register-name approve-courier set-job give-restaurant
-      issue-link request-mail confirm-address
+      issue-link request-mail confirm-address recorded
       """;
 
   /** Their hashes are salted, or made without the personal data. Their facts are listed below. */
@@ -46,7 +46,7 @@ class PersonalKindsTest {
   private static final String OTHER_OPERATIONS =
       """
       end-session claim-delivery release-delivery adjust-reservation reserve-places pay-at-door
-      start-telling take-action announce stop-mail
+      start-telling take-action announce stop-mail note-export
       ask-erasure ask-retention advance-erasure erase-rows confirm-erasures
       ask-provider compare-now follow-order mark-repaid note-case note-comparison note-statement
       tick-off issue-voucher end-voucher change-settings raise-level retire-process
@@ -69,7 +69,7 @@ class PersonalKindsTest {
       """
       guest link owner owned staff claim told announced mail-stopped erasure erasure-turns
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
-      retention voucher vouchers vouchers-of webhook webhooks
+      record retention voucher vouchers vouchers-of webhook webhooks
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

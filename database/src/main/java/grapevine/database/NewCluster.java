@@ -1,5 +1,7 @@
 package grapevine.database;
 
+import grapevine.ordering.erasure.ErasureList;
+import grapevine.ordering.erasure.ErasuresAgain;
 import grapevine.ordering.state.OrderingState;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
@@ -37,25 +39,42 @@ public final class NewCluster {
   private final Path prepared;
   private final int executed;
   private final int incomplete;
+  private final Repeated repeated;
+  private final long digest;
 
-  private NewCluster(Path prepared, int executed, int incomplete) {
+  /** The erasures that the restore has done, and the orders that they have erased. */
+  public record Repeated(int erasures, long orders) {}
+
+  private NewCluster(Path prepared, int executed, int incomplete, Repeated repeated, long digest) {
     this.prepared = prepared;
     this.executed = executed;
     this.incomplete = incomplete;
+    this.repeated = repeated;
+    this.digest = digest;
+  }
+
+  /** Without a list of erasures. */
+  public static NewCluster prepare(Path backup, Path prepared) throws IOException {
+    return prepare(backup, prepared, ErasureList.EMPTY);
   }
 
   /**
-   * Verifies the backup and prepares the state that all replica managers begin with.
+   * Verifies the backup and prepares the state that all replica managers begin with. It holds
+   * nothing that the listed erasures, or the open ones of the backup, remove (R30).
    *
    * @param prepared a new file for this state; the caller deletes it after the last {@link #plant}
    * @throws DatabaseRefusedException it is not a backup that this program can read
    * @throws DamagedRecordException a row of it is damaged
    */
-  public static NewCluster prepare(Path backup, Path prepared) throws IOException {
+  public static NewCluster prepare(Path backup, Path prepared, ErasureList erasures)
+      throws IOException {
     DatabaseCopy.verify(backup);
     copyDatabase(backup, prepared);
     try (SqliteConnection connection = SqliteConnection.openWriter(prepared)) {
-      NewCluster cluster = executeAll(connection, prepared);
+      NewCluster cluster = executeAll(connection, prepared, new ErasuresAgain(erasures));
+      if (cluster.repeated.erasures() > 0) {
+        purge(connection);
+      }
       connection.gather();
       return cluster;
     } catch (RuntimeException e) {
@@ -76,6 +95,15 @@ public final class NewCluster {
    */
   public int incomplete() {
     return incomplete;
+  }
+
+  public Repeated repeated() {
+    return repeated;
+  }
+
+  /** The digest of the state. It must be the same on all machines of the new cluster. */
+  public long digest() {
+    return digest;
   }
 
   /**
@@ -137,7 +165,18 @@ public final class NewCluster {
     }
   }
 
-  private static NewCluster executeAll(SqliteConnection connection, Path prepared) {
+  /** As {@link FilePurge} does for a running member. */
+  private static void purge(SqliteConnection connection) {
+    FactRequestHashes hashes = new FactRequestHashes(connection);
+    boolean isCleared = false;
+    while (!isCleared) {
+      isCleared = hashes.clearSome();
+    }
+    connection.vacuum(() -> false);
+  }
+
+  private static NewCluster executeAll(
+      SqliteConnection connection, Path prepared, ErasuresAgain erasures) {
     StateRow state = StateRow.read(connection);
     LogTable log = new LogTable(connection, state.logFirst());
     ValueTable table = new ValueTable(connection, connection, state);
@@ -170,11 +209,13 @@ public final class NewCluster {
     for (LogRecord record : unexecuted) {
       incomplete += isCovered(record.update().prev(), all, value) ? 0 : 1;
     }
+    Schema.requireKnown(value.level());
+    all = new OfflineErasures(connection, table, value).run(erasures, all);
     // Every member begins with all of these records, so they are settled. Nobody has made a new
     // record yet. The forced log begins anew.
     VectorTimestamp begun = all.withForced((all.forced() / FORCED_STEP + 1) * FORCED_STEP);
     Timestamps beginning = new Timestamps(begun, all.withForced(0), begun, 0, 0, lamport);
-    Schema.requireKnown(value.level());
+
     StateRow tables =
         new StateRow(beginning, value.digest(), value.sequence(), log.last() + 1, log.last());
     table.write(value.recent(), tables, value.openWork().hasOrphans());
@@ -183,7 +224,8 @@ public final class NewCluster {
     connection.update("DELETE FROM identity");
     tables.write(connection);
     connection.commit();
-    return new NewCluster(prepared, unexecuted.size(), incomplete);
+    Repeated repeated = new Repeated(erasures.erasures(), erasures.orders());
+    return new NewCluster(prepared, unexecuted.size(), incomplete, repeated, value.digest());
   }
 
   private static boolean isCovered(Token prev, VectorTimestamp all, OrderingState value) {

@@ -30,6 +30,7 @@ import grapevine.replica.endpoint.SnapshotEndpoint;
 import grapevine.replica.endpoint.StatusBroadcast;
 import grapevine.replica.endpoint.StatusPage;
 import grapevine.replica.erasure.ErasureJob;
+import grapevine.replica.erasure.ErasureListFile;
 import grapevine.replica.erasure.ErasureMetrics;
 import grapevine.replica.erasure.PurgeJob;
 import grapevine.replica.expiry.Expiry;
@@ -125,6 +126,7 @@ final class ReplicaParts {
   private final Adjuster adjuster;
   private final OutboxJob outbox;
   private final PurgeJob purge;
+  private final ErasureListFile erasureList;
   private final ErasureJob erasure;
   private final Map<String, ProviderWorker> workers = new TreeMap<>();
   private final Chaos chaos;
@@ -292,6 +294,7 @@ final class ReplicaParts {
     adjuster = new Adjuster(view, queue, owned(database.adjustments()));
     outbox = outbox(performers);
     purge = new PurgeJob(configuration.data(), forced, database, space, snapshots, clock);
+    erasureList = new ErasureListFile(configuration.data(), configuration.clusterKey().clusterId());
     erasure = erasure();
     providers.sources().forEach(source -> workers.put(source.provider(), worker(source)));
     gauges();
@@ -321,6 +324,7 @@ final class ReplicaParts {
         owned(database.newReader()),
         database::recentRows,
         purge,
+        erasureList,
         new ErasureMetrics(process, clock),
         clock);
   }
@@ -413,6 +417,7 @@ final class ReplicaParts {
         () -> ProvidersPage.of(configuration.name(), providers.health().get()),
         process,
         new SnapshotEndpoint(snapshots),
+        erasureList::text,
         new PhotoEndpoint(
             configuration.name(), photos.photos(), tls.level(), photos::memberCount, scheduler),
         operations,

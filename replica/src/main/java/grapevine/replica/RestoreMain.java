@@ -6,8 +6,10 @@ import grapevine.database.DatabaseRefusedException;
 import grapevine.database.DiskRoom;
 import grapevine.database.NewCluster;
 import grapevine.database.StorageFailedException;
+import grapevine.ordering.erasure.ErasureListText;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.MemberId;
+import grapevine.replica.erasure.FoundErasures;
 import grapevine.replica.photo.RestoredPhotos;
 import grapevine.replica.process.ExitCode;
 import grapevine.replica.process.ReplicaConfiguration;
@@ -19,8 +21,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -39,7 +43,11 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExample:%n",
     footer = {
       "  grapevine restore monday.db --data /srv/grapevine --cluster-key old/cluster.key",
-      "  launch.sh --detach --data /srv/grapevine"
+      "  launch.sh --detach --data /srv/grapevine",
+      "",
+      "People who were erased after the backup are erased again. The lists for that are",
+      "the files erasures*.txt beside FILE, beside the cluster key, and in the old",
+      "replica managers' directories there."
     },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
@@ -83,6 +91,12 @@ final class RestoreMain implements Callable<Integer> {
       description = "copied into DIR: with the old key the old tokens and guests stay valid")
   private Path clusterKey;
 
+  @Option(
+      names = "--erasures",
+      paramLabel = "FILE",
+      description = "a further list of erasures to do again; can be given several times")
+  private List<Path> erasureLists = new ArrayList<>();
+
   @SuppressWarnings("UnusedVariable") // that the option exists is enough for picocli
   @Option(names = "--help", usageHelp = true, description = "this text")
   private boolean isHelpWanted;
@@ -91,9 +105,10 @@ final class RestoreMain implements Callable<Integer> {
   public Integer call() {
     List<String> members = members();
     byte[] key = key();
+    FoundErasures erasures = erasures();
     try {
       refuseUsedDirectory();
-      restore(members, key);
+      restore(members, key, erasures);
       return ExitCode.STOPPED.number();
     } catch (DatabaseRefusedException e) {
       return failed(ExitCode.DATABASE_REFUSED, e.getMessage());
@@ -111,12 +126,13 @@ final class RestoreMain implements Callable<Integer> {
     }
   }
 
-  private void restore(List<String> members, byte[] key) throws IOException {
+  private void restore(List<String> members, byte[] key, FoundErasures erasures)
+      throws IOException {
     Files.createDirectories(data);
     Path prepared = data.resolve("restoring.db");
     Files.deleteIfExists(prepared);
     try {
-      NewCluster cluster = NewCluster.prepare(backup, prepared);
+      NewCluster cluster = NewCluster.prepare(backup, prepared, erasures.list());
       SecureRandom random = new SecureRandom();
       for (String member : members) {
         cluster.plant(data.resolve(member), new MemberId(member, 1 + (random.nextLong() >>> 2)));
@@ -129,7 +145,7 @@ final class RestoreMain implements Callable<Integer> {
       Files.writeString(
           data.resolve(SETTINGS_FILE),
           "# Written by grapevine restore.\nformat=1\nreplicas=" + members.size() + "\n");
-      report(members, cluster, photos);
+      report(members, cluster, photos, erasures);
     } finally {
       Files.deleteIfExists(prepared);
     }
@@ -144,7 +160,8 @@ final class RestoreMain implements Callable<Integer> {
     Files.write(file, key);
   }
 
-  private void report(List<String> members, NewCluster cluster, RestoredPhotos photos) {
+  private void report(
+      List<String> members, NewCluster cluster, RestoredPhotos photos, FoundErasures erasures) {
     say("Restored " + backup + " for " + String.join(", ", members) + " in " + data);
     if (cluster.executed() > 0) {
       say(
@@ -153,6 +170,7 @@ final class RestoreMain implements Callable<Integer> {
               + cluster.incomplete()
               + " of them depend on what the backup does not hold");
     }
+    reportErasures(cluster, erasures);
     if (photos.restored() > 0) {
       say("Photos restored: " + photos.restored());
     }
@@ -181,6 +199,34 @@ final class RestoreMain implements Callable<Integer> {
       // launch.sh would start a cluster without the members on other machines.
       members.forEach(member -> say("Start " + member + ": " + startOf(member)));
     }
+  }
+
+  private void reportErasures(NewCluster cluster, FoundErasures erasures) {
+    erasures.used().forEach(this::say);
+    erasures.warnings().forEach(warning -> say("WARNING: " + warning));
+    NewCluster.Repeated repeated = cluster.repeated();
+    if (repeated.erasures() > 0) {
+      say("Erasures done again: " + repeated.erasures() + "; orders erased: " + repeated.orders());
+    } else if (!erasures.used().isEmpty()) {
+      say("The backup has all listed erasures already.");
+    }
+    if (erasures.used().isEmpty()) {
+      say(
+          "WARNING: No list of erasures was found, so people who were erased after the backup are back.");
+      say(
+          "If there were any, empty "
+              + data
+              + " and restore again with --erasures FILE. Each old replica manager has the file "
+              + ErasureListText.NAME
+              + " in its directory.");
+    }
+    // Members that begin with different states would never become equal.
+    say(
+        "State "
+            + HexFormat.of().toHexDigits(cluster.digest())
+            + (names == null
+                ? ""
+                : ". Start only if each machine prints the same; else give all the same backup and lists."));
   }
 
   private String startOf(String member) {
@@ -277,6 +323,21 @@ final class RestoreMain implements Callable<Integer> {
       return Files.readAllBytes(clusterKey);
     } catch (IOException | IllegalArgumentException e) {
       throw wrong("cannot read the cluster key " + clusterKey + ": " + e.getMessage());
+    }
+  }
+
+  private FoundErasures erasures() {
+    try {
+      FoundErasures found =
+          new FoundErasures(
+              clusterKey == null
+                  ? Optional.empty()
+                  : Optional.of(ClusterKey.read(clusterKey).clusterId()));
+      erasureLists.forEach(found::add);
+      found.search(backup, Optional.ofNullable(clusterKey));
+      return found;
+    } catch (IOException | IllegalArgumentException e) {
+      throw wrong(e.getMessage());
     }
   }
 

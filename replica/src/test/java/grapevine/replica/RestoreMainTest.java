@@ -2,14 +2,21 @@ package grapevine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.Hash128;
+import grapevine.common.security.ClusterKey;
 import grapevine.common.snapshot.SnapshotDownload;
 import grapevine.common.tls.ClusterTls;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.erasure.ErasureList;
+import grapevine.ordering.erasure.ErasureListText;
+import grapevine.ordering.erasure.Scope;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.PendingWrite;
 import grapevine.protocol.ReplicaReply.QueryReply;
 import grapevine.protocol.ReplicaReply.UpdateReply;
 import grapevine.protocol.Token;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -29,6 +36,8 @@ import picocli.CommandLine;
 /** From a backup of one cluster to another cluster that serves it. */
 class RestoreMainTest {
   private static final int ORDERS = 30;
+  private static final String KEY = "00112233445566778899aabbccddeeff";
+  private static final String CLUSTER = ClusterKey.of(KEY).clusterId();
 
   @TempDir private static Path before;
   private static byte[] backedUp;
@@ -65,7 +74,7 @@ class RestoreMainTest {
 
   @Test
   void a_restored_cluster_of_three_serves_all_orders_and_takes_new_ones() throws Exception {
-    Path key = Files.writeString(directory.resolve("key"), "00112233445566778899aabbccddeeff");
+    Path key = Files.writeString(directory.resolve("key"), KEY);
     assertThat(restore("--cluster-key", key.toString())).isZero();
     Path data = directory.resolve("new");
     assertThat(data.resolve("cluster.key")).hasSameBinaryContentAs(key);
@@ -113,7 +122,7 @@ class RestoreMainTest {
   @Test
   void the_next_command_has_the_old_port_and_the_new_directory() throws Exception {
     Path old = Files.createDirectory(directory.resolve("old"));
-    Path key = Files.writeString(old.resolve("cluster.key"), "00112233445566778899aabbccddeeff");
+    Path key = Files.writeString(old.resolve("cluster.key"), KEY);
     Files.writeString(
         old.resolve("cluster.conf"),
         "# Written\nformat=1\nport=18080\ndemo=0\nstripe_key_file=/a key\n");
@@ -128,6 +137,67 @@ class RestoreMainTest {
                 + " --port 18080 --no-demo --stripe-key-file '/a key'");
   }
 
+  @Test
+  void without_a_list_of_erasures_it_warns() {
+    assertThat(restore()).isZero();
+    assertThat(said.toString()).contains("WARNING: No list of erasures was found", "--erasures");
+  }
+
+  @Test
+  void it_merges_the_given_lists_with_those_beside_the_backup_and_the_key() throws Exception {
+    Path old = Files.createDirectories(directory.resolve("old/rm2")).getParent();
+    Path key = Files.writeString(old.resolve("cluster.key"), KEY);
+    Path given = writeList(directory.resolve("mailed"), CLUSTER, 1);
+    Path beside =
+        writeList(directory.resolve(ErasureListText.nameBesideBackups(CLUSTER)), CLUSTER, 2);
+    Path ofMember = writeList(old.resolve("rm2").resolve(ErasureListText.NAME), CLUSTER, 1, 3);
+    Path foreign = writeList(directory.resolve("erasures-ffff0000.txt"), "ffff0000", 4);
+    Path empty = Files.createFile(old.resolve(ErasureListText.NAME));
+    assertThat(restore("--cluster-key", key.toString(), "--erasures", given.toString())).isZero();
+    assertThat(said.toString())
+        .contains(
+            given + " (1, ",
+            beside + " (1, ",
+            ofMember + " (2, ",
+            "WARNING: " + foreign + " is of cluster ffff0000",
+            "WARNING: " + empty + " is empty",
+            "Erasures done again: 3; orders erased: 3")
+        .doesNotContain("No list");
+  }
+
+  @Test
+  void machines_print_the_same_state_only_if_they_have_the_same_erasures() throws Exception {
+    String one = writeList(directory.resolve("one"), CLUSTER, 1).toString();
+    String two = writeList(directory.resolve("two"), CLUSTER, 2).toString();
+    String state = stateOf("rm1", "--erasures", one, "--erasures", two);
+    assertThat(stateOf("rm2", "--erasures", two, "--erasures", one)).isEqualTo(state);
+    assertThat(stateOf("rm3", "--erasures", one)).isNotEqualTo(state);
+  }
+
+  @Test
+  void a_list_that_is_cut_off_is_refused_if_named_and_used_with_a_warning_if_found()
+      throws Exception {
+    Path list = writeList(directory.resolve(ErasureListText.NAME), CLUSTER, 1, 2);
+    String text = Files.readString(list);
+    Files.writeString(list, text.substring(0, text.indexOf("e-2")));
+    assertThat(restore("--erasures", list.toString())).isEqualTo(2);
+    assertThat(errors.toString()).contains(list + " is cut off");
+    assertThat(directory.resolve("new")).doesNotExist();
+    assertThat(restore()).isZero();
+    assertThat(said.toString())
+        .contains("WARNING: " + list + " is cut off", "Erasures done again: 1;");
+  }
+
+  @Test
+  void lists_of_two_clusters_need_the_key_and_a_backup_is_no_list() throws Exception {
+    assertThat(restore("--erasures", backup.toString())).isEqualTo(2);
+    assertThat(errors.toString()).contains(backup + " is no list of erasures");
+    writeList(directory.resolve("erasures-1.txt"), CLUSTER, 1);
+    writeList(directory.resolve("erasures-2.txt"), "ffff0000", 2);
+    assertThat(restore()).isEqualTo(2);
+    assertThat(errors.toString()).contains("ffff0000: give --cluster-key");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -136,11 +206,35 @@ class RestoreMainTest {
         "--name rm!",
         "--name rm1 --replicas 2",
         "--cluster-key nowhere",
+        "--erasures nowhere",
         "--nonsense"
       })
   void wrong_arguments_are_one_line_and_exit_code_2(String arguments) {
     assertThat(restore(arguments.split(" "))).isEqualTo(2);
     assertThat(errors.toString().lines()).hasSize(1);
+  }
+
+  /** Each erasure has the order with its number. */
+  private static Path writeList(Path file, String cluster, int... orders) throws IOException {
+    List<ErasureList.Entry> entries = new ArrayList<>();
+    for (int n : orders) {
+      entries.add(
+          new ErasureList.Entry(
+              "e-" + n, n, Scope.ofOrders(List.of(CanonicalHash.orderId(new Hash128(n, n))))));
+    }
+    return Files.write(file, new ErasureListText(cluster, new ErasureList(entries)).bytes());
+  }
+
+  private String stateOf(String member, String... lists) {
+    List<String> arguments = new ArrayList<>(List.of(lists));
+    arguments.addAll(List.of("--name", member, "--data", directory.resolve(member).toString()));
+    said.getBuffer().setLength(0);
+    assertThat(restore(arguments.toArray(String[]::new))).isZero();
+    return said.toString()
+        .lines()
+        .filter(line -> line.startsWith("State "))
+        .findAny()
+        .orElseThrow();
   }
 
   private int restore(String... more) {

@@ -51,13 +51,18 @@ public final class BackupFile {
       if (!isReplacing && Files.exists(file)) {
         throw new FileAlreadyExistsException(file + " was created by another program meanwhile");
       }
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel folder = FileChannel.open(file.getParent())) {
-        folder.force(true);
-      }
+      putInPlace(part, file);
       return new Contents(Files.size(file), photos.saved(), photos.lacking());
     } finally {
       Files.deleteIfExists(part);
+    }
+  }
+
+  /** Renames a synced file, so that the new name survives a power cut. */
+  static void putInPlace(Path part, Path file) throws IOException {
+    Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+    try (FileChannel folder = FileChannel.open(file.getParent())) {
+      folder.force(true);
     }
   }
 }

@@ -2,18 +2,23 @@ package grapevine.client.command;
 
 import grapevine.api.Request;
 import grapevine.client.admin.BackupFile;
+import grapevine.client.admin.ErasureListDownload;
 import grapevine.client.json.Cluster;
 import grapevine.client.json.Codec;
 import grapevine.client.request.Connection;
 import grapevine.client.request.ExitCode;
 import grapevine.client.text.Screen;
+import grapevine.common.security.ClusterKey;
 import grapevine.common.tls.ClusterTls;
+import grapevine.ordering.erasure.ErasureListText;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -29,6 +34,8 @@ import picocli.CommandLine.Parameters;
       "  grapevine backup /backups/monday.db --cluster-key data/cluster.key",
       "  grapevine backup monday.db --cluster-key data/cluster.key \\",
       "    --replica http://10.0.0.1:7100",
+      "  grapevine backup /backups --erasures-only --cluster-key data/cluster.key",
+      "Beside FILE it keeps the list of erasures, which a restore does again.",
       "Keep the cluster key with it. To restore the backup: ./grapevine restore"
     })
 final class BackupCommand extends Invocation implements Callable<Integer> {
@@ -36,7 +43,18 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
   private static final double MEGABYTE = 1e6;
 
   private record Backup(
-      String file, String replicaManager, long bytes, int photos, List<String> lackingPhotos) {}
+      String file,
+      String replicaManager,
+      long bytes,
+      int photos,
+      List<String> lackingPhotos,
+      Erasures erasures) {}
+
+  private record Erasures(String file, int count) {
+    String line() {
+      return "List of erasures: %s (%,d)".formatted(file, count);
+    }
+  }
 
   @Mixin private ConnectionOptions connection;
 
@@ -56,6 +74,11 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
   @Option(names = "--force", description = "Replace FILE if it exists.")
   private boolean isForced;
 
+  @Option(
+      names = "--erasures-only",
+      description = "Only update the list of erasures. FILE is the list, or its folder.")
+  private boolean isErasuresOnly;
+
   @Option(names = "--json", description = "Print file, replica manager and size as JSON.")
   private boolean json;
 
@@ -64,11 +87,30 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Screen screen = screen();
-    if (!isForced && Files.exists(file)) {
+    if (!isErasuresOnly && !isForced && Files.exists(file)) {
       throw new UsageException(
           file + " already exists: choose another FILE, or replace it with --force");
     }
-    ClusterTls tls = ClusterTls.ofOperator(clusterKey.read());
+    ClusterKey key = clusterKey.read();
+    return isErasuresOnly ? fetchErasures(screen, key) : backUp(screen, key);
+  }
+
+  private int fetchErasures(Screen screen, ClusterKey key) {
+    Path list =
+        Files.isDirectory(file)
+            ? file.resolve(ErasureListText.nameBesideBackups(key.clusterId()))
+            : file;
+    try {
+      Optional<Erasures> erasures = keepErasures(screen, list, key, candidates());
+      erasures.ifPresent(kept -> screen.line(json ? Codec.write(kept) : kept.line()));
+      return (erasures.isPresent() ? ExitCode.DONE : ExitCode.UNREACHABLE).number();
+    } catch (IOException e) {
+      throw new UsageException(notKept(e) + ". Choose another FILE");
+    }
+  }
+
+  private int backUp(Screen screen, ClusterKey key) throws InterruptedException {
+    ClusterTls tls = ClusterTls.ofOperator(key);
     List<String> problems = new ArrayList<>();
     List<URI> candidates = candidates();
     for (URI replica : candidates) {
@@ -82,7 +124,7 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
                     (done, total) ->
                         showProgress(screen, "%.1f of %.1f MB", done / MEGABYTE, total / MEGABYTE),
                     (done, total) -> showProgress(screen, "%,d of %,d photos", done, total));
-        report(screen, replica, contents);
+        report(screen, replica, contents, keepErasuresBeside(screen, key, candidates));
         return ExitCode.DONE.number();
       } catch (IOException e) {
         screen.notice("No backup from " + replica + ": " + e.getMessage());
@@ -96,7 +138,39 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
     return ExitCode.UNREACHABLE.number();
   }
 
-  private void report(Screen screen, URI replica, BackupFile.Contents contents) {
+  /** The backup is good without the list, so a failure is only reported. */
+  private Optional<Erasures> keepErasuresBeside(
+      Screen screen, ClusterKey key, List<URI> candidates) {
+    try {
+      Path list = file.resolveSibling(ErasureListText.nameBesideBackups(key.clusterId()));
+      return keepErasures(screen, list, key, candidates);
+    } catch (IOException e) {
+      screen.notice(notKept(e));
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<Erasures> keepErasures(
+      Screen screen, Path list, ClusterKey key, List<URI> candidates) throws IOException {
+    ErasureListDownload.Result result =
+        new ErasureListDownload(list, key.clusterId())
+            .fetch(candidates, ClusterTls.ofOperator(key));
+    result.problems().forEach(screen::notice);
+    if (result.erasures().isEmpty()) {
+      screen.notice("No replica manager sent the list of erasures, so " + list + " is not updated");
+      return Optional.empty();
+    }
+    return Optional.of(new Erasures(list.toString(), result.erasures().getAsInt()));
+  }
+
+  private static String notKept(IOException e) {
+    // The message of a FileSystemException is only a path.
+    return "The list of erasures is not updated: "
+        + (e instanceof FileSystemException ? "cannot write there (" + e + ")" : e.getMessage());
+  }
+
+  private void report(
+      Screen screen, URI replica, BackupFile.Contents contents, Optional<Erasures> erasures) {
     List<String> lacking = contents.lackingPhotos();
     String photos = contents.photos() == 0 ? "" : "; photos: %,d".formatted(contents.photos());
     screen.line(
@@ -107,9 +181,11 @@ final class BackupCommand extends Invocation implements Callable<Integer> {
                     replica.toString(),
                     contents.bytes(),
                     contents.photos(),
-                    lacking))
+                    lacking,
+                    erasures.orElse(null)))
             : "Backed up %s from %s (%,d bytes%s)"
                 .formatted(file, replica, contents.bytes(), photos));
+    erasures.filter(kept -> !json).ifPresent(kept -> screen.line(kept.line()));
     if (!lacking.isEmpty()) {
       screen.notice(
           "Photos that the backup lacks: "

@@ -121,7 +121,7 @@ class ReleasedDataTest {
     }
   }
 
-  private static Path released() {
+  static Path released() {
     try {
       return Path.of(ReleasedDataTest.class.getResource("/released").toURI());
     } catch (URISyntaxException e) {
@@ -129,7 +129,7 @@ class ReleasedDataTest {
     }
   }
 
-  private static void unzip(Path archive, Path target) throws IOException {
+  static void unzip(Path archive, Path target) throws IOException {
     try (FileSystem zip = FileSystems.newFileSystem(archive);
         Stream<Path> files = Files.walk(zip.getPath("/"))) {
       for (Path file : (Iterable<Path>) files::iterator) {

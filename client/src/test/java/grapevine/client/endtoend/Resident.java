@@ -1,5 +1,7 @@
 package grapevine.client.endtoend;
 
+import static grapevine.client.endtoend.Polling.await;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -105,6 +107,12 @@ final class Resident {
 
   JsonNode post(String path, String json) {
     return frontEnds.send(Call.write(path, tree(json), key())).json();
+  }
+
+  /** Waits until the erasure of this answer is complete. */
+  void awaitErasure(JsonNode asked) {
+    String path = "/v1/erasures/" + asked.path("id").asText();
+    await().until(() -> get(path), erasure -> erasure.path("stage").asText().equals("COMPLETE"));
   }
 
   void put(String path, String json) {

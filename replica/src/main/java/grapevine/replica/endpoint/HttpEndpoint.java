@@ -7,6 +7,7 @@ import grapevine.common.release.ClusterLevel;
 import grapevine.common.release.FeatureLevel;
 import grapevine.common.tls.CertificateIssuer;
 import grapevine.common.tls.ProcessIdentity;
+import grapevine.ordering.erasure.ErasureList;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.link.IncomingLink;
 import grapevine.replica.link.IncomingLinks;
@@ -42,6 +43,7 @@ public final class HttpEndpoint extends Handler.Abstract {
           Map.entry(LiveViewEndpoint.CHAOS, "PUT"),
           Map.entry("/internal/link", "GET"),
           Map.entry(SnapshotEndpoint.PATH, "GET"),
+          Map.entry(ErasureList.PATH, "GET"),
           Map.entry(CertificateIssuer.PATH, "POST"),
           Map.entry(LiveViewEndpoint.STEPS, "GET"));
 
@@ -66,6 +68,7 @@ public final class HttpEndpoint extends Handler.Abstract {
   private final Supplier<ProvidersPage> providersPage;
   private final ProcessMetrics metrics;
   private final SnapshotEndpoint snapshots;
+  private final Supplier<Optional<byte[]>> erasureList;
   private final PhotoEndpoint photos;
   private final OperationSource operations;
   private final MemberEndpoint members;
@@ -83,6 +86,7 @@ public final class HttpEndpoint extends Handler.Abstract {
       Supplier<ProvidersPage> providersPage,
       ProcessMetrics metrics,
       SnapshotEndpoint snapshots,
+      Supplier<Optional<byte[]>> erasureList,
       PhotoEndpoint photos,
       OperationSource operations,
       MemberEndpoint members,
@@ -98,6 +102,7 @@ public final class HttpEndpoint extends Handler.Abstract {
     this.providersPage = providersPage;
     this.metrics = metrics;
     this.snapshots = snapshots;
+    this.erasureList = erasureList;
     this.photos = photos;
     this.operations = operations;
     this.members = members;
@@ -158,6 +163,7 @@ public final class HttpEndpoint extends Handler.Abstract {
     switch (path) {
       case "/internal/link" -> link(exchange);
       case SnapshotEndpoint.PATH -> snapshots.serve(exchange);
+      case ErasureList.PATH -> erasures(exchange);
       case "/admin/status" -> exchange.readJson(body -> order(body, exchange));
       case LiveViewEndpoint.CHAOS -> exchange.readJson(body -> liveView.order(body, exchange));
       case CertificateIssuer.PATH -> exchange.readJson(body -> certificates.serve(body, exchange));
@@ -180,6 +186,14 @@ public final class HttpEndpoint extends Handler.Abstract {
     } else {
       exchange.refuse(404, "OPERATION_UNKNOWN", "no such operation is executed here");
     }
+  }
+
+  private void erasures(Exchange exchange) {
+    erasureList
+        .get()
+        .ifPresentOrElse(
+            text -> exchange.give("text/plain", text),
+            () -> exchange.refuse(503, "NOT_READY", "the list is being read: try again"));
   }
 
   private void link(Exchange exchange) {

@@ -34,6 +34,7 @@ public final class ErasureJob {
   private final CommittedStates states;
   private final IntSupplier unwritten;
   private final PurgeJob purge;
+  private final ErasureListFile list;
   private final ErasureMetrics metrics;
   private final HostClock clock;
   private final Eraser eraser;
@@ -49,6 +50,7 @@ public final class ErasureJob {
       CommittedStates states,
       IntSupplier unwritten,
       PurgeJob purge,
+      ErasureListFile list,
       ErasureMetrics metrics,
       HostClock clock) {
 
@@ -57,6 +59,7 @@ public final class ErasureJob {
     this.states = states;
     this.unwritten = unwritten;
     this.purge = purge;
+    this.list = list;
     this.metrics = metrics;
     this.clock = clock;
     this.eraser = new Eraser(me);
@@ -81,6 +84,7 @@ public final class ErasureJob {
     if (metrics.isAnyOpen()) {
       eraser.toPurge(state, heard).ifPresent(turn -> purge.want(turn, forcedIndex));
     }
-    return eraser.look(state, heard, clock.millis());
+    // R30: a member confirms no erasure that its list lacks.
+    return list.keep(state) ? eraser.look(state, heard, clock.millis()) : Optional.empty();
   }
 }

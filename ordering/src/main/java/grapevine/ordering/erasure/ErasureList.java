@@ -1,0 +1,96 @@
+package grapevine.ordering.erasure;
+
+import grapevine.ordering.Bounds;
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.state.CommittedState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The erasures that a restore must do again (R30). It names nobody, so it may outlive all backups.
+ * Copies of any age can be merged in any order. {@link ErasureListText} is its form in a file.
+ *
+ * @param entries the oldest first, each id once, and of retention only the one that reaches
+ *     furthest
+ */
+public record ErasureList(List<Entry> entries) {
+  /** Where a replica manager serves its list. */
+  public static final String PATH = "/internal/erasures";
+
+  public static final ErasureList EMPTY = new ErasureList(List.of());
+
+  /** One erasure. That of a person is listed as soon as it is asked for. */
+  public record Entry(String id, long askedAtMillis, Scope scope) {
+    public Entry {
+      Bounds.required("id", id, Bounds.ID_CHARS);
+      Bounds.present("scope", scope);
+    }
+
+    /**
+     * Also lists the guest from which the account was made. An older backup may know the person
+     * only as that guest. Empty while retention is erasing, because an operator can still narrow
+     * it.
+     */
+    public static Optional<Entry> of(Erasure erasure, CommittedState state)
+        throws CommittedState.Outdated {
+      Scope scope = erasure.scope();
+      if (scope.beforeMillis() != null && erasure.stage().compareTo(Erasure.Stage.PURGING) < 0) {
+        return Optional.empty();
+      }
+      SortedSet<String> guests = new TreeSet<>(scope.guestIds());
+      formerGuest(scope, state).filter(id -> guests.size() < Scope.IDS_MAX).ifPresent(guests::add);
+      return Optional.of(new Entry(erasure.id(), erasure.askedAtMillis(), with(scope, guests)));
+    }
+
+    /**
+     * The scope for a state. If that has the account, the former guest must not be named, because a
+     * guest's id does not open what was done with the account.
+     */
+    Scope scopeIn(CommittedState state) throws CommittedState.Outdated {
+      SortedSet<String> guests = new TreeSet<>(scope.guestIds());
+      formerGuest(scope, state).ifPresent(guests::remove);
+      return with(scope, guests);
+    }
+
+    private static Optional<String> formerGuest(Scope scope, CommittedState state)
+        throws CommittedState.Outdated {
+      return scope.accountId() == null
+          ? Optional.empty()
+          : state
+              .fact(AccountFacts.accountKey(scope.accountId()), AccountFacts.AccountFact.class)
+              .map(AccountFacts.AccountFact::customerId)
+              .filter(id -> !id.equals(scope.accountId()));
+    }
+
+    private static Scope with(Scope scope, SortedSet<String> guests) {
+      return new Scope(
+          scope.accountId(), List.copyOf(guests), scope.orderIds(), scope.beforeMillis());
+    }
+  }
+
+  public ErasureList {
+    Comparator<Entry> oldestFirst =
+        Comparator.comparingLong(Entry::askedAtMillis).thenComparing(Entry::id);
+    Map<String, Entry> byId = new TreeMap<>();
+    entries.stream()
+        .filter(entry -> entry.scope().beforeMillis() == null)
+        .forEach(entry -> byId.putIfAbsent(entry.id(), entry));
+    entries.stream()
+        .filter(entry -> entry.scope().beforeMillis() != null)
+        .max(
+            Comparator.comparing((Entry entry) -> entry.scope().beforeMillis())
+                .thenComparing(oldestFirst))
+        .ifPresent(entry -> byId.put(entry.id(), entry));
+    entries = byId.values().stream().sorted(oldestFirst).toList();
+  }
+
+  public ErasureList plus(ErasureList other) {
+    return new ErasureList(Stream.concat(entries.stream(), other.entries.stream()).toList());
+  }
+}

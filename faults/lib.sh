@@ -16,6 +16,7 @@ added=() retired=() # numbers of the replica managers that joined later, and of 
 rejoined=() # names of founders that joined again
 checker_command=(check) checker_options=() replica_options=() frontend_options=()
 counted=acknowledged # what the checker counts in its progress file and its last line
+acknowledged_at_first=20 # before the first cycle
 last_line='N cycles, M acknowledged, 0 lost, 0 duplicated'
 release='' # directory of the version to start processes from; empty for this one
 client=() # command that runs the commands of clients, such as "ip netns exec ..."
@@ -267,6 +268,12 @@ end_now() { # name; kills it with SIGKILL and waits until it is gone
   while is_running "$1"; do sleep 0.01; done
 }
 
+kill_together() { # names
+  local name
+  for name in "$@"; do kill -KILL "$(pid_of "$name")"; done
+  for name in "$@"; do end_now "$name"; done
+}
+
 freeze() { # name; returns when none of its threads runs any more, not even in the kernel
   local pid stat
   pid=$(pid_of "$1") || return 0
@@ -340,7 +347,7 @@ start_checker() {
     --at-least $((acknowledged_a_cycle * cycles)) ${checker_options[@]+"${checker_options[@]}"} \
     >"$work/report" 2>"$work/checker.log" &
   checker=$!
-  await_acknowledged 20
+  await_acknowledged "$acknowledged_at_first"
 }
 
 acknowledged() { cat "$work/progress" 2>/dev/null || echo 0; }

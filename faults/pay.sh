@@ -87,11 +87,7 @@ judge() {
   echo "killed at $((${#points[@]} - ${#missed[@]})) of ${#points[@]} points${missed[0]+; not at ${missed[*]}}"
 }
 
-kill_victims() {
-  local name
-  for name in "${victims[@]}"; do kill -KILL "$(pid_of "$name")"; done
-  for name in "${victims[@]}"; do end_now "$name"; done
-}
+kill_victims() { kill_together "${victims[@]}"; }
 
 # --- the stand-in -------------------------------------------------------------------------------------------------
 

@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
       "  grapevine check --front-ends http://127.0.0.1:8080,http://127.0.0.1:8081 --json",
       "  grapevine check race --help        many clients compete for the same things",
       "  grapevine check pay --help         customers pay through the stand-in for Stripe",
+      "  grapevine check erase --help       customers are erased, and their files searched",
       "  grapevine check requests --help    send requests that are made from the contract",
       "",
       "The load ends after --seconds, on TERM or on Ctrl-C.",
@@ -83,6 +84,7 @@ public final class FaultsMain extends CheckCommand {
         switch (args.length == 0 ? "" : args[0]) {
           case "race" -> new RaceMain().commandLine("--help").execute(rest);
           case "pay" -> new PayMain().commandLine("--help").execute(rest);
+          case "erase" -> new EraseMain().commandLine("--help").execute(rest);
           case "requests" -> new RequestsMain().commandLine("--help").execute(rest);
           default -> commandLine().execute(args);
         });

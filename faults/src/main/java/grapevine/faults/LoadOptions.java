@@ -33,7 +33,7 @@ final class LoadOptions {
   @Option(
       names = "--progress",
       paramLabel = "FILE",
-      description = "file that always holds the number of acknowledged writes, or of paid orders")
+      description = "file that always holds the number of writes, paid orders or erased people")
   Path progress;
 
   @Option(
@@ -68,7 +68,7 @@ final class LoadOptions {
       defaultValue = "1",
       paramLabel = "N",
       description =
-          "fail with fewer acknowledged writes, or paid orders (default: ${DEFAULT-VALUE})")
+          "fail with fewer writes, paid orders or erased people (default: ${DEFAULT-VALUE})")
   long atLeast;
 
   /** Checks the options. {@code timeout} limits one try; the others are as in {@link Settings}. */

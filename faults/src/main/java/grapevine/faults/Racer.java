@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 final class Racer {
 
   /** Not a secret: these accounts have nothing to protect. */
-  private static final String PASSWORD = "a racer has nothing to hide";
+  static final String PASSWORD = "a racer has nothing to hide";
 
   private final FrontEndCalls calls;
   private final RetryingClient client;
@@ -81,6 +81,14 @@ final class Racer {
     token = other.token;
     session = other.session;
     return this;
+  }
+
+  /** The next call also depends on what the other one has seen. */
+  void hearFrom(Racer other) {
+    token =
+        token
+            .map(mine -> mine + other.token.map(theirs -> "," + theirs).orElse(""))
+            .or(() -> other.token);
   }
 
   /** Makes a call without which the check cannot start, and returns the body of its answer. */

@@ -24,11 +24,7 @@ record Shop(StandInClient standIn, long pricePence, Duration patience) {
       FrontEndCalls calls,
       Duration patience)
       throws InterruptedException {
-    String name = "Owner " + run;
-    owner.enterAs("RESTAURANT", name, call -> call.as(credential), calls);
-    byte[] account = Json.bytes(Map.of("account", name));
-    String path = "/v1/restaurants/" + Basket.RESTAURANT + "/owner";
-    owner.prepare(Call.put(path, account, run + "-owner").as(credential), "the owner");
+    takeOver(owner, run, credential, calls);
     byte[] online = Json.bytes(Map.of("onlinePayments", true));
     owner.prepare(Call.put("/v1/settings", online, run + "-online").as(credential), "the settings");
     JsonNode quote = owner.prepare(Call.ask("/v1/quotes", Json.bytes(basket())), "the price");
@@ -36,6 +32,16 @@ record Shop(StandInClient standIn, long pricePence, Duration patience) {
       throw new CannotRun("nothing can be ordered: " + quote.path("issues"));
     }
     return new Shop(standIn, quote.path("totalPence").asLong(), patience);
+  }
+
+  /** Logs the owner in to a new account that has the restaurant. */
+  static void takeOver(Racer owner, String run, String credential, FrontEndCalls calls)
+      throws InterruptedException {
+    String name = "Owner " + run;
+    owner.enterAs("RESTAURANT", name, call -> call.as(credential), calls);
+    byte[] account = Json.bytes(Map.of("account", name));
+    String path = "/v1/restaurants/" + Basket.RESTAURANT + "/owner";
+    owner.prepare(Call.put(path, account, run + "-owner").as(credential), "the owner");
   }
 
   Call order(String key) {

@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# shellcheck disable=SC2317 # lib.sh calls the functions here
+# Kills processes while people are erased. Afterwards no byte of any data directory or log may tell of them.
+usage='Usage: faults/erase.sh [COUNT]        default 10
+
+In each cycle, twelve customers with marked names, phones, addresses and words order, as guests and with accounts. A search of every
+byte must find them at every replica manager. Then six ask to be erased, while passers-by keep ordering. When an erasure has reached
+the next of the stages PURGING, ERASING and GATHERING, the script kills with SIGKILL: a replica manager and a front end, two replica
+managers, or all processes. Then it starts them again.
+
+As soon as the erasures are complete, no data directory and no log may hold a mark of the erased. The others must have lost nothing,
+the takings must be the same, and the replica managers must become equal.
+
+Example:
+  faults/erase.sh 10'
+default_cycles=10 most_cycles=100
+
+# shellcheck source=faults/lib.sh
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/lib.sh"
+checker_command=(check erase) counted=erased last_line='N cycles, M erased, 0 found again, 0 lost'
+# People repeat each call until they know its outcome. Nobody is erased before the first cycle.
+patience=$hung_seconds rate=4 acknowledged_at_first=0
+
+stages=(PURGING ERASING GATHERING) hit=()
+
+prepare() {
+  mkdir "$work/rounds"
+  checker_options+=(--data "$data" --rounds "$work/rounds")
+}
+
+one_cycle() {
+  local stage=${stages[($1 - 1) % 3]} before victims name
+  before=$(acknowledged)
+  # Nine cycles have each choice of victims in each stage.
+  case $((($1 - 1 + ($1 - 1) / 3) % 3)) in
+    0) mapfile -t victims < <(replica_names | shuf -n 1; frontend_names | shuf -n 1) ;;
+    1) mapfile -t victims < <(names) ;;
+    2) mapfile -t victims < <(replica_names | shuf -n 2) ;;
+  esac
+  : >"$work/rounds/$1"
+  await "an erasure is $stage" has_reached "$1" "$stage" "$before"
+  if [ -e "$work/rounds/$1.$stage" ]; then hit+=("$stage"); else stage=COMPLETE; fi
+  kill_together "${victims[@]}"
+  cycle_text="killed ${victims[*]} when an erasure was $stage"
+  wait_a_while 0 1500
+  for name in "${victims[@]}"; do start_one "$name"; done
+  for name in "${victims[@]}"; do await_ready "$name"; done
+  await "the erasures are complete" have_acknowledged $((before + 1))
+}
+
+# A short stage can pass unseen. Then the end of the round has to do.
+has_reached() { # cycle, stage, how many were erased before
+  [ -e "$work/rounds/$1.$2" ] || have_acknowledged $(($3 + 1))
+}
+
+judge() {
+  local stage counts=''
+  for stage in "${stages[@]}"; do
+    counts+="${counts:+, }$(printf '%s\n' ${hit[@]+"${hit[@]}"} | grep -cx "$stage") at $stage"
+  done
+  echo "kills: $counts"
+  [ "${#hit[@]}" -gt 0 ] || { echo "TOO FEW: no process was killed during an erasure"; false; }
+}
+
+main "$@"

@@ -1,0 +1,231 @@
+package grapevine.faults;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.common.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/**
+ * In each round, marked people dine, and half of them are erased. Passers-by order all the while.
+ * At the end everybody is searched for and read back once more.
+ */
+final class EraseRun {
+  /** As many stay. Every second one has an account. */
+  private static final int ERASED_A_ROUND = 6;
+
+  private static final long LOOK_EVERY_MILLIS = 50;
+  private static final String RESTAURANT = "/v1/restaurants/" + Basket.RESTAURANT;
+
+  private final Settings settings;
+  private final FrontEndCalls calls;
+  private final MarkSearch search;
+  private final Path rounds;
+  private final Supplier<Stage> stage;
+  private final EraseFindings findings = new EraseFindings();
+  private final AtomicInteger numbers = new AtomicInteger();
+  private final List<MarkedPerson> erased = new ArrayList<>();
+  private final Queue<MarkedPerson> kept = new ConcurrentLinkedQueue<>();
+  private final Racer kitchen;
+  private final Call takings;
+  private JsonNode sums;
+
+  /**
+   * @param rounds as in {@link EraseMain}
+   */
+  EraseRun(Settings settings, MarkSearch search, Path rounds, Supplier<Stage> stage) {
+    this.settings = settings;
+    this.calls = new FrontEndCalls(settings.timeout());
+    this.search = search;
+    this.rounds = rounds;
+    this.stage = stage;
+    this.kitchen = racer(settings.frontEnds());
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    this.takings =
+        Call.get(RESTAURANT + "/takings?from=" + today.minusDays(1) + "&to=" + today.plusDays(2));
+  }
+
+  /**
+   * @param credential the cluster's, because only operators hand a restaurant over
+   * @param progress gets the number of erased people
+   */
+  EraseFindings go(String credential, LongConsumer progress) throws InterruptedException {
+    Shop.takeOver(kitchen, CheckCommand.newRun(), credential, calls);
+    Map<String, Object> voucher =
+        Map.of("code", MarkedPerson.VOUCHER, "discountPence", 100, "limit", 100_000);
+    kitchen.prepare(
+        Call.write("/v1/vouchers", Json.bytes(voucher), "erase-voucher").as(credential),
+        "the voucher");
+    sums = sums(kitchen);
+    awaitEqual();
+    FutureTask<Void> passersBy = new FutureTask<>(this::passBy);
+    Thread street = new Thread(passersBy, "passers-by");
+    street.setDaemon(true);
+    street.start();
+    int round = 1;
+    while (stage.get() != Stage.READ_BACK) {
+      if (Files.exists(rounds.resolve(Integer.toString(round)))) {
+        play(round++);
+        progress.accept(findings.erased());
+      }
+      TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+    }
+    try {
+      passersBy.get();
+    } catch (ExecutionException e) {
+      findings.violation("the passers-by could not go on: " + e.getCause());
+    }
+    readBack();
+    return findings;
+  }
+
+  private Void passBy() throws InterruptedException {
+    while (stage.get() == Stage.LOAD) {
+      MarkedPerson person = newPerson();
+      person.order();
+      kept.add(person);
+      TimeUnit.MILLISECONDS.sleep(1_000 / settings.rate());
+    }
+    return null;
+  }
+
+  private void play(int round) throws InterruptedException {
+    List<MarkedPerson> people = new ArrayList<>();
+    for (int i = 0; i < 2 * ERASED_A_ROUND; i++) {
+      MarkedPerson person = newPerson();
+      person.dine(kitchen, i % 2 == 0, calls);
+      people.add(person);
+    }
+    List<MarkedPerson> leaving = people.subList(0, ERASED_A_ROUND);
+    kept.addAll(people.subList(ERASED_A_ROUND, people.size()));
+    // If the search missed them now, it would prove nothing later.
+    awaitOnAllDisks(leaving);
+    sums = sums(kitchen);
+    List<String> erasures = new ArrayList<>();
+    for (MarkedPerson person : leaving) {
+      erasures.add(person.askToBeErased());
+    }
+    awaitComplete(erasures, round);
+    erased.addAll(leaving);
+    findings.erased(leaving.size());
+    searchForErased();
+    requireSameSums(kitchen, "after round " + round);
+  }
+
+  private void awaitComplete(List<String> erasures, int round) throws InterruptedException {
+    Racer stranger = racer(settings.frontEnds());
+    List<String> open = new ArrayList<>(erasures);
+    long began = System.nanoTime();
+    while (!open.isEmpty()) {
+      for (String id : List.copyOf(open)) {
+        JsonNode erasure = stranger.ask(Call.get("/v1/erasures/" + id)).outcome().body();
+        String now = erasure.path("stage").asText("UNKNOWN");
+        announce(rounds.resolve(round + "." + now));
+        if (now.equals("COMPLETE")) {
+          open.remove(id);
+        } else if (isLate(began)) {
+          throw new CannotRun("an erasure does not complete: " + erasure);
+        }
+      }
+      TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+    }
+  }
+
+  private static void announce(Path file) {
+    try {
+      Files.writeString(file, "");
+    } catch (IOException e) {
+      throw new CannotRun("cannot write " + file + ": " + e.getMessage());
+    }
+  }
+
+  private void searchForErased() {
+    Map<String, MarkedPerson> owners = byMark(erased);
+    MarkSearch.find(List.copyOf(owners.keySet()), search.data())
+        .forEach(
+            (mark, file) -> findings.foundAgain(owners.get(mark).name(), mark + " in " + file));
+  }
+
+  /** A row can move from one file to another during a search, so it searches again. */
+  private void awaitOnAllDisks(Collection<MarkedPerson> people) throws InterruptedException {
+    long began = System.nanoTime();
+    for (Path member : search.members()) {
+      Map<String, MarkedPerson> missing = byMark(people);
+      do {
+        missing.keySet().removeAll(MarkSearch.find(List.copyOf(missing.keySet()), member).keySet());
+        TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+      } while (!missing.isEmpty() && !isLate(began));
+      missing.forEach((mark, person) -> findings.lost(person.name(), mark + " at " + member));
+    }
+  }
+
+  private static Map<String, MarkedPerson> byMark(Collection<MarkedPerson> people) {
+    Map<String, MarkedPerson> owners = new TreeMap<>();
+    people.forEach(person -> person.marks().forEach(mark -> owners.put(mark, person)));
+    return owners;
+  }
+
+  private void readBack() throws InterruptedException {
+    awaitEqual();
+    searchForErased();
+    awaitOnAllDisks(kept);
+    for (String frontEnd : settings.readBack()) {
+      Racer owner = racer(List.of(frontEnd)).as(kitchen);
+      for (MarkedPerson person : erased) {
+        person.readErased(owner, frontEnd, findings);
+      }
+      for (MarkedPerson person : kept) {
+        person.readKept(racer(List.of(frontEnd)), frontEnd, findings);
+      }
+      requireSameSums(owner, "at " + frontEnd);
+    }
+  }
+
+  private void requireSameSums(Racer owner, String where) throws InterruptedException {
+    JsonNode now = sums(owner);
+    if (!now.equals(sums)) {
+      findings.lost("the takings", "takings " + where + ": " + now + ", and before: " + sums);
+    }
+  }
+
+  /** Leaves out what counts open orders, because passers-by add to these. */
+  private JsonNode sums(Racer owner) throws InterruptedException {
+    JsonNode all = owner.prepare(takings, "the takings").deepCopy();
+    all.findParents("open").forEach(sum -> ((ObjectNode) sum).remove(List.of("open", "money")));
+    return all;
+  }
+
+  private void awaitEqual() throws InterruptedException {
+    if (new Convergence(calls).await(settings.frontEnds(), settings.convergence()).isEmpty()) {
+      findings.violation("the replica managers did not become equal in time");
+    }
+  }
+
+  private boolean isLate(long beganNanos) {
+    return System.nanoTime() - beganNanos > settings.convergence().toNanos();
+  }
+
+  private MarkedPerson newPerson() {
+    return new MarkedPerson(racer(settings.frontEnds()), numbers.incrementAndGet());
+  }
+
+  private Racer racer(List<String> frontEnds) {
+    return new Racer(calls, frontEnds, 0, settings.patience());
+  }
+}

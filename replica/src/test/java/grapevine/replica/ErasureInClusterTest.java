@@ -71,7 +71,7 @@ class ErasureInClusterTest {
 
       ask(cluster, Scope.ofAccount(PersonalData.accountId(ACCOUNT)));
       awaitStage(cluster, Erasure.Stage.GATHERING);
-      time.jump(Duration.ofSeconds(10)); // for the account's sessions
+      letSessionsEnd(cluster);
       awaitStage(cluster, Erasure.Stage.COMPLETE);
 
       assertForgotten(cluster);
@@ -182,7 +182,7 @@ class ErasureInClusterTest {
       cluster.awaitState("rm1", "rm4", Member.State.ACTIVE);
       assertThat(traces("rm4")).isNotEmpty();
 
-      time.jump(Duration.ofSeconds(10));
+      letSessionsEnd(cluster);
       awaitStage(cluster, Erasure.Stage.COMPLETE);
 
       assertForgotten(cluster);
@@ -221,6 +221,16 @@ class ErasureInClusterTest {
 
   private void ask(TestCluster cluster, Scope scope) {
     force(cluster, "rm1", new CallId(200, 1), new AskErasure(ERASURE, scope, time.millis()));
+  }
+
+  /** Each member begins its wait for them when it sees the erasure. */
+  private void letSessionsEnd(TestCluster cluster) {
+    await()
+        .until(
+            () -> {
+              time.jump(Duration.ofSeconds(10));
+              return erasure(cluster).stage() != Erasure.Stage.GATHERING;
+            });
   }
 
   private void assertForgotten(TestCluster cluster) {

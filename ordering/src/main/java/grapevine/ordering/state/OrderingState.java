@@ -73,7 +73,7 @@ public final class OrderingState implements Value, ExecutedOperations {
   @Override
   public void apply(LogRecord record) {
     OperationRow row = OperationRow.of(sequence + 1, record);
-    if (row.indexEntry().kind() == OperationKind.IGNORED && !isKnown(record)) {
+    if (row.indexEntry().kind() == OperationKind.IGNORED && !row.isErased() && !isKnown(record)) {
       LOG.warn("operation {} has no effect: this release does not know it", record.callId());
     }
     put(row, Optional.empty());

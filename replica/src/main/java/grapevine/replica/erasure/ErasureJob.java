@@ -3,6 +3,7 @@ package grapevine.replica.erasure;
 import grapevine.common.time.HostClock;
 import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.erasure.Eraser;
+import grapevine.ordering.erasure.ErasureTurns;
 import grapevine.ordering.state.CommittedState;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
 public final class ErasureJob {
   private static final Duration PAUSE_IDLE = Duration.ofMillis(500);
   private static final Duration PAUSE_WAITING = Duration.ofMillis(100);
-  private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
 
   /** The pause is so many times as long as the look, so ordinary calls keep most of the time. */
   private static final int PAUSES = 4;
@@ -38,6 +39,8 @@ public final class ErasureJob {
   private final ErasureMetrics metrics;
   private final HostClock clock;
   private final Eraser eraser;
+  private long endTurn;
+  private long endIndex;
 
   /**
    * @param there as in {@link Eraser#look}
@@ -80,11 +83,24 @@ public final class ErasureJob {
   private Optional<Update> read(CommittedState state) throws CommittedState.Outdated {
     metrics.measure(state);
     List<MemberId> heard = there.get();
-    long forcedIndex = state.timestamps().forcedIndex();
+
     if (metrics.isAnyOpen()) {
-      eraser.toPurge(state, heard).ifPresent(turn -> purge.want(turn, forcedIndex));
+      noteEnd(state);
+      eraser.toPurge(state, heard).ifPresent(turn -> purge.want(turn, endIndex));
     }
     // R30: a member confirms no erasure that its list lacks.
     return list.keep(state) ? eraser.look(state, heard, clock.millis()) : Optional.empty();
+  }
+
+  /**
+   * Notes where the forced log stood when an erasure had erased its last row. Every member does so
+   * before any of them purges, so the first one's fillers serve them all.
+   */
+  private void noteEnd(CommittedState state) throws CommittedState.Outdated {
+    long turn = ErasureTurns.in(state::fact).toPurge();
+    if (turn > endTurn) {
+      endTurn = turn;
+      endIndex = state.timestamps().forcedIndex();
+    }
   }
 }

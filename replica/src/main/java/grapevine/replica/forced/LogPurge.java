@@ -20,9 +20,11 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * commands that mean nothing. Used by one thread.
  */
 final class LogPurge {
-  /** Not zeros, which {@link TornWrite} would take for sectors that were never written. */
-  static final ByteString FILLER =
-      ByteString.copyFromUtf8(".".repeat(ForcedSettings.COMMAND_BYTES_MAX));
+  /**
+   * Small enough not to delay heartbeats. Not zeros, which {@link TornWrite} would take for sectors
+   * that were never written.
+   */
+  static final ByteString FILLER = ByteString.copyFromUtf8(".".repeat(64 << 10));
 
   private final Path files;
   private final RaftServer.Division division;

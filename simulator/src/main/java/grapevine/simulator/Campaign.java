@@ -46,8 +46,35 @@ final class Campaign {
 
   /** Which runs of the seeds are made. */
   enum Runs {
+    /** All but those with erasures. */
     ALL,
-    PAYMENTS
+    PAYMENTS,
+    ERASURES;
+
+    boolean reaches(Mark mark) {
+      return switch (this) {
+        case ALL -> !mark.isOfErasures();
+        case PAYMENTS -> mark.isOfPayments();
+        case ERASURES -> mark.isOfErasures();
+      };
+    }
+
+    /** One seed in so many has such a run. */
+    private int every() {
+      return this == PAYMENTS ? SeedRun.PAYMENTS_EVERY : 1;
+    }
+
+    private Simulation.Result of(long seed) {
+      return switch (this) {
+        case ALL -> SeedRun.run(seed);
+        case PAYMENTS -> SeedRun.runPayments(seed);
+        case ERASURES -> SeedRun.runErasures(seed);
+      };
+    }
+
+    private boolean isOnSqlite(long seed) {
+      return this == ERASURES ? SeedRun.erasesOnSqlite(seed) : SeedRun.isOnSqlite(seed);
+    }
   }
 
   record Violation(long seed, String what) {}
@@ -85,7 +112,7 @@ final class Campaign {
 
   private Campaign(Runs runs, long first, long last, Consumer<Progress> onProgress) {
     this.runs = runs;
-    int every = runs == Runs.ALL ? 1 : SeedRun.PAYMENTS_EVERY;
+    int every = runs.every();
     this.all = Math.floorDiv(last, every) - Math.floorDiv(first - 1, every);
     this.last = last;
     this.next = new AtomicLong(first);
@@ -134,10 +161,8 @@ final class Campaign {
         seed <= last && !isAbandoned && !isHopeless();
         seed = next.getAndIncrement()) {
       long own = seed;
-      if (runs == Runs.ALL || SeedRun.hasPayments(own)) {
-        Replay.violationOf(
-                () -> count(runs == Runs.ALL ? SeedRun.run(own) : SeedRun.runPayments(own)))
-            .ifPresent(what -> note(own, what));
+      if (own % runs.every() == 0) {
+        Replay.violationOf(() -> count(runs.of(own))).ifPresent(what -> note(own, what));
       }
     }
   }
@@ -164,7 +189,7 @@ final class Campaign {
     run.marks()
         .counts()
         .forEach((mark, times) -> capped.merge(mark, Floor.of(mark).capped(times), Long::sum));
-    sqliteSeeds += SeedRun.isOnSqlite(run.seed()) ? 1 : 0;
+    sqliteSeeds += runs.isOnSqlite(run.seed()) ? 1 : 0;
     done();
   }
 
@@ -195,10 +220,10 @@ final class Campaign {
 
   static List<String> belowFloor(Runs runs, Map<Enum<?>, Long> capped, long done) {
     // The floors of payments count the seeds without a payment run, too.
-    long seeds = runs == Runs.ALL ? done : done * SeedRun.PAYMENTS_EVERY;
+    long seeds = done * runs.every();
     Map<Enum<?>, Floor> floors = new LinkedHashMap<>();
     Stream.of(Mark.values())
-        .filter(mark -> runs == Runs.ALL || mark.isOfPayments())
+        .filter(runs::reaches)
         .forEach(mark -> floors.put(mark, Floor.of(mark)));
     Stream.of(FaultKind.values())
         .filter(kind -> runs == Runs.ALL)

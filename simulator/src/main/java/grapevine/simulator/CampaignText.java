@@ -47,7 +47,7 @@ final class CampaignText {
         "%.1f simulated hours, %,d events",
         result.virtual().toMillis() / 3_600_000.0,
         result.events());
-    // Payment runs keep no history of reads and writes.
+    // Runs with payments or erasures keep no history of reads and writes.
     if (result.writes() > 0) {
       add(
           lines,

@@ -2,9 +2,11 @@ package grapevine.simulator;
 
 import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.disk.MemoryDisk;
+import grapevine.simulator.disk.StateDisk;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +21,15 @@ record Replay(long seed, Optional<String> violation, int steps, List<String> las
 
   /** Runs the seed and passes every line of its trace to {@code lines}. */
   static Replay of(long seed, Consumer<String> lines) {
+    return of(seed, lines, Replay::run);
+  }
+
+  /** The same for the seed's run with erasures. */
+  static Replay ofErasures(long seed, Consumer<String> lines) {
+    return of(seed, lines, Replay::runErasures);
+  }
+
+  private static Replay of(long seed, Consumer<String> lines, BiConsumer<Long, TextTrace> run) {
     ArrayDeque<String> last = new ArrayDeque<>();
     int[] steps = {0};
     TextTrace trace =
@@ -31,7 +42,8 @@ record Replay(long seed, Optional<String> violation, int steps, List<String> las
                 last.removeFirst();
               }
             });
-    return new Replay(seed, violationOf(() -> run(seed, trace)), steps[0], List.copyOf(last));
+    return new Replay(
+        seed, violationOf(() -> run.accept(seed, trace)), steps[0], List.copyOf(last));
   }
 
   private static void run(long seed, TextTrace trace) {
@@ -47,6 +59,13 @@ record Replay(long seed, Optional<String> violation, int steps, List<String> las
     }
     if (SeedRun.isOnSqlite(seed)) {
       SeedRun.run(seed);
+    }
+  }
+
+  private static void runErasures(long seed, TextTrace trace) {
+    ErasureSimulation.run(seed, StateDisk::new, trace);
+    if (SeedRun.erasesOnSqlite(seed)) {
+      SeedRun.runErasures(seed);
     }
   }
 

@@ -10,8 +10,20 @@ import java.util.function.LongFunction;
 public final class SeedCheck implements LongFunction<String> {
   @Override
   public String apply(long seed) {
+    return violationOf(() -> SeedRun.run(seed));
+  }
+
+  /** The same for the seed's run with erasures. */
+  public static final class Erasures implements LongFunction<String> {
+    @Override
+    public String apply(long seed) {
+      return violationOf(() -> SeedRun.runErasures(seed));
+    }
+  }
+
+  private static String violationOf(Runnable run) {
     try {
-      SeedRun.run(seed);
+      run.run();
       return null;
     } catch (InvariantViolated violated) {
       return violated.getMessage();

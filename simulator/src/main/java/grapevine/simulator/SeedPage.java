@@ -3,6 +3,7 @@ package grapevine.simulator;
 import grapevine.simulator.diagram.Diagram;
 import grapevine.simulator.diagram.DiagramPage;
 import grapevine.simulator.disk.MemoryDisk;
+import grapevine.simulator.disk.StateDisk;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
@@ -24,6 +25,18 @@ public final class SeedPage implements LongFunction<String> {
       }
     }
     return page(seed, trace, violation);
+  }
+
+  /** The same for the seed's run with erasures. */
+  public static final class Erasures implements LongFunction<String> {
+    @Override
+    public String apply(long seed) {
+      DiagramTrace trace = new DiagramTrace();
+      return page(
+          seed,
+          trace,
+          Replay.violationOf(() -> ErasureSimulation.run(seed, StateDisk::new, trace)));
+    }
   }
 
   private static String page(long seed, DiagramTrace trace, Optional<String> violation) {

@@ -5,6 +5,7 @@ import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.disk.MemoryDisk;
 import grapevine.simulator.disk.SqliteDisk;
+import grapevine.simulator.disk.StateDisk;
 import grapevine.simulator.world.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 final class SeedRun {
   static final int SQLITE_EVERY = 20;
   static final int PAYMENTS_EVERY = 3;
+  private static final int ERASURES_ON_SQLITE_EVERY = 100;
 
   /** Which one of every twenty seeds also restores a cluster from a backup. */
   private static final int RESTORED = 10;
@@ -54,14 +56,27 @@ final class SeedRun {
     return run(seed, PaymentSimulation::run);
   }
 
+  /**
+   * The run in which people are erased. Every seed has one, but only a campaign of its own makes
+   * it.
+   */
+  static Simulation.Result runErasures(long seed) {
+    return run(seed, ErasureSimulation::run, StateDisk::new, erasesOnSqlite(seed));
+  }
+
   private static Simulation.Result run(long seed, Run run) {
-    if (!isOnSqlite(seed)) {
-      return run.of(seed, MemoryDisk::new, Trace.OFF);
+    return run(seed, run, MemoryDisk::new, isOnSqlite(seed));
+  }
+
+  private static Simulation.Result run(
+      long seed, Run run, Function<MemberId, Disk> newDisk, boolean isOnSqlite) {
+    if (!isOnSqlite) {
+      return run.of(seed, newDisk, Trace.OFF);
     }
     // A hash of each line is enough to compare two traces.
     IntStream.Builder inMemory = IntStream.builder();
     Simulation.Result result =
-        run.of(seed, MemoryDisk::new, new TextTrace(line -> inMemory.add(line.hashCode())));
+        run.of(seed, newDisk, new TextTrace(line -> inMemory.add(line.hashCode())));
     IntStream.Builder onSqlite = IntStream.builder();
     Trace trace = new TextTrace(line -> onSqlite.add(line.hashCode()));
     inDirectory(seed, directory -> run.of(seed, me -> new SqliteDisk(directory, me), trace));
@@ -78,6 +93,10 @@ final class SeedRun {
 
   static boolean isOnSqlite(long seed) {
     return seed % SQLITE_EVERY == 0;
+  }
+
+  static boolean erasesOnSqlite(long seed) {
+    return seed % ERASURES_ON_SQLITE_EVERY == 0;
   }
 
   static boolean isRestored(long seed) {

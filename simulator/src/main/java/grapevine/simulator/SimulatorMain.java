@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  grapevine simulate --seeds 1..20000",
       "  grapevine simulate --seeds 1..15000 --payments",
+      "  grapevine simulate --seeds 1..5000 --erasures",
       "  grapevine simulate --seed 4711 --replay",
       "  grapevine simulate --seed 4711 --trace | less",
       "  grapevine simulate --seed 4711 --html run.html",
@@ -87,6 +89,11 @@ public final class SimulatorMain implements Callable<Integer> {
       description =
           "With --seeds: make only the runs in which people pay. Every third seed has one.")
   private boolean isOnlyPayments;
+
+  @Option(
+      names = "--erasures",
+      description = "With --seeds or --seed: make other runs, in which people are erased.")
+  private boolean isErasing;
 
   @Option(
       names = "--project",
@@ -175,6 +182,9 @@ public final class SimulatorMain implements Callable<Integer> {
     if (isOnlyPayments && what.seeds == null) {
       throw usage("--payments needs --seeds");
     }
+    if (isErasing && (isOnlyPayments || (what.seeds == null && what.seed == null))) {
+      throw usage("--erasures needs --seeds or --seed, and does not go with --payments");
+    }
     if (threads < 1) {
       throw usage("--threads must be at least 1");
     }
@@ -206,13 +216,13 @@ public final class SimulatorMain implements Callable<Integer> {
     ProgressLine progress = new ProgressLine(err(), PROGRESS_EVERY);
     Campaign.Result result =
         Campaign.run(
-            isOnlyPayments ? Campaign.Runs.PAYMENTS : Campaign.Runs.ALL,
+            runs(),
             range.first(),
             range.last(),
             threads,
             now -> progress.show(now.elapsed(), () -> CampaignText.progress(now)));
     for (Campaign.Violation violation : result.violations()) {
-      explain(Replay.of(violation.seed(), line -> {}), violation.what());
+      explain(replay(violation.seed(), line -> {}), violation.what());
     }
     if (isJson) {
       out().println(CampaignText.json(result));
@@ -222,12 +232,23 @@ public final class SimulatorMain implements Callable<Integer> {
     return result.isGood() ? WELL : WRONG;
   }
 
+  private Campaign.Runs runs() {
+    if (isErasing) {
+      return Campaign.Runs.ERASURES;
+    }
+    return isOnlyPayments ? Campaign.Runs.PAYMENTS : Campaign.Runs.ALL;
+  }
+
+  private Replay replay(long seed, Consumer<String> lines) {
+    return isErasing ? Replay.ofErasures(seed, lines) : Replay.of(seed, lines);
+  }
+
   private int runSeed(long seed) {
     if (page != null) {
-      writePage(new SeedPage().apply(seed));
+      writePage(isErasing ? new SeedPage.Erasures().apply(seed) : new SeedPage().apply(seed));
     }
-    Replay replay = Replay.of(seed, isTraced ? out()::println : line -> {});
-    if (isReplayed && !Replay.of(seed, line -> {}).equals(replay)) {
+    Replay replay = replay(seed, isTraced ? out()::println : line -> {});
+    if (isReplayed && !replay(seed, line -> {}).equals(replay)) {
       err()
           .println("two runs of seed " + seed + " differ: something depends on more than the seed");
       return WRONG;
@@ -253,7 +274,8 @@ public final class SimulatorMain implements Callable<Integer> {
       err.println(
           "A second run had no violation. The runs of one seed must not differ: fix that first.");
     }
-    err.println("See it again: ./grapevine simulate --seed " + replay.seed() + " --replay");
+    String options = isErasing ? " --erasures --replay" : " --replay";
+    err.println("See it again: ./grapevine simulate --seed " + replay.seed() + options);
     err.println();
   }
 

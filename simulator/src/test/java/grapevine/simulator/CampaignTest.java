@@ -7,6 +7,7 @@ import grapevine.simulator.world.FaultKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,9 @@ class CampaignTest {
   @Test
   void two_thousand_seeds_notice_every_mark_and_fault_that_no_longer_occurs() {
     assertThat(Campaign.belowFloor(Campaign.Runs.ALL, Map.of(), 2000))
-        .hasSize(Mark.values().length + FaultKind.values().length);
+        .hasSize(
+            EnumSet.range(Mark.QUERY_PARKED, Mark.TAKEN_FROM_THE_LIVING).size()
+                + FaultKind.values().length);
     assertThat(Campaign.belowFloor(Campaign.Runs.ALL, Map.of(), 3)).isEmpty();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import grapevine.simulator.check.Mark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,10 +29,33 @@ class SimulationTest {
       assertThat(result.reads()).isGreaterThan(seeds * 20);
       assertThat(result.readsOfOthers()).isGreaterThan(seeds);
       // These seeds reach even the marks whose floors need a longer range.
-      assertThat(result.marks()).containsOnlyKeys(Mark.values()).doesNotContainValue(0L);
+      assertThat(result.marks())
+          .containsOnlyKeys(Stream.of(Mark.values()).filter(Campaign.Runs.ALL::reaches).toList())
+          .doesNotContainValue(0L);
     }
     assertThat(result.seeds()).isEqualTo(seeds);
     assertThat(result.sqliteSeeds()).isEqualTo((first + seeds - 1) / 20 - (first - 1) / 20);
+  }
+
+  @Test
+  void seeds_with_erasures_keep_every_promise() throws InterruptedException {
+    long seeds = 320 / Sample.SHARE;
+    long first = 1 + seeds * Sample.turn();
+    int threads = Runtime.getRuntime().availableProcessors();
+
+    Campaign.Result result =
+        Campaign.run(Campaign.Runs.ERASURES, first, first + seeds - 1, threads, progress -> {});
+
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.belowFloor()).isEmpty();
+    assertThat(result.seeds()).isEqualTo(seeds);
+    assertThat(result.marks().get(Mark.ERASURE_COMPLETE)).isPositive();
+  }
+
+  @Test
+  void a_seed_with_erasures_takes_the_same_steps_on_sqlite() {
+    assertThat(SeedRun.erasesOnSqlite(100)).isTrue();
+    assertThat(SeedRun.runErasures(100).marks().counts()).containsKey(Mark.CAUSAL_ORDER_ERASED);
   }
 
   @ParameterizedTest

@@ -73,4 +73,14 @@ class SimulatorMainTest {
     assertThat(out.toString().lines()).last().isEqualTo("2 seeds, 0 violations");
     assertThat(run("--seed", "3", "--payments")).isEqualTo(2);
   }
+
+  @Test
+  void erasures_makes_another_run_of_each_seed() {
+    assertThat(run("--seeds", "1..2", "--erasures")).isZero();
+    assertThat(out.toString()).contains("erasure complete").doesNotContain("query parked");
+    assertThat(out.toString().lines()).last().isEqualTo("2 seeds, 0 violations");
+    assertThat(run("--seed", "1", "--erasures", "--replay")).isZero();
+    assertThat(out.toString()).contains("seed 1, twice the same: ");
+    assertThat(run("--seeds", "1..3", "--erasures", "--payments")).isEqualTo(2);
+  }
 }

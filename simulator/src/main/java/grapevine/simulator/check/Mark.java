@@ -108,7 +108,19 @@ public enum Mark {
   EVENT_DELIVERED(20),
   CLOCK_WENT_WRONG(130),
   TAKEN_FROM_THE_DEAD(30),
-  TAKEN_FROM_THE_LIVING(80);
+  TAKEN_FROM_THE_LIVING(80),
+  // From here on, only runs with erasures reach them.
+  ERASURE_RUN(500),
+  ERASURE_COMPLETE(600),
+  ASKED_WITH_AN_OPEN_ORDER(200),
+  ERASURE_STEP_OVERTAKEN(200),
+  CAUSAL_ORDER_ERASED(500),
+  FORCED_ORDER_ERASED(200),
+  ACCOUNT_ERASED(100),
+  WORDS_ERASED(1000),
+  KEPT_AFTER_AN_ERASURE(120),
+  RESUBMITTED_BLANK(15),
+  ERASED_KEY_REFUSED(50);
 
   private final int perThousand;
 
@@ -121,6 +133,10 @@ public enum Mark {
   }
 
   public boolean isOfPayments() {
-    return compareTo(PAYMENT_RUN) >= 0;
+    return compareTo(PAYMENT_RUN) >= 0 && !isOfErasures();
+  }
+
+  public boolean isOfErasures() {
+    return compareTo(ERASURE_RUN) >= 0;
   }
 }

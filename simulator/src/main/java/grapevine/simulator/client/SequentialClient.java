@@ -219,8 +219,7 @@ final class SequentialClient {
             outcome -> {
               if (outcome.completion() instanceof Refused refused
                   && refused.refusal() == Refusal.CONFLICT) {
-                throw new InvariantViolated(
-                    "same-result", "a call of " + name + " conflicts with itself");
+                workload.conflicts(name);
               }
               once.accept(Optional.ofNullable(outcome.completion()));
             });

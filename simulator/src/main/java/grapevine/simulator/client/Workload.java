@@ -73,6 +73,11 @@ public abstract class Workload {
     return Map.of();
   }
 
+  /** A client's key was refused as that of another request. Only an erasure may cause that. */
+  void conflicts(String client) {
+    throw new InvariantViolated("same-result", "a call of " + client + " conflicts with itself");
+  }
+
   /** Creates a client with dice of its own. */
   final SequentialClient client(String name) {
     return new SequentialClient(name, this, dice.fork(name));

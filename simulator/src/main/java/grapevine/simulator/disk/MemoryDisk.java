@@ -66,20 +66,14 @@ public final class MemoryDisk implements Disk {
     copy.rows.putAll(rows);
     copy.facts.putAll(facts);
     copy.decisions.putAll(decisions);
-    Timestamps seen = saved.timestamps;
-    copy.saved =
-        new Saved(
-            saved.members,
-            new Timestamps(
-                seen.value(),
-                seen.floor(),
-                seen.settled(),
-                0,
-                0,
-                seen.lamport(),
-                seen.forcedIndex()),
-            saved.digest);
+    copy.saved = new Saved(saved.members, withoutOwn(saved.timestamps), saved.digest);
     return copy;
+  }
+
+  /** What a copy keeps of its donor's timestamps. */
+  static Timestamps withoutOwn(Timestamps seen) {
+    return new Timestamps(
+        seen.value(), seen.floor(), seen.settled(), 0, 0, seen.lamport(), seen.forcedIndex());
   }
 
   @Override

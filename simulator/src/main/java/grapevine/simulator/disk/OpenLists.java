@@ -2,6 +2,8 @@ package grapevine.simulator.disk;
 
 import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.OperationRow;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** The lists of open work in the committed state of an opened disk, read by the real code. */
@@ -10,6 +12,11 @@ public interface OpenLists {
 
   /** How many rows wait to be written to the tables. Always 0 on a disk that has no tables. */
   int unwrittenRows();
+
+  /** Every row, if the disk can list them; else none. Only right while no transaction is open. */
+  default List<OperationRow> allRows() {
+    return List.of();
+  }
 
   static OpenLists inMemory(Supplier<CommittedState> newest) {
     return new OpenLists() {

@@ -48,6 +48,11 @@ public record Mutant(String name, String rule, Optional<String> scenario, List<E
     }
   }
 
+  /** Whether only the runs with erasures can catch it. */
+  boolean isOfErasures() {
+    return rule.matches("R2[789]|R30|I3[67]");
+  }
+
   /** The names of all mutants, sorted. */
   public static List<String> names() {
     return MutantIndex.bundled().names();

@@ -28,13 +28,16 @@ public final class MutantRun {
   private static final String SEED_PAGE = "grapevine.simulator.SeedPage";
   private static final String SCENARIO_PAGE = "grapevine.simulator.scenario.ScenarioPage";
 
+  private static final String ERASURES = "$Erasures";
+
   private final MutantCompiler compiler;
   private final MutantIndex index;
   private final long seedsMax;
   private final String seedCheck;
   private final String scenarioCheck;
-  // By seed: what is wrong with the original sources. Many mutants are caught by the same seed.
-  private final Map<Long, Optional<String>> originals = new ConcurrentHashMap<>();
+  // By check and seed: what is wrong with the original sources. Many mutants are caught by the same
+  // seed.
+  private final Map<String, Optional<String>> originals = new ConcurrentHashMap<>();
 
   public MutantRun(MutantCompiler compiler, long seedsMax) {
     this(compiler, MutantIndex.bundled(), seedsMax, SEED_CHECK, SCENARIO_CHECK);
@@ -101,21 +104,24 @@ public final class MutantRun {
           (Function<String, String>) newInstance(mutated, SCENARIO_PAGE);
       return page.apply(mutant.scenario().get());
     }
-    LongFunction<String> page = (LongFunction<String>) newInstance(mutated, SEED_PAGE);
+    LongFunction<String> page =
+        (LongFunction<String>) newInstance(mutated, forRunsOf(mutant, SEED_PAGE));
     return page.apply(caught.seed().orElseThrow());
   }
 
   private Optional<MutantResult.Catch> bySeed(
       Mutant mutant, ClassLoader mutated, ClassLoader original) {
+    String check = forRunsOf(mutant, seedCheck);
     LongStream hint = index.hint(mutant.name()).stream();
     for (long seed :
         LongStream.concat(hint, LongStream.rangeClosed(1, seedsMax)).distinct().toArray()) {
-      Optional<String> wrong = whatIsWrong(mutated, seed);
+      Optional<String> wrong = whatIsWrong(mutated, check, seed);
       if (wrong.isPresent()) {
         requirePass(
             mutant,
             "seed " + seed,
-            originals.computeIfAbsent(seed, same -> whatIsWrong(original, same)));
+            originals.computeIfAbsent(
+                check + " " + seed, same -> whatIsWrong(original, check, seed)));
         String[] parts = wrong.get().split(": ", 2);
         return Optional.of(
             new MutantResult.Catch(
@@ -133,6 +139,10 @@ public final class MutantRun {
         .map(difference -> new MutantResult.Catch(OptionalLong.empty(), name, difference));
   }
 
+  private static String forRunsOf(Mutant mutant, String className) {
+    return mutant.isOfErasures() ? className + ERASURES : className;
+  }
+
   private static void requirePass(Mutant mutant, String by, Optional<String> original) {
     if (original.isPresent()) {
       throw new MutantRefusedException(
@@ -141,8 +151,8 @@ public final class MutantRun {
   }
 
   @SuppressWarnings("unchecked")
-  private Optional<String> whatIsWrong(ClassLoader loader, long seed) {
-    LongFunction<String> check = (LongFunction<String>) newInstance(loader, seedCheck);
+  private Optional<String> whatIsWrong(ClassLoader loader, String className, long seed) {
+    LongFunction<String> check = (LongFunction<String>) newInstance(loader, className);
     return verdict(() -> check.apply(seed));
   }
 

@@ -15,11 +15,11 @@ import grapevine.protocol.ReplicaSettings;
 import grapevine.simulator.diagram.Recorder;
 import grapevine.simulator.diagram.Step;
 import grapevine.simulator.disk.Disk;
-import grapevine.simulator.disk.MemoryDisk;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +33,7 @@ final class Cluster implements AutoCloseable {
   private static final int DELIVERIES_MAX = 1000;
 
   private final ReplicaSettings settings;
+  private final Function<MemberId, Disk> emptyDisk;
   private final OutputText words;
   private final Clients clients;
   private final Consumer<String> output;
@@ -47,12 +48,14 @@ final class Cluster implements AutoCloseable {
   /** Each replica manager has these settings, and all others as its peers. */
   Cluster(
       ReplicaSettings settings,
+      Function<MemberId, Disk> emptyDisk,
       OutputText words,
       Clients clients,
       Consumer<String> output,
       Recorder recorder) {
     this.recorder = recorder;
     this.settings = settings;
+    this.emptyDisk = emptyDisk;
     this.words = words;
     this.clients = clients;
     this.output = output;
@@ -202,7 +205,7 @@ final class Cluster implements AutoCloseable {
       throw new IllegalArgumentException(name + " is still running");
     }
     incarnations.put(name, incarnation);
-    disks.put(name, new MemoryDisk(new MemberId(name, incarnation)));
+    disks.put(name, emptyDisk.apply(new MemberId(name, incarnation)));
   }
 
   /** Tells {@code who} that its link to {@code other} has opened or closed. */

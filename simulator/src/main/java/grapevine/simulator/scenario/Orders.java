@@ -11,6 +11,8 @@ import grapevine.ordering.Service;
 import grapevine.ordering.accounts.NameKind;
 import grapevine.ordering.accounts.RegisterName;
 import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.Scope;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
@@ -25,10 +27,13 @@ import java.util.Map;
 
 /**
  * Creates real operations and queries from short keys: {@code pizza} places that order, and {@code
- * pizza/accept} is a command for it. All orders belong to one customer.
+ * pizza/accept} is a command for it. Orders belong to one customer, unless a command names another.
  */
 final class Orders {
-  private static final String CUSTOMER = "g-customer";
+  /** The id of the one erasure that a scenario can have. */
+  static final String ERASURE = "erasure";
+
+  static final String CUSTOMER = "g-customer";
   private static final long NOON_MILLIS = 1_700_000_000_000L;
 
   // Only accessed by call id, so its sequence does not matter.
@@ -39,6 +44,15 @@ final class Orders {
     CallId callId = hash.toCallId();
     keys.put(callId, key);
     return callId;
+  }
+
+  /** For a call id that is not made from its key. */
+  void name(CallId callId, String key) {
+    keys.put(callId, key);
+  }
+
+  static long millisAt(long minute) {
+    return NOON_MILLIS + 60_000 * minute;
   }
 
   String keyOf(CallId callId) {
@@ -52,23 +66,23 @@ final class Orders {
   }
 
   /** Creates an operation. Two front ends may choose different prices and times for one call. */
-  Payload operation(String key, long pricePence, long minute) {
-    long atMillis = NOON_MILLIS + 60_000 * minute;
+  Payload operation(String key, String customer, long pricePence, long minute) {
+    long atMillis = millisAt(minute);
     String[] orderAndCommand = key.split("/", 2);
     return Payload.of(
         Json.bytes(
             orderAndCommand.length == 1
-                ? place(key, pricePence, atMillis)
+                ? place(key, customer, pricePence, atMillis)
                 : command(
                     orderAndCommand[0],
                     OrderCommandKind.ofWord(orderAndCommand[1]).get(),
                     atMillis)));
   }
 
-  private static Operation place(String key, long pricePence, long atMillis) {
+  private static Operation place(String key, String customer, long pricePence, long atMillis) {
     List<QuotedLine> lines = List.of(Basket.line("i1", key, 1, pricePence));
     return new Basket("r1", "The Restaurant", Service.COLLECTION, lines)
-        .order(orderId(key), CUSTOMER, new Hash128(0, 1), atMillis, Basket.Extras.NONE);
+        .order(orderId(key), customer, new Hash128(0, 1), atMillis, Basket.Extras.NONE);
   }
 
   private static Operation command(String order, OrderCommandKind kind, long atMillis) {
@@ -86,10 +100,17 @@ final class Orders {
     return Payload.of(Json.bytes(new RaiseLevel(level)));
   }
 
-  String decided(Payload result) {
-    return Json.read(result.bytes(), ForcedResult.class) instanceof ForcedResult.Done
-        ? "yes"
-        : "taken";
+  /** Creates the forced update that begins to erase the customer. */
+  Payload erase() {
+    return Payload.of(Json.bytes(new AskErasure(ERASURE, Scope.ofGuest(CUSTOMER), NOON_MILLIS)));
+  }
+
+  String decided(Payload payload) {
+    ForcedResult result = Json.read(payload.bytes(), ForcedResult.class);
+    if (result.equals(ForcedResult.OVERTAKEN)) {
+      return "overtaken";
+    }
+    return result instanceof ForcedResult.Done ? "yes" : "taken";
   }
 
   private static String orderId(String key) {

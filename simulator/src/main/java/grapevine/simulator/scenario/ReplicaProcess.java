@@ -1,5 +1,7 @@
 package grapevine.simulator.scenario;
 
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.Dot;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.Effect;
@@ -90,6 +92,14 @@ final class ReplicaProcess {
 
   ReplicaReply.QueryReply answer(Effect.Answer answer) {
     return disk.reply(answer);
+  }
+
+  <T> T read(CommittedStates.Reading<T> reading) {
+    return disk.lists().read(reading);
+  }
+
+  List<OperationRow> rows() {
+    return disk.lists().allRows();
   }
 
   ReplicaReport report() {

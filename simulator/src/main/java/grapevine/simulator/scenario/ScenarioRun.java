@@ -1,5 +1,7 @@
 package grapevine.simulator.scenario;
 
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.erasure.Erasure;
 import grapevine.protocol.CallId;
 import grapevine.protocol.ForcedCommand;
 import grapevine.protocol.FrontEndInput;
@@ -14,6 +16,8 @@ import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
 import grapevine.simulator.diagram.Recorder;
 import grapevine.simulator.diagram.Step;
+import grapevine.simulator.disk.MemoryDisk;
+import grapevine.simulator.disk.StateDisk;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,9 +44,11 @@ final class ScenarioRun implements AutoCloseable {
   private final Recorder recorder = new Recorder(orders::keysIn);
   private final Recording recording =
       new Recording(recorder, name -> cluster().process(name).missing());
+  private final List<ScriptedNetwork.Message> held = new ArrayList<>();
   private List<String> lines = new ArrayList<>();
   private boolean isBrief;
   private Cluster cluster;
+  private Erasures erasures;
 
   /** Runs the commands of a block and returns their output. */
   List<String> play(Scenario.Block block) {
@@ -89,12 +95,21 @@ final class ScenarioRun implements AutoCloseable {
       case "update" -> update(command);
       case "forced" -> forced(command);
       case "raise" -> raise(command);
+      case "reserve" -> reserve(command);
+      case "erase" -> force(command, "operator", orders.callId(Orders.ERASURE), orders.erase());
+      case "look" -> erasures.look(command.word(0), command.number("minute", 0));
+      case "erasers" ->
+          erasures.work(Erasure.Stage.valueOf(command.option("until", "COMPLETE")), this::gossip);
+      case "erasure" ->
+          (command.words().isEmpty() ? cluster.running() : command.words()).forEach(erasures::show);
       case "query" -> query(command);
       case "token" -> token(command);
       case "hand-over" -> handOver(command);
       case "tick" -> tick(command);
       case "gossip" -> gossip();
       case "deliver", "drop", "repeat" -> deliver(command);
+      case "hold" -> hold(command);
+      case "release" -> release();
       case "settle" -> cluster.deliverAll();
       case "cut" -> cut(command);
       case "partition" -> partition(command.words());
@@ -143,7 +158,16 @@ final class ScenarioRun implements AutoCloseable {
             LEFT_BEHIND_TICKS,
             command.number("log", 1 << 20),
             Collections.emptySortedMap());
-    cluster = new Cluster(small, words, clients, this::print, recorder);
+    boolean isErasing = command.words().contains("erasing");
+    cluster =
+        new Cluster(
+            small,
+            isErasing ? StateDisk::new : MemoryDisk::new,
+            words,
+            clients,
+            this::print,
+            recorder);
+    erasures = new Erasures(cluster, orders, clients, this::print);
     List<String> replicas = numbered("rm", command.number("rms", 3));
     FrontEndSettings frontEnd =
         new FrontEndSettings(
@@ -161,6 +185,10 @@ final class ScenarioRun implements AutoCloseable {
     if (!command.words().contains("stopped")) {
       replicas.forEach(cluster::start);
       cluster.deliverAll();
+      if (isErasing) {
+        raise(new Command("raise " + FeatureLevel.SIXTH));
+        cluster.deliverAll();
+      }
       lines.clear();
     }
   }
@@ -173,8 +201,7 @@ final class ScenarioRun implements AutoCloseable {
   private void update(Command command) {
     String key = command.word(0);
     String session = command.option("as", DEFAULT_SESSION);
-    Payload operation =
-        orders.operation(key, command.number("price", PRICE_PENCE), command.number("minute", 0));
+    Payload operation = operation(command);
     CallId callId = orders.callId(key);
     Token token = clients.token(session);
     long request = command.number("request", 1);
@@ -191,6 +218,20 @@ final class ScenarioRun implements AutoCloseable {
         cluster.call(at, new ReplicaCall.UpdateCall(call, update, deadlineTicks));
       }
     }
+  }
+
+  private Payload operation(Command command) {
+    return orders.operation(
+        command.word(0),
+        command.option("of", Orders.CUSTOMER),
+        command.number("price", PRICE_PENCE),
+        command.number("minute", 0));
+  }
+
+  // Places an order by a forced update, as for limited portions.
+  private void reserve(Command command) {
+    String session = command.option("as", DEFAULT_SESSION);
+    force(command, session, orders.callId(command.word(0)), operation(command));
   }
 
   // Registers a name. By default every session has a key of its own for the same name.
@@ -318,6 +359,18 @@ final class ScenarioRun implements AutoCloseable {
         message.delivery().run();
       }
     }
+  }
+
+  private void hold(Command command) {
+    String[] ends = ends(command, command.word(0));
+    List<ScriptedNetwork.Message> messages = cluster.network().find(ends[0], ends[1], "all");
+    messages.forEach(cluster.network()::remove);
+    held.addAll(messages);
+  }
+
+  private void release() {
+    held.forEach(cluster.network()::send);
+    held.clear();
   }
 
   private static String[] ends(Command command, String pair) {

@@ -8,11 +8,18 @@
  * <pre>
  * cluster rms=3 fes=2 fanout=2      the first command; also timeout, degraded, starting (ticks),
  *                                   held, batch; starts all replica managers and lets them answer
- *                                   each other, except with the word "stopped"
+ *                                   each other, except with the word "stopped"; the word "erasing"
+ *                                   gives them the real state and the feature level for erasures
  * update KEY at=rm1 as=ann          places order KEY, or changes it, such as pizza/accept; also
- *                                   at=fe1, at=rm1,rm2, price, minute, request, lamport, deadline
+ *                                   at=fe1, at=rm1,rm2, price, minute, request, lamport, deadline,
+ *                                   and of=CUSTOMER
  * forced NAME at=fe1 as=ann         registers a name; also key, request, deadline
  * raise 3 at=rm1                    raises the feature level
+ * reserve KEY at=rm1 as=ann         places order KEY by a forced update; also price, minute
+ * erase at=rm1                      asks to erase the customer
+ * look rm1                          lets its eraser purge and propose one step; also minute
+ * erasers | erasers until=ERASING   lets all erasers work, with gossip, as far as they can
+ * erasure | erasure rm1             prints the erasure's stage, who is missing, and the orders
  * query KEY at=rm1 as=ann           reads order KEY; without "as" there is no token
  * token ann                         prints ann's token; token ann rm2=7 first sets it
  * hand-over ann bob                 merges ann's token into bob's
@@ -21,6 +28,7 @@
  * settle                            delivers all messages, and those sent in response
  * deliver rm1&gt;rm2 rm*&gt;fe1          delivers the messages under way; also only=first, only=last
  * drop rm1&gt;rm2 | repeat rm1&gt;rm2     loses them; adds copies after all other messages
+ * hold rm1&gt;rm2 | release            keeps them from being delivered; ends that for all
  * cut rm1&gt;rm2 | partition rm3        loses messages sent from now on: in one direction; between
  *                                   rm3 and all others
  * heal | heal rm1&gt;rm2               ends all cuts, or one

@@ -78,6 +78,26 @@ public final class Faults {
     }
   }
 
+  /**
+   * Retires a member that is cut off with one front end, if the cluster can do without it now. It
+   * goes on taking updates until it learns of that, at most this much later.
+   */
+  public void exile(long microsMax) {
+    world
+        .operator()
+        .retireWrongly()
+        .ifPresent(
+            name -> {
+              List<String> side = List.of(name, dice.pick(world.frontEnds()).name);
+              List<String> others =
+                  world.machineNames().stream().filter(other -> !side.contains(other)).toList();
+              List<Runnable> mends = side.stream().map(one -> world.isolate(one, others)).toList();
+              int episode = ++lastEpisode;
+              open.put(episode, () -> mends.forEach(Runnable::run));
+              world.timeline().after(dice.between(microsMax / 3, microsMax), () -> mend(episode));
+            });
+  }
+
   /** Ends all faults and starts all dead processes. */
   public void heal() {
     isHealed = true;

@@ -2,10 +2,10 @@ package grapevine.simulator.world;
 
 import grapevine.protocol.ForcedCommand;
 import grapevine.protocol.Input;
+import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
-import grapevine.protocol.Update;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -62,18 +62,22 @@ public final class Operator {
     world.timeline().after(dice.around(4 * PAUSE_MICROS), () -> retire(member, List.of()));
   }
 
-  /** Retires a member that still runs. It joins again and resubmits what only it had. */
-  void retireWrongly() {
-    candidate()
-        .ifPresent(
-            name -> {
-              underWay++;
-              fence(world.replica(name).member());
-            });
+  /**
+   * Retires a member that still runs, and returns its name. It joins again and resubmits what only
+   * it had.
+   */
+  Optional<String> retireWrongly() {
+    Optional<String> victim = candidate();
+    victim.ifPresent(
+        name -> {
+          underWay++;
+          fence(world.replica(name).member());
+        });
+    return victim;
   }
 
   /** A process has stopped because it was fenced. */
-  void fenced(MemberId member, List<Update> unsent) {
+  void fenced(MemberId member, List<LogRecord> unsent) {
     world.bury(member.name());
     retire(member, unsent);
   }
@@ -122,7 +126,7 @@ public final class Operator {
     // Its process stops when it learns of the fence. Then fenced() continues the retirement.
   }
 
-  private void retire(MemberId member, List<Update> unsent) {
+  private void retire(MemberId member, List<LogRecord> unsent) {
     Optional<Member.State> state = known(member).map(Member::state);
     if (state.equals(Optional.of(Member.State.RETIRED))) {
       MemberId next = new MemberId(member.name(), ++lastIncarnation);
@@ -135,7 +139,7 @@ public final class Operator {
     }
   }
 
-  private void joinAs(MemberId member, List<Update> unsent) {
+  private void joinAs(MemberId member, List<LogRecord> unsent) {
     Optional<String> donor =
         world.states().entrySet().stream()
             .filter(entry -> entry.getValue().says(member, Member.State.JOINING))

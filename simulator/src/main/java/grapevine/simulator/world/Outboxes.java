@@ -14,8 +14,6 @@ import grapevine.ordering.outbox.OutboxSettings;
 import grapevine.ordering.outbox.Performer;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.PaymentProvider;
-import grapevine.protocol.Member;
-import grapevine.protocol.MemberId;
 import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.Update;
@@ -123,26 +121,10 @@ public final class Outboxes {
     }
 
     private void look() {
-      newest(state -> reader.look(state, there(), nowMillis()))
+      newest(state -> reader.look(state, machine.heard(), nowMillis()))
           .ifPresentOrElse(
               batch -> machine.force(batch, reply -> after(0, () -> answered(batch, reply))),
               () -> after(LOOK_MICROS, this::look));
-    }
-
-    private List<MemberId> there() {
-      return machine.state().members().stream()
-          .filter(member -> member.state() == Member.State.ACTIVE)
-          .map(Member::id)
-          .filter(this::isHeard)
-          .toList();
-    }
-
-    private boolean isHeard(MemberId member) {
-      ReplicaMachine other = world.replica(member.name());
-      return other != null
-          && other.isRunning()
-          && !other.isPaused()
-          && !world.network().isCut(other.name, machine.name);
     }
 
     private void answered(Update batch, ReplicaReply reply) {

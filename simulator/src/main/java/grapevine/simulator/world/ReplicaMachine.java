@@ -8,6 +8,7 @@ import grapevine.protocol.DiskFullException;
 import grapevine.protocol.Effect;
 import grapevine.protocol.GroupCommit;
 import grapevine.protocol.Input;
+import grapevine.protocol.LogRecord;
 import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Outcome;
@@ -73,16 +74,37 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   }
 
   /** Adds updates of the earlier incarnation, to resubmit before this one answers calls. */
-  void resubmit(List<Update> updates) {
+  void resubmit(List<LogRecord> updates) {
     resubmitted.add(updates);
   }
 
-  boolean hasHandedIn() {
+  public boolean hasHandedIn() {
     return resubmitted.isDone();
   }
 
   MemberId member() {
     return me;
+  }
+
+  /** The active members that this one hears, with itself. */
+  List<MemberId> heard() {
+    return state.members().stream()
+        .filter(member -> member.state() == Member.State.ACTIVE)
+        .map(Member::id)
+        .filter(this::hears)
+        .toList();
+  }
+
+  private boolean hears(MemberId member) {
+    ReplicaMachine other = world.replica(member.name());
+    return other != null
+        && other.isRunning()
+        && !other.isPaused()
+        && !world.network().isCut(other.name, name);
+  }
+
+  boolean isWriting() {
+    return openDisk.journal().hasWork();
   }
 
   CrashPoint crashPoint() {
@@ -343,7 +365,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
   private void handInNext() {
     boolean isActive = state != null && state.says(me, Member.State.ACTIVE);
     if (isActive && !resubmitted.isWaiting() && !resubmitted.isDone()) {
-      receive(resubmitted.next(pendingCalls.newNumber()));
+      receive(resubmitted.next(pendingCalls.newNumber(), openDisk.lists()));
     }
   }
 
@@ -371,7 +393,7 @@ public final class ReplicaMachine extends Machine<ReplicaMachine.Arrival> {
 
   /** Stops and keeps all own updates. Others recognise those that they have by their call ids. */
   private void leave(Effect.Fenced fenced) {
-    List<Update> own = resubmitted.withOwn(me, core.log());
+    List<LogRecord> own = resubmitted.withOwn(me, core.log());
     die(fenced.reason());
     world.operator().fenced(me, own);
   }

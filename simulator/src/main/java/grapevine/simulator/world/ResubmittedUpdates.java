@@ -1,5 +1,6 @@
 package grapevine.simulator.world;
 
+import grapevine.ordering.erasure.Forgotten;
 import grapevine.protocol.Input;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -7,6 +8,7 @@ import grapevine.protocol.Outcome;
 import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.Update;
+import grapevine.simulator.disk.OpenLists;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,17 +16,18 @@ import java.util.List;
 /**
  * The updates of an earlier incarnation that perhaps no other disk has (R17). The new incarnation
  * submits them again before it answers any calls, in their old sequence, each until it is
- * acknowledged.
+ * acknowledged. What an erasure has removed meanwhile is left out of them (R30).
  */
 final class ResubmittedUpdates {
   private static final int DEADLINE_TICKS = 100;
 
-  private final ArrayDeque<Update> left = new ArrayDeque<>();
+  private final ArrayDeque<LogRecord> left = new ArrayDeque<>();
+  private final Forgotten forgotten = new Forgotten();
   // The number of the call for the first update; 0 if there is none.
   private long call;
 
-  void add(List<Update> updates) {
-    left.addAll(updates);
+  void add(List<LogRecord> records) {
+    left.addAll(records);
   }
 
   boolean isDone() {
@@ -39,14 +42,15 @@ final class ResubmittedUpdates {
     return call != 0 && number == call;
   }
 
-  Input next(long number) {
+  Input next(long number, OpenLists lists) {
+    Update update = lists.read(state -> forgotten.toResubmit(left.element(), state));
     call = number;
-    return new Input.Call(new ReplicaCall.UpdateCall(call, left.peek(), DEADLINE_TICKS));
+    return new Input.Call(new ReplicaCall.UpdateCall(call, update, DEADLINE_TICKS));
   }
 
   void replied(ReplicaReply reply) {
     call = 0;
-    if (reply.outcome() == Outcome.DONE) {
+    if (reply.outcome() == Outcome.DONE || reply.outcome() == Outcome.CONFLICT) {
       left.remove();
     }
   }
@@ -57,12 +61,10 @@ final class ResubmittedUpdates {
   }
 
   /** Returns the updates that are left, followed by the own updates of this incarnation. */
-  List<Update> withOwn(MemberId me, List<LogRecord> log) {
-    List<Update> all = new ArrayList<>(left);
-    log.stream()
-        .filter(record -> record.origin().equals(me))
-        .map(LogRecord::update)
-        .forEach(all::add);
+  List<LogRecord> withOwn(MemberId me, List<LogRecord> log) {
+    List<LogRecord> all = new ArrayList<>(left);
+    log.stream().filter(record -> record.origin().equals(me)).forEach(all::add);
+
     return all;
   }
 }

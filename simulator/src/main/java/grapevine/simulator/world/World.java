@@ -1,8 +1,8 @@
 package grapevine.simulator.world;
 
+import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.ReplicaReport;
-import grapevine.protocol.Update;
 import grapevine.simulator.check.Probe;
 import grapevine.simulator.disk.Disk;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ public final class World implements AutoCloseable {
   }
 
   /** Adds a new member, with a copy of what the donor has committed. */
-  void join(String donor, MemberId member, List<Update> unsent) {
+  void join(String donor, MemberId member, List<LogRecord> unsent) {
     Disk disk = disks.get(donor).copyFor(member);
     probe.joined(replicas.get(donor).member(), member);
     addReplica(member.name(), disk);
@@ -206,7 +206,11 @@ public final class World implements AutoCloseable {
 
   /** Cuts a machine off from all others. Running the returned action ends that. */
   public Runnable isolate(String name) {
-    List<String> others = machineNames().stream().filter(other -> !other.equals(name)).toList();
+    return isolate(name, machineNames().stream().filter(other -> !other.equals(name)).toList());
+  }
+
+  /** The same, but only from these machines. */
+  Runnable isolate(String name, List<String> others) {
     others.forEach(other -> cut(name, other));
     others.forEach(other -> cut(other, name));
     return () -> {

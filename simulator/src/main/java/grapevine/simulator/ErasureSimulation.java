@@ -1,0 +1,129 @@
+package grapevine.simulator;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.state.CommittedState;
+import grapevine.protocol.MemberId;
+import grapevine.protocol.ReplicaReport;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.NothingLeft;
+import grapevine.simulator.check.Probes;
+import grapevine.simulator.client.ErasureWorkload;
+import grapevine.simulator.disk.Disk;
+import grapevine.simulator.history.HistoryChecker;
+import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.Erasers;
+import grapevine.simulator.world.FaultKind;
+import grapevine.simulator.world.Faults;
+import grapevine.simulator.world.Releases;
+import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.Trace;
+import grapevine.simulator.world.WallClock;
+import grapevine.simulator.world.World;
+import grapevine.simulator.world.WorldSettings;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * One run of one seed in which people are erased. The cluster has the same faults as in a {@link
+ * Simulation}, and the checks of the protocol. In some runs a member is also retired behind a split
+ * network, and returns late. After the faults, every erasure must complete within a limited time.
+ */
+final class ErasureSimulation {
+  /** A change of the members may take 20 s, and a few erasures in a row take 5 s. */
+  private static final long REST_MICROS = 40 * Timeline.SECOND;
+
+  private static final double EXILE_RUNS = 0.4;
+
+  private final long seed;
+  private final Dice dice;
+  private final World world;
+  private final NothingLeft checker;
+  private final Erasers erasers;
+  private final ErasureWorkload people;
+  private final Faults faults;
+  private final Marks marks = new Marks();
+  private final boolean isNoDiskLost;
+
+  private ErasureSimulation(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
+    this.seed = seed;
+    this.dice = new Dice(seed).fork("erasures");
+    WorldSettings settings = WorldSettings.draw(dice.fork("settings"));
+    EnumSet<FaultKind> kinds = Faults.draw(dice.fork("fault kinds"));
+    // Erasures need the newest feature level, and most upgrades end only after the load.
+    kinds.remove(FaultKind.OTHER_RELEASE);
+    // Under all faults at once, hardly any erasure gets far before they end.
+    double kept = dice.pick(List.of(0.1, 0.25, 0.5, 1.0));
+    kinds.removeIf(kind -> !dice.chance(kept));
+    this.isNoDiskLost = !kinds.contains(FaultKind.DISK_LOSS);
+    this.checker = new NothingLeft(this::isResubmitting, this::reached);
+    Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
+    Releases releases = new Releases(checkers, dice.fork("releases"), false);
+    Probes probes = new Probes(List.of(checkers, checker));
+    this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
+    releases.begin(world);
+    WallClock clock = new WallClock(dice.pick(List.of(20, 100)));
+    clock.follow(world.timeline());
+    this.erasers = new Erasers(world, clock, checker::purged, this::reached);
+    this.people = new ErasureWorkload(world, clock, checker, this::reached, dice.fork("people"));
+    this.faults = new Faults(world, kinds, releases, dice.fork("faults"));
+  }
+
+  /**
+   * @throws InvariantViolated a promise was broken
+   */
+  static Simulation.Result run(long seed, Function<MemberId, Disk> newDisk, Trace trace) {
+    ErasureSimulation simulation = new ErasureSimulation(seed, newDisk, trace);
+    World world = simulation.world;
+    try (world) {
+      return simulation.run();
+    }
+  }
+
+  private Simulation.Result run() {
+    Waits waits = new Waits(world);
+    reached(Mark.ERASURE_RUN);
+    world.machineNames().forEach(world::start);
+    waits.runUntil(this::hasLevel, REST_MICROS, "no-rise", world::states);
+    erasers.begin();
+    people.begin();
+    faults.begin();
+    long loadMicros = dice.between(2 * Timeline.SECOND, 4 * Timeline.SECOND);
+    if (dice.chance(EXILE_RUNS)) {
+      world.timeline().after(dice.between(0, loadMicros / 3), () -> faults.exile(loadMicros));
+    }
+    world.timeline().runFor(loadMicros);
+    faults.heal();
+    people.end();
+    waits.runUntil(
+        () -> world.operator().isIdle() && waits.isEqual() && people.unrest().isEmpty(),
+        REST_MICROS,
+        "erasure-stuck",
+        () -> people.unrest().orElse("") + " " + world.states());
+    people.inspect();
+    checker.inspect(
+        world.states().values().stream().map(ReplicaReport::member).toList(), isNoDiskLost);
+    return new Simulation.Result(
+        seed,
+        world.timeline().nowMicros(),
+        world.timeline().planned(),
+        new HistoryChecker().counts(),
+        faults.applied(),
+        marks);
+  }
+
+  private boolean hasLevel() {
+    return world.replicaNames().stream()
+        .allMatch(
+            name ->
+                world.replica(name).read(CommittedState::level).orElse(0) >= FeatureLevel.SIXTH);
+  }
+
+  private boolean isResubmitting(MemberId member) {
+    return !world.replica(member.name()).hasHandedIn();
+  }
+
+  private void reached(Mark mark) {
+    marks.add(mark, 1);
+  }
+}

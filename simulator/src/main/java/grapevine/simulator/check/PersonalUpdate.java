@@ -1,0 +1,50 @@
+package grapevine.simulator.check;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.erasure.Scope;
+import grapevine.protocol.CallId;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * An update with personal data, as its author knows it. All its tries have the same marked word.
+ *
+ * @param word stands in each personal field of this update, and nowhere else
+ * @param row the call id of the row that holds the word
+ * @param persons the accounts and guests whose erasure removes it in any case
+ * @param order the order with which it goes, which can be this update; null for none
+ */
+public record PersonalUpdate(
+    Hash128 hash, String word, CallId row, List<String> persons, Order order) {
+  /** Each word is this and a number. */
+  public static final String MARK = "Secret";
+
+  /**
+   * @param persons the accounts and guests whose erasure removes the order
+   * @param finish the call id of the one command that ends it
+   */
+  public record Order(String id, List<String> persons, long placedAtMillis, CallId finish) {
+    public boolean isIn(Scope scope) {
+      return scope.orderIds().contains(id)
+          || !Collections.disjoint(persons, scope.persons())
+          || (scope.beforeMillis() != null && placedAtMillis < scope.beforeMillis());
+    }
+  }
+
+  CallId callId() {
+    return hash.toCallId();
+  }
+
+  boolean isOrder() {
+    return order != null && order.id.equals(CanonicalHash.orderId(hash));
+  }
+
+  boolean isOfAPersonIn(Scope scope) {
+    return !Collections.disjoint(persons, scope.persons());
+  }
+
+  boolean isIn(Scope scope) {
+    return isOfAPersonIn(scope) || (order != null && order.isIn(scope));
+  }
+}

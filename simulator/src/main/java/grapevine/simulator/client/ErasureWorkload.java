@@ -1,0 +1,266 @@
+package grapevine.simulator.client;
+
+import grapevine.common.Hash128;
+import grapevine.ordering.Answer;
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.Query;
+import grapevine.ordering.Subjects;
+import grapevine.ordering.accounts.Author;
+import grapevine.ordering.accounts.Job;
+import grapevine.ordering.accounts.Rights;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.Erasure;
+import grapevine.ordering.erasure.ErasureTurns;
+import grapevine.ordering.erasure.Scope;
+import grapevine.ordering.messages.PostMessage;
+import grapevine.ordering.messages.ThreadKind;
+import grapevine.ordering.messages.Threads;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderMove;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.ListRange;
+import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
+import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.check.NothingLeft;
+import grapevine.simulator.check.PersonalUpdate;
+import grapevine.simulator.client.SequentialClient.Request;
+import grapevine.simulator.world.Dice;
+import grapevine.simulator.world.Timeline;
+import grapevine.simulator.world.WallClock;
+import grapevine.simulator.world.World;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Invariants 36 and 37. Customers order and write, a cook answers and finishes their orders, and an
+ * operator erases all customers but the first, some of them several times. Sometimes all old orders
+ * are erased. {@link NothingLeft} judges what is left.
+ */
+public final class ErasureWorkload extends Workload {
+  static final String RESTAURANT = "pie-shop";
+  static final List<Long> PRICES_PENCE = List.of(400L, 410L);
+
+  private static final int CUSTOMERS = 3;
+  private static final long COOK_MICROS = 200 * Timeline.MILLI;
+  private static final long ERASURE_MICROS = 1800 * Timeline.MILLI;
+  private static final Viewer COOK =
+      new Viewer(
+          "cook",
+          "cook",
+          Role.CUSTOMER,
+          new Rights(new TreeMap<>(Map.of(RESTAURANT, Job.COOK)), false));
+
+  private final WallClock clock;
+  private final NothingLeft checker;
+  private final Consumer<Mark> reached;
+  private final SequentialClient cook = client("cook");
+  private final List<PrivateCustomer> customers = new ArrayList<>();
+  // By order id.
+  private final Map<String, Placed> orders = new LinkedHashMap<>();
+  // The ids of the orders for which a command is on its way.
+  private final Set<String> busy = new TreeSet<>();
+  private int lastNumber;
+
+  private record Placed(
+      PersonalUpdate.Order order, String customerId, OrderMove move, PersonalUpdate finish) {}
+
+  public ErasureWorkload(
+      World world, WallClock clock, NothingLeft checker, Consumer<Mark> reached, Dice dice) {
+    super(world, dice, false);
+    this.clock = clock;
+    this.checker = checker;
+    this.reached = reached;
+  }
+
+  @Override
+  public void begin() {
+    for (int i = 0; i < CUSTOMERS; i++) {
+      customers.add(new PrivateCustomer("guest-" + i, this));
+    }
+    customers.forEach(PrivateCustomer::think);
+    lookInKitchen();
+    cook.after(ERASURE_MICROS / 2, this::erase);
+  }
+
+  /** What keeps the cluster from resting; empty if there is nothing. */
+  public Optional<String> unrest() {
+    return world.replicaNames().stream()
+        .flatMap(name -> world.replica(name).read(ErasureWorkload::openWork).stream())
+        .flatMap(Optional::stream)
+        .findFirst()
+        .or(() -> isIdle() ? Optional.empty() : Optional.of("calls are under way"));
+  }
+
+  /** Every order has its price and its dish, whether it is erased or not. */
+  @Override
+  public void inspect() {
+    Answer all =
+        finalAnswer(new OrderQuery.ListInbox(RESTAURANT, COOK, false, Query.MAX_LIMIT, null));
+    List<Order> shown = ((OrderQuery.FoundOrders) all).page().items();
+    for (Order order : shown) {
+      if (!PRICES_PENCE.contains(order.totalPence())
+          || !order.lines().get(0).name().equals("Pie")
+          || !order.status().equals(orders.get(order.id()).move.to().publicName())) {
+        throw new InvariantViolated("erased-too-much", "the kitchen sees " + order);
+      }
+    }
+  }
+
+  @Override
+  void conflicts(String client) {
+    reached.accept(Mark.ERASED_KEY_REFUSED);
+  }
+
+  List<PrivateCustomer> customers() {
+    return customers;
+  }
+
+  long nowMillis() {
+    return clock.nowMillis();
+  }
+
+  Hash128 newHash() {
+    return CanonicalHash.callId("erasures", "update " + ++lastNumber);
+  }
+
+  /** A client without a token. */
+  SequentialClient stranger() {
+    return client("client " + ++lastNumber);
+  }
+
+  /** A client who knows what this one knows now, and need not wait for it. */
+  SequentialClient beside(SequentialClient first) {
+    SequentialClient second = stranger();
+    first.shareToken(second);
+    return second;
+  }
+
+  /** Gives an update its marked word. */
+  PersonalUpdate expect(
+      Hash128 hash, CallId row, List<String> persons, PersonalUpdate.Order order) {
+    PersonalUpdate update =
+        new PersonalUpdate(hash, PersonalUpdate.MARK + ++lastNumber, row, persons, order);
+    checker.expect(update);
+    return update;
+  }
+
+  PersonalUpdate.Order newOrder(Hash128 hash, String customerId, List<String> persons) {
+    Hash128 finish = newHash();
+    PersonalUpdate.Order order =
+        new PersonalUpdate.Order(
+            CanonicalHash.orderId(hash), persons, nowMillis(), finish.toCallId());
+    OrderMove move = dice.pick(List.of(OrderMove.RESTAURANT_REJECTS, OrderMove.CUSTOMER_COLLECTS));
+    orders.put(
+        order.id(),
+        new Placed(order, customerId, move, expect(finish, finish.toCallId(), List.of(), order)));
+    return order;
+  }
+
+  void writeAbout(
+      PersonalUpdate.Order order, Author author, List<String> persons, SequentialClient client) {
+    Hash128 hash = newHash();
+    String word = expect(hash, hash.toCallId(), persons, order).word();
+    String thread = Threads.ofOrder(order.id());
+    client.update(
+        new Request(
+            hash,
+            at ->
+                new PostMessage(
+                    ThreadKind.ORDER, thread, null, order.id(), author, Role.CUSTOMER, word, at)),
+        isDone -> {});
+  }
+
+  private void erase() {
+    if (isOver) {
+      return;
+    }
+    Scope scope =
+        dice.chance(0.1)
+            ? Scope.before(nowMillis())
+            : customers.get(dice.between(1, CUSTOMERS - 1)).someScope();
+    Hash128 hash = newHash();
+    AskErasure ask = new AskErasure(hash.hex(), scope, nowMillis());
+    if (hasOpenOrder(scope)) {
+      reached.accept(Mark.ASKED_WITH_AN_OPEN_ORDER);
+    }
+    stranger().force(new Request(hash, at -> ask), result -> {});
+    cook.after(ERASURE_MICROS, this::erase);
+  }
+
+  private boolean hasOpenOrder(Scope scope) {
+    return world.replicaNames().stream()
+        .flatMap(name -> world.replica(name).read(ErasureWorkload::inKitchen).stream())
+        .flatMap(List::stream)
+        .anyMatch(open -> orders.get(open.orderId()).order.isIn(scope));
+  }
+
+  /** The cook goes by the clock, because a call through a dead front end hangs for seconds. */
+  private void lookInKitchen() {
+    cook.after(COOK_MICROS, this::lookInKitchen);
+    if (isOver
+        && world.replicaNames().stream()
+            .flatMap(name -> world.replica(name).read(ErasureWorkload::inKitchen).stream())
+            .allMatch(List::isEmpty)) {
+      return;
+    }
+    SequentialClient tablet = stranger();
+    tablet.check(
+        new OrderQuery.ListInbox(RESTAURANT, COOK, true, Query.MAX_LIMIT, null),
+        found ->
+            ((OrderQuery.FoundOrders) found)
+                .page()
+                .items()
+                .forEach(order -> cook(orders.get(order.id()), tablet)),
+        () -> {});
+  }
+
+  private void cook(Placed placed, SequentialClient tablet) {
+    String id = placed.order.id();
+    if (!isOver && dice.chance(0.1)) {
+      writeAbout(placed.order, cook.author(), List.of(), beside(tablet));
+    }
+    if ((isOver || dice.chance(0.6)) && busy.add(id)) {
+      OrderMove move = placed.move;
+      String reason = placed.finish.word();
+      beside(tablet)
+          .update(
+              new Request(
+                  placed.finish.hash(),
+                  at ->
+                      new OrderCommand(
+                          id,
+                          placed.customerId,
+                          move.actor(),
+                          move.command(),
+                          reason,
+                          nowMillis())),
+              isDone -> busy.remove(id));
+    }
+  }
+
+  private static List<Listing> inKitchen(CommittedState state) throws CommittedState.Outdated {
+    return state.listed(ListRange.all(Subjects.ofRestaurant(RESTAURANT)), Integer.MAX_VALUE);
+  }
+
+  private static Optional<String> openWork(CommittedState state) throws CommittedState.Outdated {
+    for (Listing open : state.listed(ListRange.all(Erasure.OPEN), 1)) {
+      Erasure erasure = state.fact(open, Erasure.class);
+      return Optional.of(
+          erasure + " misses " + ErasureTurns.in(state::fact).missing(erasure, state.members()));
+    }
+    return inKitchen(state).stream().findFirst().map(open -> open.orderId() + " stays open");
+  }
+}

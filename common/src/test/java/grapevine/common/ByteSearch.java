@@ -15,11 +15,17 @@ public final class ByteSearch {
 
   /** The files that hold any of the texts, in UTF-8. Their owner may run meanwhile. */
   public static List<Path> filesWith(Path directory, String... texts) {
+    return filesWith(
+        directory, Stream.of(texts).map(text -> text.getBytes(StandardCharsets.UTF_8)).toList());
+  }
+
+  /** The same for any bytes. */
+  public static List<Path> filesWith(Path directory, List<byte[]> wanted) {
     while (true) {
       try (Stream<Path> files = Files.walk(directory)) {
         return files
             .filter(Files::isRegularFile)
-            .filter(file -> has(file, texts))
+            .filter(file -> has(file, wanted))
             .sorted()
             .toList();
       } catch (UncheckedIOException e) {
@@ -33,13 +39,11 @@ public final class ByteSearch {
     }
   }
 
-  private static boolean has(Path file, String... texts) {
+  private static boolean has(Path file, List<byte[]> wanted) {
     try {
       String bytes = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-      return Stream.of(texts)
-          .map(
-              text ->
-                  new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
+      return wanted.stream()
+          .map(part -> new String(part, StandardCharsets.ISO_8859_1))
           .anyMatch(bytes::contains);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

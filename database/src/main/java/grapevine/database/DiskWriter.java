@@ -80,7 +80,7 @@ final class DiskWriter implements AutoCloseable {
     this.tail = new LogTail(file.path(), file.owner(), LogTable.lastIn(connection));
     this.tables = new TableWriter(connection, table);
     this.repairs = new Repairs(table);
-    this.requestHashes = new FactRequestHashes(connection);
+    this.requestHashes = new FactRequestHashes(file.path(), connection);
   }
 
   /** Verifies the log, and executes again what the tables lack. Call this first. */

@@ -2,6 +2,7 @@ package grapevine.database;
 
 import grapevine.ordering.state.OperationKind;
 import grapevine.protocol.Payload;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -15,12 +16,14 @@ final class FactRequestHashes {
 
   private record Found(long id, Payload stored) {}
 
-  private final SqliteConnection connection;
+  private final Path file;
+  private final SqliteConnection writer;
   private long searchedUpTo;
   private boolean isCleared;
 
-  FactRequestHashes(SqliteConnection connection) {
-    this.connection = connection;
+  FactRequestHashes(Path file, SqliteConnection writer) {
+    this.file = file;
+    this.writer = writer;
   }
 
   /**
@@ -32,22 +35,25 @@ final class FactRequestHashes {
     if (isCleared) {
       return true;
     }
-    long upTo = searchedUpTo + ROWS_AT_ONCE;
-    for (Optional<Found> row = next(searchedUpTo, upTo);
-        row.isPresent();
-        row = next(row.get().id, upTo)) {
-      byte[] cleared = StoredOperation.withoutRequestHash(row.get().stored.bytes(), row.get().id);
-      connection.update("UPDATE operation SET row = ? WHERE id = ?", cleared, row.get().id);
+    // A damaged page would be the end of the writer, but only fails this reader.
+    try (SqliteConnection reader = SqliteConnection.openReader(file)) {
+      long upTo = searchedUpTo + ROWS_AT_ONCE;
+      Optional<Found> row = next(reader, searchedUpTo, upTo);
+      while (row.isPresent()) {
+        long id = row.get().id;
+        byte[] cleared = StoredOperation.withoutRequestHash(row.get().stored.bytes(), id);
+        writer.update("UPDATE operation SET row = ? WHERE id = ?", cleared, id);
+        row = next(reader, id, upTo);
+      }
+      writer.commit();
+      isCleared = upTo >= reader.number("SELECT sequence FROM state");
+      searchedUpTo = upTo;
+      return isCleared;
     }
-    boolean isLast = upTo >= connection.number("SELECT sequence FROM state");
-    connection.commit();
-    searchedUpTo = upTo;
-    isCleared = isLast;
-    return isCleared;
   }
 
-  private Optional<Found> next(long after, long upTo) {
-    return connection.first(
+  private static Optional<Found> next(SqliteConnection reader, long after, long upTo) {
+    return reader.first(
         row -> new Found(row.getLong(1), Payload.of(row.getBytes(2))),
         "SELECT id, row FROM operation WHERE id > ? AND id <= ? AND kind = ?"
             + " AND substr(row, ?, 8) != zeroblob(8) ORDER BY id LIMIT 1",

@@ -69,7 +69,7 @@ final class FilePurge {
         isStageOver = work();
         stage = isStageOver ? Stage.values()[stage.ordinal() + 1] : stage;
       }
-    } catch (DiskFullException | DamagedRecordException e) {
+    } catch (DiskFullException | DamagedRecordException | StorageFailedException e) {
       connection.abandon();
       // What was begun must not keep the last room.
       connection.emptyWriteAheadLog();

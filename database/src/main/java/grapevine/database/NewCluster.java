@@ -73,7 +73,7 @@ public final class NewCluster {
     try (SqliteConnection connection = SqliteConnection.openWriter(prepared)) {
       NewCluster cluster = executeAll(connection, prepared, new ErasuresAgain(erasures));
       if (cluster.repeated.erasures() > 0) {
-        purge(connection);
+        purge(prepared, connection);
       }
       connection.gather();
       return cluster;
@@ -166,8 +166,8 @@ public final class NewCluster {
   }
 
   /** As {@link FilePurge} does for a running member. */
-  private static void purge(SqliteConnection connection) {
-    FactRequestHashes hashes = new FactRequestHashes(connection);
+  private static void purge(Path prepared, SqliteConnection connection) {
+    FactRequestHashes hashes = new FactRequestHashes(prepared, connection);
     boolean isCleared = false;
     while (!isCleared) {
       isCleared = hashes.clearSome();

@@ -35,7 +35,7 @@ class ErasedRepairTest {
   private static final String ONE_BYTE =
       "CAST(substr(row, 1, length(row) - 3) || x'07' || substr(row, -2) AS BLOB)";
   private static final String ALL_BYTES = "x'00'";
-  private static final long OLD_HASH = 0x7172737475767778L;
+  private static final long OLD_HASH = 0x5e1f09c3a7d24b86L;
   private static final CallId NAME = Fact.callId(AccountFacts.nameKey(NameKind.ACCOUNT, "zyxwv"));
 
   @TempDir Path directory;

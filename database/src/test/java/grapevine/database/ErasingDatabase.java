@@ -4,6 +4,7 @@ import static grapevine.database.Samples.ME;
 import static grapevine.database.Samples.OTHER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import grapevine.common.ByteSearch;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.ordering.ForcedResult;
@@ -35,11 +36,7 @@ import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.VectorTimestamp;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +44,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** One member's database in a cluster of two, with people in it who can be erased. */
 final class ErasingDatabase implements AutoCloseable {
@@ -274,28 +270,21 @@ final class ErasingDatabase implements AutoCloseable {
     DatabaseCopy.verify(copy);
   }
 
-  /** The names of the files that contain this text, in any case. */
+  /**
+   * The names of the files that contain this text, also in lower case, as the key of a name does.
+   */
   List<String> filesWith(String text) {
-    String wanted = text.toLowerCase(Locale.ROOT);
-    try (Stream<Path> files = Files.walk(directory)) {
-      List<String> found = new ArrayList<>();
-      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-        if (Files.readString(file, StandardCharsets.ISO_8859_1)
-            .toLowerCase(Locale.ROOT)
-            .contains(wanted)) {
-          found.add(directory.relativize(file).toString());
-        }
-      }
-      return found;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return names(ByteSearch.filesWith(directory, text, text.toLowerCase(Locale.ROOT)));
   }
 
   /** The names of the files that contain this number, as a row stores it. */
   List<String> filesWith(long number) {
     byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(number).array();
-    return filesWith(new String(bytes, StandardCharsets.ISO_8859_1));
+    return names(ByteSearch.filesWith(directory, List.of(bytes)));
+  }
+
+  private List<String> names(List<Path> files) {
+    return files.stream().map(file -> directory.relativize(file).toString()).toList();
   }
 
   @Override

@@ -19,8 +19,11 @@ import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -333,6 +336,52 @@ class PurgeTest {
     }
   }
 
+  /** The search for request hashes reads the table; only the rewrite reads the lists. */
+  @ParameterizedTest
+  @ValueSource(strings = {"operation", "open_work"})
+  void a_damaged_page_fails_the_purge_and_not_the_replica_manager(String table) throws IOException {
+    long offset;
+    try (ErasingDatabase mine = open()) {
+      mine.fill(100);
+      mine.purge();
+      offset =
+          number(
+              mine,
+              "SELECT pgoffset FROM dbstat WHERE pagetype = 'leaf' AND name = '%s' ORDER BY path LIMIT 1 OFFSET 1"
+                  .formatted(table));
+    }
+    try (FileChannel file =
+        FileChannel.open(data().resolve(DatabaseFile.NAME), StandardOpenOption.WRITE)) {
+      file.write(ByteBuffer.allocate(100), offset);
+    }
+    try (ErasingDatabase mine = open()) {
+      assertThatThrownBy(mine::purge).cause().hasMessageContaining("malformed");
+
+      place(mine, 1);
+      assertThat(mine.operation(ErasingDatabase.orderOf(KEPT, orders))).isPresent();
+    }
+  }
+
+  @Test
+  void a_repair_waits_for_the_step_of_a_purge_and_commits_do_not() {
+    try (ErasingDatabase mine = erased();
+        RowScrub scrub = mine.database.newScrub()) {
+      Samples.change(data(), "UPDATE operation SET at_millis = 99 WHERE id = 1");
+      OperationRepair repair = Samples.damagedBy(scrub).get(0).repair().orElseThrow();
+      CompletableFuture<Void> purge = beginPurge(mine);
+
+      mine.database.repair(repair);
+      place(mine, 1);
+      assertThat(writes).hasSize(1);
+      assertThat(Samples.damagedBy(scrub)).hasSize(1);
+
+      writes.remove().run();
+      mine.commit();
+      assertThat(purge).isCompleted();
+      assertThat(Samples.damagedBy(scrub)).isEmpty();
+    }
+  }
+
   @Test
   void closing_fails_the_purges_that_are_not_done() {
     ErasingDatabase mine = erased();
@@ -347,7 +396,7 @@ class PurgeTest {
 
   @Test
   void a_purge_clears_the_request_hashes_that_earlier_releases_have_stored_with_facts() {
-    long hash = 0x7172737475767778L;
+    long hash = 0x5e1f09c3a7d24b86L;
     try (ErasingDatabase mine = open()) {
       mine.fill(5);
       mine.purge();
@@ -367,7 +416,7 @@ class PurgeTest {
 
   @Test
   void request_hashes_are_cleared_in_steps_up_to_the_last_row() {
-    long hash = 0x7172737475767778L;
+    long hash = 0x5e1f09c3a7d24b86L;
     try (ErasingDatabase mine = open()) {
       mine.fill(1);
       mine.purge();

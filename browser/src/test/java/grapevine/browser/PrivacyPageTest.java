@@ -62,9 +62,13 @@ class PrivacyPageTest {
     browser.hurry("setTimeout", 20_000);
     browser.click("#open-orders a");
     browser.awaitText("#status", "Placed");
+    browser.click(".bar .name");
+    browser.find(".welcome");
     browser.awaitText("#erasing", "will be erased");
     String[] owner = Workers.session(home, "Olga");
-    Customer.post(home + "/v1/orders/" + order + "/reject", "{\"reason\":\"Sorry, Ada\"}", owner);
+    String reject = home + "/v1/orders/" + order + "/reject";
+    String number =
+        Customer.post(reject, "{\"reason\":\"Sorry, Ada\"}", owner).path("number").asText();
     browser.awaitText("#progress", "Your data is erased.", ERASED_MAX);
     assertThat(browser.url()).isEqualTo(bookmark);
     assertThat(stored()).doesNotContain(guest, order);
@@ -77,6 +81,8 @@ class PrivacyPageTest {
       kitchen.awaitText("#progress", "removed from 1 order");
       Workers.logIn(kitchen, home + "/kitchen", "Olga");
       kitchen.visit(home + "/kitchen#/ledger/" + Customer.RESTAURANT);
+      kitchen.type("#find", number, Keys.ENTER);
+      kitchen.awaitText("#found", "data erased");
       kitchen.click("[data-order='" + order + "'] [data-do=open]");
       kitchen.awaitText("dialog", "data erased");
       assertThat(kitchen.text("dialog")).doesNotContain("Ada", "null", "Erased, Erased");
@@ -111,7 +117,7 @@ class PrivacyPageTest {
     assertThat(browser.complaints()).isEmpty();
 
     browser.visit(home + "/privacy#/data");
-    browser.awaitText("#data-none", "Nothing is kept");
+    browser.awaitText("#data-none", "Nothing was found");
     browser.click("#log-in");
     browser.type("input[name=name]", "Bea Lovelace");
     browser.type("input[name=password]", Workers.PASSWORD, Keys.ENTER);

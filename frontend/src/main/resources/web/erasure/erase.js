@@ -46,14 +46,11 @@ function eraseForm(me) {
         fill(said, notice('bad', h('p', {}, problem.isOpen ? 'We do not know yet whether it has begun. Press again to find out.' : problem.message)));
       }
     }
-  }, {class: 'main', id: 'erase-now'});
-  const form = h('form', {class: 'panel', onsubmit: event => {
-    event.preventDefault();
-    press.click();
-  }},
-  h('p', {}, 'Open orders finish first, and you can follow them until then. If you want a copy, ', h('a', {href: address('data')}, 'download your data'), ' before you go on.'),
-  // Tells a password manager which of its entries is wanted.
-  me && h('input', {hidden: true, autocomplete: 'username', value: me.name}),
-  password, said, h('p', {class: 'actions'}, press));
+  }, {type: 'submit', class: 'main', id: 'erase-now'});
+  const form = h('form', {class: 'panel', onsubmit: event => event.preventDefault()},
+    h('p', {}, 'Open orders finish first, and you can follow them until then. If you want a copy, ', h('a', {href: address('data')}, 'download your data'), ' before you go on.'),
+    // Tells a password manager which of its entries is wanted.
+    me && h('input', {hidden: true, autocomplete: 'username', value: me.name}),
+    password, said, h('p', {class: 'actions'}, press));
   return form;
 }

@@ -51,7 +51,7 @@ const LABELS = {
   dispute: ['Dispute', word],
   refunds: ['Refunds', refunds => list(refunds, ({at, pence, state, reason}) => [`${fullDate(at)}: ${money(pence)} (${word(state).toLowerCase()})`, because(reason)])],
   courierName: 'Courier',
-  events: ['What happened', (events, order) => list(events, ({status, at, by, reason}) => [`${fullDate(at)}, ${by}: ${statusOf(order, status)}`, because(reason)])],
+  events: ['What happened', (events, order) => list(events, ({status, at, by, reason}) => [`${fullDate(at)} · ${word(by)} · ${statusOf(order, status)}`, because(reason)])],
   erased: ERASED,
   id: 'Reference',
 };

@@ -3,8 +3,11 @@ package grapevine.client.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.api.internal.Answer;
 import grapevine.api.internal.RequestFailed;
+import grapevine.client.ClientFixture;
+import grapevine.common.Json;
 import grapevine.ordering.orders.OrderRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,9 @@ class AccountsTest {
 
   @RegisterExtension
   private static final RunningCluster cluster = new RunningCluster(() -> folder, 3, 2);
+
+  @TempDir private Path home;
+  @RegisterExtension private final ClientFixture client = new ClientFixture(() -> home);
 
   private final String fe1 = cluster.frontEnd(1);
   private final String fe2 = cluster.frontEnd(2);
@@ -82,5 +88,27 @@ class AccountsTest {
     RequestFailed gone =
         catchThrowableOfType(RequestFailed.class, () -> first.through(fe1).logIn("Eve", PASSWORD));
     assertThat(gone.problem().code()).isEqualTo("CREDENTIALS_WRONG");
+  }
+
+  @Test
+  void the_terminal_exports_an_account_and_erases_it_once_its_order_is_over() throws Exception {
+    Path session = home.resolve("grapevine").resolve("session.json");
+    Customer ida = new Customer(session);
+    String orderId = ida.order(fe1, ida.basket(fe1), "key-7", 2);
+    ida.through(fe1).create("Ida", PASSWORD, null, "key-8", null);
+    ida.through(fe1).logIn("Ida", PASSWORD);
+    assertThat(client.run(fe2, "", "account", "export")).as(client.err).isZero();
+    assertThat(client.out).contains("\"Ida\"", orderId);
+
+    assertThat(client.run(fe1, "erase\n" + PASSWORD, "account", "erase", "--json"))
+        .as(client.err)
+        .isEqualTo(8);
+    String id = Json.read(client.out, JsonNode.class).path("id").asText();
+    assertThat(client.run(fe2, "", "cancel", orderId)).as(client.err).isZero();
+
+    assertThat(client.run(fe2, "", "account", "erasure", id, "--forget")).as(client.err).isZero();
+    assertThat(client.out).contains("Erased on every server, with 1 order.");
+    JsonNode left = Json.read(Files.readString(session), JsonNode.class);
+    assertThat(left.hasNonNull("login") || left.hasNonNull("guest")).isFalse();
   }
 }

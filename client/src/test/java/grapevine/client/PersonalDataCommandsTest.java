@@ -76,7 +76,7 @@ class PersonalDataCommandsTest {
 
     client.first.takeRequest();
     assertThat(nextBody()).isEqualTo("{\"password\":\"pass word\"}");
-    assertThat(client.errText).contains("the account Ann", "Waiting for rm2.");
+    assertThat(client.errText).contains("the account Ann", "Not confirmed yet by rm2.");
     assertThat(client.out).isEqualTo("Erased on every server, with 2 orders.\n");
     assertThat(Files.readString(client.session)).doesNotContain("guest-1", "login-1");
     assertThat(history).doesNotExist();

@@ -69,8 +69,9 @@ const awaited = ({openOrderCount, missing}, openOrders) => [
   openOrderCount > 0 && h('div', {id: 'open-orders'},
     h('p', {}, `It waits for ${plural(openOrderCount, 'open order')}. An order that is placed in the meantime is waited for and erased too.`),
     h('ul', {}, openOrders.map(link => h('li', {}, link)))),
-  missing.length > 0 && h('p', {id: 'missing'},
-    `It waits for ${missing.length === 1 ? 'this server' : 'these servers'}: ${missing.join(', ')}. A server that is switched off does its part when it is back.`),
+  // While an order is open, no server has had its turn yet.
+  openOrderCount === 0 && missing.length > 0 && h('p', {id: 'missing'},
+    `${missing.length === 1 ? 'This server has' : 'These servers have'} not confirmed the erasure yet: ${missing.join(', ')}. A server that is switched off does its part when it is back.`),
 ];
 
 async function openOrder(id) {

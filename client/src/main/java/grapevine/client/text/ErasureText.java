@@ -35,7 +35,7 @@ public final class ErasureText {
         };
     return erasure.missing().isEmpty()
         ? doing
-        : doing + " Waiting for " + String.join(", ", erasure.missing()) + ".";
+        : doing + " Not confirmed yet by " + String.join(", ", erasure.missing()) + ".";
   }
 
   private static String orders(long count, String one) {

@@ -48,6 +48,7 @@ export const whatStays = () => [
     'The restaurant, dishes, amounts, VAT and times of each order, and how it was paid. The restaurant’s takings and receipts are made from them. They no longer say who ordered, or where to.',
     'What you did as a courier or as staff, such as a delivery or a refund, without your name.',
     'What a restaurant says about itself, such as its address, also if you run it.',
+    'Postcodes that were looked up, with nothing that says by whom.',
     'If you have stopped the mails: a hash of your e-mail address, so that they stay stopped.'),
   section('unreached', 'What an erasure cannot reach',
     'Backups that were made before it, until the operators replace them.',

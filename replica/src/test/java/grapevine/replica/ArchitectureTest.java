@@ -67,6 +67,7 @@ class ArchitectureTest {
                 "Providers",
                 "ProviderClient",
                 "DiskWriter",
+                "FilePurge",
                 "TableWriter"))
         .should()
         .accessTargetWhere(

@@ -11,6 +11,7 @@ import grapevine.common.time.VirtualTime;
 import grapevine.ordering.Operation;
 import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.erasure.ErasureTurns;
 import grapevine.ordering.erasure.Scope;
@@ -189,12 +190,56 @@ class ErasureInClusterTest {
     }
   }
 
+  @Test
+  void a_purge_waits_for_retired_data_and_for_room_and_says_who_is_missing() throws IOException {
+    // Enough for orders, but a purge must leave twice the reserve.
+    long reserveBytes = Files.getFileStore(directory).getUsableSpace() * 2 / 3;
+    try (TestCluster cluster =
+        new TestCluster(directory)
+            .withDiskReserve(reserveBytes)
+            .stepping("purge", time)
+            .start("rm1")) {
+      awaitLevel(cluster, "rm1");
+      force(cluster, "rm1", ORDER, MARKED.order(ORDER, GUEST, PersonalData.AT_MILLIS));
+      assertThat(cluster.get("rm1", SnapshotEndpoint.PATH).statusCode()).isEqualTo(200);
+      Path retired = Files.createDirectory(cluster.directory("rm1").resolve("retired-1"));
+      ask(cluster, Scope.ofGuest(GUEST));
+      awaitStage(cluster, Erasure.Stage.PURGING);
+      await().until(() -> read(cluster, "rm1", ErasureInClusterTest::isPurgeDue));
+      time.advance(Duration.ofSeconds(10));
+      assertThat(traces("rm1/forced")).isNotEmpty();
+
+      Files.delete(retired);
+      await()
+          .until(
+              () -> {
+                time.advance(Duration.ofSeconds(1));
+                return traces("rm1/forced").isEmpty();
+              });
+      time.advance(Duration.ofSeconds(10));
+      assertThat(missing(cluster)).containsExactly("rm1");
+      assertThat(traces("rm1/snapshots")).isNotEmpty();
+
+      cluster.stop("rm1");
+      cluster.withDiskReserve(0).inRealTime().restart("rm1");
+      awaitStage(cluster, Erasure.Stage.COMPLETE);
+      assertThat(traces("")).isEmpty();
+    }
+  }
+
+  private static boolean isPurgeDue(CommittedState state) throws CommittedState.Outdated {
+    MemberId only = state.members().get(0).id();
+    return new Eraser(only).toPurge(state, List.of(only)).isPresent();
+  }
+
+  private static void awaitLevel(TestCluster cluster, String name) {
+    await().until(() -> read(cluster, name, CommittedState::level) >= FeatureLevel.SIXTH);
+  }
+
   /** No job is stepped, only the time of day. */
   private TestCluster started() {
     TestCluster cluster = new TestCluster(directory).stepping("none", time).start(NAMES);
-    for (String name : NAMES) {
-      await().until(() -> read(cluster, name, CommittedState::level) >= FeatureLevel.SIXTH);
-    }
+    Stream.of(NAMES).forEach(name -> awaitLevel(cluster, name));
     return cluster;
   }
 

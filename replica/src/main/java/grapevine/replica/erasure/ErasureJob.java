@@ -56,7 +56,6 @@ public final class ErasureJob {
       ErasureListFile list,
       ErasureMetrics metrics,
       HostClock clock) {
-
     this.there = there;
     this.updates = new OwnUpdates(queue);
     this.states = states;
@@ -83,7 +82,6 @@ public final class ErasureJob {
   private Optional<Update> read(CommittedState state) throws CommittedState.Outdated {
     metrics.measure(state);
     List<MemberId> heard = there.get();
-
     if (metrics.isAnyOpen()) {
       noteEnd(state);
       eraser.toPurge(state, heard).ifPresent(turn -> purge.want(turn, endIndex));

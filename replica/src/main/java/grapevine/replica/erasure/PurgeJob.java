@@ -106,7 +106,7 @@ public final class PurgeJob {
       // Last, because a copy that was begun before now can hold what the database held.
       snapshots.forget();
     } catch (IOException | ExecutionException | RuntimeException e) {
-      sayFailure(e);
+      sayFailure(e instanceof ExecutionException ? e.getCause() : e);
       return PAUSE_AFTER_FAILURE.plus(pauseAfter(clock.nanos() - beganNanos));
     }
     Duration took = Duration.ofNanos(clock.nanos() - beganNanos);
@@ -153,11 +153,10 @@ public final class PurgeJob {
     }
   }
 
-  private void sayFailure(Exception e) {
+  private void sayFailure(Throwable e) {
     if (DiskRoom.isMissingFor(e)) {
       LOG.error(
-          "an erasure waits, because there is no room to clear the files in {}: {}. Free some"
-              + " space, and it goes on by itself",
+          "an erasure waits for room in {}, and goes on by itself when there is some: {}",
           data,
           e.getMessage());
     } else {

@@ -26,6 +26,7 @@ import grapevine.ordering.deliveries.DeliveryQuery;
 import grapevine.ordering.deliveries.ReleaseDelivery;
 import grapevine.ordering.erasure.AdvanceErasure;
 import grapevine.ordering.erasure.AskErasure;
+import grapevine.ordering.erasure.AskRetention;
 import grapevine.ordering.erasure.ConfirmErasures;
 import grapevine.ordering.erasure.EraseRows;
 import grapevine.ordering.erasure.ErasureTurns;
@@ -654,13 +655,15 @@ class VocabularyJsonTest {
   void the_operations_of_erasures_hold_only_ids() {
     Map.<Operation, String>of(
             new AskErasure("e", new Scope("a", List.of("g"), null, null), 5),
-                "{'op':'ask-erasure','id':'e','scope':{'accountId':'a','guestIds':['g']},'atMillis':5}",
+            "{'op':'ask-erasure','id':'e','scope':{'accountId':'a','guestIds':['g']},'atMillis':5}",
+            new AskRetention("m", 5, 2),
+            "{'op':'ask-retention','member':'m','atMillis':5,'majority':2}",
             new AdvanceErasure("e", 2, 5),
-                "{'op':'advance-erasure','id':'e','turn':2,'atMillis':5}",
+            "{'op':'advance-erasure','id':'e','turn':2,'atMillis':5}",
             new EraseRows("e", 2, List.of(HASH), 1),
-                "{'op':'erase-rows','id':'e','turn':2,'rows':['" + HASH + "'],'orders':1}",
+            "{'op':'erase-rows','id':'e','turn':2,'rows':['" + HASH + "'],'orders':1}",
             new ConfirmErasures("m", new ErasureTurns.Confirmed(2, 1)),
-                "{'op':'confirm-erasures','member':'m','confirmed':{'executed':2,'purged':1}}")
+            "{'op':'confirm-erasures','member':'m','confirmed':{'executed':2,'purged':1}}")
         .forEach(
             (operation, json) ->
                 assertReadsBack(operation, Operation.class, json.replace('\'', '"')));

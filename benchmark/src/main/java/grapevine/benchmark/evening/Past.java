@@ -85,6 +85,9 @@ final class Past {
     Sizes sizes = country.sizes;
     long lastMillis = nowMillis - DAY_MILLIS - (sizes.retention() == null ? 0 : RETENTION_MILLIS);
     long firstMillis = lastMillis - HISTORY_MILLIS;
+    if (sizes.retention() != null) {
+      signUp(RetentionRun.OPERATOR, firstMillis);
+    }
     for (Courier courier : country.couriers) {
       signUp(courier.account(), firstMillis);
       // Before this level every courier may work.

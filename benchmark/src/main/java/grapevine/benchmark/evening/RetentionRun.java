@@ -7,6 +7,7 @@ import grapevine.benchmark.evening.Findings.Outcome;
 import grapevine.benchmark.report.Figures;
 import grapevine.common.Json;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.Role;
 import grapevine.ordering.orders.DeliverTo;
 import grapevine.ordering.takings.BusinessDay;
 import java.io.IOException;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
  */
 final class RetentionRun {
   static final int MONTHS = 13;
+
+  /** The credential of the cluster opens no orders. */
+  static final Country.Account OPERATOR = Country.Account.named("operator0", Role.OPERATOR);
 
   private static final int ORDERS_SAMPLED = 200;
   private static final int RESTAURANTS_SAMPLED = 10;
@@ -55,7 +59,7 @@ final class RetentionRun {
     this.evening = evening;
     this.country = country;
     this.cluster = cluster;
-    operator = evening.audience.operator();
+    operator = evening.audience.of(OPERATOR);
   }
 
   /** Call it before the warm-up, because it reads much. */

@@ -64,10 +64,10 @@ final class FilePurge {
    */
   void step() {
     try {
-      boolean isStageOver = true;
-      while (isStageOver && !isDone() && !isInTheWay) {
-        isStageOver = work();
-        stage = isStageOver ? Stage.values()[stage.ordinal() + 1] : stage;
+      Stage before = null;
+      while (stage != before && !isInTheWay) {
+        before = stage;
+        stage = work();
       }
     } catch (DiskFullException | DamagedRecordException | StorageFailedException e) {
       connection.abandon();
@@ -79,17 +79,17 @@ final class FilePurge {
     }
   }
 
-  /** Returns whether the stage is over. */
-  private boolean work() throws IOException {
+  /** Returns the same stage if it is not over. */
+  private Stage work() throws IOException {
     return switch (stage) {
       case LEFTOVERS -> {
         SnapshotInstall.deleteLeftovers(file.directory());
-        yield true;
+        yield Stage.REQUEST_HASHES;
       }
-      case REQUEST_HASHES -> hashes.clearSome();
-      case FILE -> rewrite();
-      case WRITE_AHEAD_LOG -> emptyWriteAheadLog();
-      case DONE -> true;
+      case REQUEST_HASHES -> hashes.clearSome() ? Stage.FILE : stage;
+      case FILE -> rewrite() ? Stage.WRITE_AHEAD_LOG : stage;
+      case WRITE_AHEAD_LOG -> emptyWriteAheadLog() ? Stage.DONE : stage;
+      case DONE -> stage;
     };
   }
 

@@ -7,6 +7,7 @@ import grapevine.protocol.ReplicaReport;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.NothingLeft;
 import grapevine.simulator.check.Probes;
+import grapevine.simulator.check.SameAsScan;
 import grapevine.simulator.client.ErasureWorkload;
 import grapevine.simulator.disk.Disk;
 import grapevine.simulator.history.HistoryChecker;
@@ -59,7 +60,7 @@ final class ErasureSimulation {
     this.checker = new NothingLeft(this::isResubmitting, this::reached);
     Probes checkers = Probes.all(settings.replicas(), settings.tolerated());
     Releases releases = new Releases(checkers, dice.fork("releases"), false);
-    Probes probes = new Probes(List.of(checkers, checker));
+    Probes probes = new Probes(List.of(checkers, checker, SameAsScan.afterStartsOnly()));
     this.world = new World(settings, newDisk, probes, trace, dice.fork("world"));
     releases.begin(world);
     WallClock clock = new WallClock(dice.pick(List.of(20, 100)));

@@ -88,8 +88,8 @@ final class Cuts implements Probe {
   /** Whether the erasure must leave no trace of it: no try of it was taken after the cut. */
   boolean isWhollyBefore(PersonalUpdate update, Course erasure) {
     return isReachedBy(update, erasure)
-        // Only its person leads to an order that was refused.
-        && (update.isOfAPersonIn(erasure.scope)
+        // An order's id does not lead to an order that was refused.
+        && (erasure.scope.orderIds().isEmpty()
             ? takesOf(update).findAny().isPresent()
             : isTaken(update))
         && takesOf(update).allMatch(take -> isInCut(take, erasure));

@@ -1,12 +1,15 @@
 package grapevine.simulator.check;
 
 import grapevine.common.Json;
+import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.state.CommittedState;
+import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
+import grapevine.ordering.state.OperationKind;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -172,6 +175,11 @@ public final class SameAsScan implements Probe {
   }
 
   private Optional<Operation> ofAnOrder(LogRecord record) {
+    // A blank that a retired member has resubmitted can be no operation at all.
+    if (record.update().requestHash() == Erased.REQUEST_HASH
+        && IndexEntry.of(record).kind() == OperationKind.IGNORED) {
+      return Optional.empty();
+    }
     return parsed.computeIfAbsent(
         record.update().operation(),
         body -> {

@@ -199,7 +199,7 @@ public final class MemoryDisk implements Disk {
       newDecisions.put(record.callId(), decision);
       addToDigest(Payload.of(record.callId() + " " + decision.result()).fingerprint(0));
       if (ruling.getsRow()) {
-        keep(record);
+        keep(ruling.rowOf(record));
       }
       return decision;
     }

@@ -58,6 +58,12 @@ class SimulationTest {
     assertThat(SeedRun.runErasures(100).marks().counts()).containsKey(Mark.CAUSAL_ORDER_ERASED);
   }
 
+  /** Here a forced order is in the sequence twice, and is erased in between. */
+  @Test
+  void a_decision_keeps_its_result_when_it_is_erased() {
+    assertThat(new SeedCheck.Erasures().apply(153)).isNull();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {7, 20, 111})
   void a_seed_run_twice_gives_the_same_trace(long seed) {

@@ -1,5 +1,6 @@
 package grapevine.simulator.check;
 
+import grapevine.ordering.Erased;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState;
 import grapevine.protocol.Effect;
@@ -86,7 +87,10 @@ public final class ForcedSequence extends Checker<ForcedSequence.Replica> {
       throw violated(replica + " decides " + now + " at " + record.dot() + ", others " + before);
     }
     Value.Decision first = ofCall.putIfAbsent(record.callId(), decision);
-    if (first != null && !first.equals(decision)) {
+    // R30: an erasure between the two places removes the hash of the request, but not the result.
+    if (first != null
+        && !first.equals(decision)
+        && !decision.equals(new Value.Decision(Erased.REQUEST_HASH, first.result()))) {
       throw violated(replica + " decides " + record.callId() + " again, as " + decision);
     }
   }

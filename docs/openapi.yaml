@@ -2749,7 +2749,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Said'}
         - {$ref: '#/components/parameters/OfRestaurant'}
-        - {name: days, in: query, description: 'How many times 24 hours to look back', schema: {type: integer, minimum: 1, maximum: 366, default: 1}}
+        - {name: days, in: query, description: 'How many times 24 hours to look back', schema: {type: integer, minimum: 1, maximum: 3660, default: 1}}
         - {$ref: '#/components/parameters/Cursor'}
       responses:
         '200':
@@ -2772,7 +2772,7 @@ paths:
       security: [{session: []}, {clusterCredential: []}]
       description: >-
         The newest entry comes first. An entry is written in the same decision as its deed, and only if the deed changed something. Nobody can
-        change or remove one. Entries hold ids; the names are looked up now, so that of an erased account is "Erased".
+        change or remove one. Entries hold ids; the names are looked up now, so an erased account has none.
       parameters:
         - {name: kind, in: query, schema: {$ref: '#/components/schemas/DeedKind'}, example: REFUND}
         - {$ref: '#/components/parameters/Limit'}
@@ -3830,6 +3830,31 @@ paths:
         '400': {$ref: '#/components/responses/BadRead'}
         '401': {$ref: '#/components/responses/NoCredential'}
         '404': {$ref: '#/components/responses/NoSuchErasure'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Undecided'}
+        default: {$ref: '#/components/responses/AnyRequest'}
+  /v1/erasure-preview:
+    parameters: [{$ref: '#/components/parameters/CausalToken'}, {$ref: '#/components/parameters/Trace'}]
+    get:
+      tags: [privacy]
+      summary: Whose account and how many orders an erasure would take (operators)
+      x-roles: [OPERATOR]
+      security: [{session: []}, {clusterCredential: []}]
+      description: Name an account or orders, as for `POST /v1/erasures`.
+      parameters:
+        - {name: account, in: query, description: 'A name or an id', schema: {$ref: '#/components/schemas/ShortText'}, examples: {account: {value: ann}}}
+        - {name: orderIds, in: query, description: 'Up to 100, with commas between them', schema: {type: string}}
+        - {name: wholeCustomer, in: query, schema: {type: boolean, default: false}}
+      responses:
+        '200':
+          description: Nothing was erased.
+          headers: {Causal-Token: {$ref: '#/components/headers/CausalToken'}, Grapevine-Guest: {$ref: '#/components/headers/Guest'},
+            Set-Cookie: {$ref: '#/components/headers/Cookie'}, X-Grapevine-Trace: {$ref: '#/components/headers/Trace'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ErasurePreview'}}}
+        '400': {$ref: '#/components/responses/BadRead'}
+        '401': {$ref: '#/components/responses/NoOperator'}
+        '403': {$ref: '#/components/responses/NotAllowed'}
+        '404': {$ref: '#/components/responses/NoSuchPerson'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
         default: {$ref: '#/components/responses/AnyRequest'}
@@ -6827,6 +6852,18 @@ components:
       properties:
         items: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/Comparison'}}
         nextCursor: {$ref: '#/components/schemas/NextCursor'}
+    ErasurePreview:
+      type: object
+      additionalProperties: false
+      required: [account, orders, moreOrders]
+      properties:
+        account:
+          type: [object, 'null']
+          additionalProperties: false
+          required: [id, name, role]
+          properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, role: {$ref: '#/components/schemas/Role'}}
+        orders: {type: integer, minimum: 0, maximum: 1000}
+        moreOrders: {type: boolean, description: Whether there are more than were counted}
     DeedKind:
       enum: [COURIER_APPROVED, APPROVAL_WITHDRAWN, REFUND, REFUND_REPAID, ORDER_CANCELLED, ORDER_SHORTENED, RESET_LINK, INVITATION,
         ACCOUNT_CREATED, ACCOUNT_DELETED, RESTAURANT_GIVEN, OWNER_REMOVED, SETTINGS, EXPORT, ERASURE, RETENTION]

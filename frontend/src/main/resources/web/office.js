@@ -2,11 +2,15 @@
 
 import {loginForm, whoIsIn} from './accounts/login.js';
 import {couriers, couriersView} from './office/accounts.js';
+import {erasuresView} from './office/erasures.js';
 import {findView, searchBox} from './office/find.js';
 import {inviteView} from './office/invite.js';
+import {dataView, eraseView} from './office/letters.js';
 import {mailView} from './office/mail.js';
 import {moneyNotices, moneyView} from './office/money.js';
 import {stuckOrders} from './office/orders.js';
+import {recordView} from './office/record.js';
+import {retentionHint} from './office/retention.js';
 import {fileStep, setUpView, unfinished} from './office/set-up.js';
 import {settingsView} from './office/settings.js';
 import {dishView} from './restaurants/kitchen-dish.js';
@@ -20,7 +24,7 @@ import {officeWebhooksView} from './webhooks/office-webhooks.js';
 
 const main = document.getElementById('main');
 const TABS = [['', 'Today'], ['find', 'Find'], ['money', 'Money'], ['couriers', 'Couriers'], ['invite', 'Invite'], ['vouchers', 'Vouchers'],
-  ['webhooks', 'Webhooks'], ['mail', 'E-mail'], ['settings', 'Settings']];
+  ['webhooks', 'Webhooks'], ['mail', 'E-mail'], ['erasures', 'Erasures'], ['record', 'Record'], ['settings', 'Settings']];
 
 const isOperator = () => account()?.role === 'OPERATOR';
 
@@ -37,8 +41,9 @@ async function loginView({again, leaving}) {
 }
 
 async function todayView({again, leaving}) {
+  const [setUp, settings] = await Promise.all([unfinished(leaving), get('/v1/settings', {signal: leaving})]);
   return [
-    h('h1', {}, 'Office'), whoIsIn(again), await unfinished(leaving), moneyNotices(leaving), searchBox(),
+    h('h1', {}, 'Office'), whoIsIn(again), setUp, !settings.demo && retentionHint(settings), moneyNotices(leaving), searchBox(),
     h('p', {class: 'actions'}, button('Look again', again, {class: 'quiet', id: 'again'}),
       h('span', {class: 'soft'}, `As of ${clock(Date.now())}. This page does not update by itself.`)),
     h('div', {class: 'columns'}, stuckOrders(leaving), couriers(['WAITING'], leaving)),
@@ -62,6 +67,10 @@ const VIEWS = {
   vouchers: vouchersView,
   webhooks: officeWebhooksView,
   mail: mailView,
+  erasures: erasuresView,
+  data: dataView,
+  erase: eraseView,
+  record: recordView,
   settings: settingsView,
   'set-up': setUpView,
   dish: dishView,

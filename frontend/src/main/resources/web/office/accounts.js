@@ -4,6 +4,7 @@ import {account, get, put, remove} from '../shared/api.js';
 import {confirmed, fill, h, notice} from '../shared/dom.js';
 import {typed, when, word} from '../shared/format.js';
 import {address} from '../shared/router.js';
+import {letterLinks} from './letters.js';
 import {action, issued, saying, sought} from './parts.js';
 
 const APPROVALS = {WAITING: ['warn', 'Not approved yet'], APPROVED: ['good', 'Approved'], WITHDRAWN: ['bad', 'Approval withdrawn']};
@@ -55,7 +56,7 @@ export function accountCard(first, decided = told => told) {
     h('p', {}, `Make sure that you are talking to ${name}: the link opens the account.`),
     await issued({purpose: 'RESET', account: first.name}, `Choose a new password for ${name}.`)]);
   const end = action('Delete', 'delete', said, async () => {
-    if (!await confirmed(`Delete ${name}?`, 'Nobody can log in with this account again. This cannot be taken back.', 'Delete it', 'Keep it')) {
+    if (!await confirmed(`Delete ${name}?`, 'Nobody can log in with this account again. This cannot be taken back. Its data stays until it is erased.', 'Delete it', 'Keep it')) {
       return null;
     }
     await remove(path);
@@ -74,7 +75,8 @@ export function accountCard(first, decided = told => told) {
         approval && approval !== 'APPROVED' && decide(isOwnDriver ? 'Approve for public deliveries' : 'Approve', true, `${name} can take public deliveries.`),
         approval && approval !== 'WITHDRAWN' && decide(approval === 'WAITING' ? (isOwnDriver ? 'Bar from public deliveries' : 'Refuse') : 'Withdraw the approval',
           false, `${name} gets no public deliveries.`),
-        reset, first.id !== account()?.id && end));
+        reset, first.id !== account()?.id && end),
+      h('p', {class: 'actions'}, letterLinks({account: first.id})));
   };
   return [show(first), said];
 }

@@ -5,11 +5,12 @@ import {confirmed, field, fill, h, parts, select} from '../shared/dom.js';
 import {typed} from '../shared/format.js';
 import {address, go} from '../shared/router.js';
 import {accountCard} from './accounts.js';
+import {orderChoice} from './letters.js';
 import {orderCard} from './orders.js';
 import {action, issued, ringing, saying, sought} from './parts.js';
 import {stripeAccountForm} from './stripe-account.js';
 
-const PERIODS = new Map([['1', '24 hours'], ['7', '7 days'], ['31', '31 days'], ['366', 'year']]);
+const PERIODS = new Map([['1', '24 hours'], ['7', '7 days'], ['31', '31 days'], ['366', 'year'], ['3660', '10 years']]);
 
 /** With a restaurant's id, it searches only that restaurant's orders. */
 export function searchBox(id = '', text = '', days = '1') {
@@ -26,10 +27,11 @@ export function searchBox(id = '', text = '', days = '1') {
 export async function findView({argument: id, query, leaving}) {
   const q = query.get('q') ?? '';
   const days = PERIODS.has(query.get('days')) ? query.get('days') : '1';
-  const orders = () => sought({
-    id: 'orders', title: 'Orders', kind: 'orders', query: {q, days, restaurantId: id}, what: 'order', leaving,
-    none: `None in the last ${PERIODS.get(days)}.`, card: orderCard(leaving), later: (one, other) => other.placedAt.localeCompare(one.placedAt),
-  });
+  const choice = orderChoice();
+  const orders = () => h('div', {}, sought({
+    id: 'orders', title: 'Orders', kind: 'orders', query: {q, days, restaurantId: id}, what: 'order', leaving, none: `None in the last ${PERIODS.get(days)}.`,
+    card: orderCard(leaving, choice.actions), later: (one, other) => other.placedAt.localeCompare(one.placedAt),
+  }), choice.bar);
   if (id) {
     const {name} = await get(`/v1/restaurants/${encodeURIComponent(id)}/profile`, {signal: leaving});
     return [h('h1', {}, `Orders of ${typed(name)}`), searchBox(id, q, days),

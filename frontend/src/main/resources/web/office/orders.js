@@ -6,7 +6,7 @@ import {dueMark, moneyTrouble} from '../payments/due.js';
 import {receiptLink, refundPanel} from '../payments/refunds.js';
 import {get} from '../shared/api.js';
 import {fill, h, parts} from '../shared/dom.js';
-import {addressLines, clock, isOver, money, statusOf, when} from '../shared/format.js';
+import {addressLines, clock, ERASED, isOver, money, statusOf, when} from '../shared/format.js';
 import {address} from '../shared/router.js';
 import {ringing, saying, sought} from './parts.js';
 
@@ -21,8 +21,12 @@ export const stuckOrders = leaving => STUCK.map(([reason, title, hint]) => sough
   card: orderCard(leaving), later: (one, other) => one.placedAt.localeCompare(other.placedAt),
 }));
 
-/** Returns what makes the cards of one list. They ask for each restaurant's phone once. */
-export function orderCard(leaving) {
+/**
+ * Returns what makes the cards of one list. They ask for each restaurant's phone once.
+ *
+ * @param more (order) => what stands at the foot of its card
+ */
+export function orderCard(leaving, more = () => null) {
   const phones = new Map();
   const phoneOf = id => {
     phones.has(id) || phones.set(id, get(`/v1/restaurants/${encodeURIComponent(id)}/profile`, {signal: leaving}));
@@ -34,7 +38,7 @@ export function orderCard(leaving) {
     const show = order => {
       refunds.show(order);
       return fill(card, facts(order), isOver(order.status) ? actions(order, receiptLink(order)) : help(order, command, phoneOf),
-        order.status === 'COMPLETED' && corrections(order, command), said, refunds);
+        order.status === 'COMPLETED' && corrections(order, command), said, refunds, more(order));
     };
     const refunds = refundPanel(first.id, show);
     const command = commander(first.id, said, show);
@@ -45,14 +49,14 @@ export function orderCard(leaving) {
 function facts(order) {
   const to = order.deliverTo;
   const isDelivery = order.service === 'DELIVERY';
-  const reason = isOver(order.status) && order.events.filter(event => event.reason && event.status === order.status).pop()?.reason;
+  const reason = !order.erased && isOver(order.status) && order.events.filter(event => event.reason && event.status === order.status).pop()?.reason;
   return [
     h('h3', {}, order.number, h('bdi', {}, order.restaurantName)),
     h('p', {class: 'stands'}, statusOf(order), reason && [': ', h('bdi', {}, reason)]),
     h('p', {class: 'soft'}, [`Placed ${when(order.placedAt)}`, order.answerBy && `expires ${when(order.answerBy)}`,
       expected(order), money(order.totalPence), courierOf(order)].filter(Boolean).join(' · ')),
     h('p', {}, dueMark(order)), moneyTrouble(order),
-    h('p', {}, parts(to?.name, ...(isDelivery ? [...addressLines(to ?? {}), order.postcode] : ['collects']))),
+    order.erased ? h('p', {class: 'soft'}, ERASED) : h('p', {}, parts(to?.name, ...(isDelivery ? [...addressLines(to ?? {}), order.postcode] : ['collects']))),
     to?.phone && h('p', {}, 'Customer: ', ringing(to.phone)),
     h('details', {}, h('summary', {}, 'Dishes'), linesOf(order)),
   ];
@@ -67,7 +71,7 @@ function expected({arrival, status}) {
 }
 
 const actions = (order, ...more) =>
-  h('p', {class: 'actions'}, h('a', {href: `/kitchen${address('order', order.id)}`}, 'Notes and messages'), more);
+  h('p', {class: 'actions'}, !order.erased && h('a', {href: `/kitchen${address('order', order.id)}`}, 'Notes and messages'), more);
 
 function help(order, command, phoneOf) {
   const phone = h('span', {}, '…');

@@ -4,19 +4,21 @@ import {playgroundNotice} from '../payments/ways.js';
 import {saving, tick} from '../restaurants/kitchen-form.js';
 import {penceOf, pounds} from '../shared/amounts.js';
 import {get, put} from '../shared/api.js';
-import {field, h} from '../shared/dom.js';
+import {field, h, notice} from '../shared/dom.js';
 import {money} from '../shared/format.js';
 import {address} from '../shared/router.js';
+import {mayRetain, retentionChoice} from './retention.js';
 
 const BUSINESSES = [['ONE_RESTAURANT', 'One restaurant: my own'], ['MARKETPLACE', 'A marketplace: several restaurants, each with its owner']];
 const FEE_PERCENT_MAX = 25;
 const FEE_PENCE_MAX = 2_000;
 
 export async function settingsView({leaving}) {
-  let saved = await get('/v1/settings', {signal: leaving});
+  let saved = {retentionMonths: 0, ...await get('/v1/settings', {signal: leaving})};
+  const retention = retentionChoice(saved.retentionMonths);
   const site = siteChoice(saved.publicUrl);
   const all = [businessChoice(saved.business), site, lookupsChoice(saved.postcodeLookups), couriersChoice(saved.openToCouriers), feeChoice(saved.serviceFee),
-    onlineChoice(saved.onlinePayments, saved.playground)];
+    onlineChoice(saved.onlinePayments, saved.playground), retention];
   return [
     h('h1', {}, 'Settings'),
     saving({
@@ -28,8 +30,12 @@ export async function settingsView({leaving}) {
         return read.includes(null) ? null : Object.fromEntries(read.flatMap(Object.entries).filter(isChanged));
       },
       save: async (changes, key) => {
+        if (!await mayRetain(changes.retentionMonths)) {
+          return [null, notice('info', h('p', {}, 'Nothing was saved.'))];
+        }
         const {publicUrl = ''} = await put('/v1/settings', changes, {key});
         saved = {...saved, ...changes, publicUrl};
+        retention.saved(saved.retentionMonths);
         site.fields['/publicUrl'].input.value = publicUrl;
         return 'Saved. Orders that were placed keep their prices.';
       },

@@ -421,6 +421,7 @@ class EveryOperationTest {
     };
     done(frontEnd.get("/v1/privacy"));
     done(frontEnd.get("/v1/personal-data", guest));
+    done(frontEnd.get("/v1/erasure-preview?account=vine", OPERATOR));
     done(frontEnd.get("/v1/erasures/" + post("/v1/erasures", "{}", guest).text("id")));
     done(frontEnd.get("/v1/erasures", OPERATOR));
   }

@@ -1,6 +1,7 @@
 package grapevine.ordering.accounts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import grapevine.ordering.Erased;
 
 /**
  * An account as the cluster knows it.
@@ -31,5 +32,10 @@ public record Account(
   /** Whether somebody can log in. */
   public boolean canLogIn() {
     return !deleted && passwordHash != null;
+  }
+
+  /** A living account can have the same word as its name. */
+  public boolean hasLostName() {
+    return deleted && Erased.TEXT.equals(name);
   }
 }

@@ -3,6 +3,7 @@ package grapevine.ordering.erasure;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Query;
+import grapevine.ordering.accounts.Account;
 import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.places.ProviderMode;
 import java.util.List;
@@ -43,6 +44,19 @@ public sealed interface ErasureQuery<A extends Answer> extends Query<A> {
       takingOrders = List.copyOf(takingOrders);
     }
   }
+
+  /** What an erasure of this scope would take. */
+  record GetPreview(Scope scope) implements ErasureQuery<Preview> {
+    public GetPreview {
+      Bounds.present("scope", scope);
+    }
+  }
+
+  /**
+   * @param account without its password's hash; null if the scope has none
+   * @param moreOrders whether the count has stopped before the end
+   */
+  record Preview(Account account, int orders, boolean moreOrders) implements Answer {}
 
   record GetErasure(String id, long atMillis) implements ErasureQuery<FoundErasure> {
     public GetErasure {

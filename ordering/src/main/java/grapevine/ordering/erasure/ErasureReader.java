@@ -24,11 +24,14 @@ import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
 import grapevine.ordering.webhooks.WebhookFacts;
+import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Answers each {@link ErasureQuery} from one committed state. */
@@ -43,6 +46,9 @@ public record ErasureReader(OrderAnswers orders, KitchenReader kitchens, Provide
     }
     if (query instanceof ErasureQuery.CheckScope check) {
       return check(check.scope(), check.atMillis());
+    }
+    if (query instanceof ErasureQuery.GetPreview get) {
+      return preview(get.scope());
     }
     if (query instanceof ErasureQuery.GetErasure get) {
       Optional<Erasure> erasure = facts.find(Erasure.key(get.id()), Erasure.class);
@@ -71,6 +77,24 @@ public record ErasureReader(OrderAnswers orders, KitchenReader kitchens, Provide
         erasure,
         missing.stream().map(MemberId::name).toList(),
         mayWait ? new PersonRows(erasure.scope(), state()).openOrders(atMillis) : List.of());
+  }
+
+  private Answer preview(Scope scope) throws CommittedState.Outdated {
+    Set<CallId> found = new HashSet<>();
+    new PersonRows(scope, state())
+        .eachOrder(
+            order -> {
+              if (!order.isErased()) {
+                found.add(order.callId());
+              }
+              return found.size() <= Scope.IDS_MAX;
+            });
+    Optional<Account> account =
+        scope.accountId() == null ? Optional.empty() : orders.facts().account(scope.accountId());
+    return new ErasureQuery.Preview(
+        account.map(Account::withoutHash).orElse(null),
+        Math.min(found.size(), Scope.IDS_MAX),
+        found.size() > Scope.IDS_MAX);
   }
 
   private Answer list(ErasureQuery.ListErasures list) throws CommittedState.Outdated {

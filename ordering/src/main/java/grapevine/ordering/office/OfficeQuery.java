@@ -156,7 +156,10 @@ public sealed interface OfficeQuery<A extends Answer> extends Query<A> {
     }
   }
 
-  /** The names are today's, so an erasure needs to change no entry. Each is null without an id. */
+  /**
+   * The names are today's, so an erasure needs to change no entry. Null without an id, or if
+   * erased.
+   */
   record NamedEntry(
       String id, RecordEntry entry, String byName, String accountName, String restaurantName) {}
 

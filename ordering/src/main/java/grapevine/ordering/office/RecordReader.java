@@ -61,6 +61,12 @@ record RecordReader(CommittedState committed, FactReader facts, KitchenReader ki
   }
 
   private String nameOf(String accountId) throws CommittedState.Outdated {
-    return accountId == null ? null : facts.account(accountId).map(Account::name).orElse(null);
+    return accountId == null
+        ? null
+        : facts
+            .account(accountId)
+            .filter(found -> !found.hasLostName())
+            .map(Account::name)
+            .orElse(null);
   }
 }

@@ -35,6 +35,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
         .post("/v1/erasures", calls.lastWrite(this::repeat, this::ask))
         .get("/v1/erasures", this::list, "limit", "cursor")
         .get("/v1/erasures/{id}", calls.anybody(this::show));
+    new ErasurePreviewApi(calls, operators).addTo(router);
   }
 
   /** Without an account and without orders, the caller is meant. */

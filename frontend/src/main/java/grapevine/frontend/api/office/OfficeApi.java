@@ -27,7 +27,8 @@ import java.util.function.Function;
 
 /** {@code /v1/office}: operators look for restaurants, accounts and orders in the whole cluster. */
 public record OfficeApi(CallHandler calls, OperatorRights operators) {
-  private static final int DAYS_MAX = 366;
+  /** Somebody who asks to be erased may have ordered years ago. */
+  private static final int DAYS_MAX = 3_660;
 
   public void addTo(Router router) {
     router

@@ -197,11 +197,11 @@ class RecordApiTest {
     assertThat(operator.ids("/v1/record")).isEqualTo(ids);
     assertThat(lines(""))
         .containsExactly(
-            "boss ERASURE Erased {'erasureId':'" + second + "'}",
-            "Erased ERASURE Erased {'erasureId':'" + first + "'}",
-            "Erased EXPORT Erased",
-            "Erased COURIER_APPROVED Erased",
-            "CREDENTIAL ACCOUNT_CREATED Erased {'role':'OPERATOR'}");
+            "boss ERASURE nameless {'erasureId':'" + second + "'}",
+            "nameless ERASURE nameless {'erasureId':'" + first + "'}",
+            "nameless EXPORT nameless",
+            "nameless COURIER_APPROVED nameless",
+            "CREDENTIAL ACCOUNT_CREATED nameless {'role':'OPERATOR'}");
     assertThat(stored()).doesNotContainIgnoringCase("Zelda", "Yorick");
   }
 
@@ -296,14 +296,20 @@ class RecordApiTest {
     for (JsonNode entry : page(query).path("items")) {
       lines.add(
           Stream.of(
-                  entry.at("/by/name").asText(entry.at("/by/kind").asText()),
+                  entry.at("/by/id").isMissingNode()
+                      ? entry.at("/by/kind").asText()
+                      : nameIn(entry.path("by")),
                   entry.path("kind").asText(),
-                  entry.at("/account/name").asText(),
+                  entry.has("account") ? nameIn(entry.path("account")) : "",
                   entry.path("details").isEmpty() ? "" : json(entry.path("details")))
               .filter(part -> !part.isEmpty())
               .collect(Collectors.joining(" ")));
     }
     return lines;
+  }
+
+  private static String nameIn(JsonNode account) {
+    return account.path("name").asText("nameless");
   }
 
   private JsonNode page(String query) {

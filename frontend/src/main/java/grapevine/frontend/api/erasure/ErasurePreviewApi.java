@@ -1,0 +1,65 @@
+package grapevine.frontend.api.erasure;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.OperatorRights;
+import grapevine.frontend.http.ApiRequest;
+import grapevine.frontend.http.QueryParameters;
+import grapevine.frontend.http.Reply;
+import grapevine.frontend.http.Router;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.accounts.Account;
+import grapevine.ordering.accounts.Role;
+import grapevine.ordering.erasure.ErasureQuery;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** {@code GET /v1/erasure-preview}: whom an operator would erase, and how many orders. */
+record ErasurePreviewApi(CallHandler calls, OperatorRights operators) {
+  /** More would not fit into a URL. */
+  private static final int ORDERS_MAX = 100;
+
+  void addTo(Router router) {
+    router.get("/v1/erasure-preview", this::show, "account", "orderIds", "wholeCustomer");
+  }
+
+  private record Whose(String id, String name, Role role) {}
+
+  private record Shown(Whose account, int orders, boolean moreOrders) {
+    static Shown of(ErasureQuery.Preview found) {
+      Account account = found.account();
+      return new Shown(
+          account == null ? null : new Whose(account.id(), account.name(), account.role()),
+          found.orders(),
+          found.moreOrders());
+    }
+  }
+
+  private CompletableFuture<Reply> show(ApiRequest request) {
+    ErasureQuery.FindScope find = meant(request.parameters());
+    return calls.answer(
+        request,
+        call -> {
+          operators.require(call);
+          return call.whenOn(FeatureLevel.SIXTH)
+              .thenCompose(ready -> call.ask(find))
+              .thenCompose(
+                  seen -> call.show(new ErasureQuery.GetPreview(seen.answer().scope()), Shown::of));
+        });
+  }
+
+  private static ErasureQuery.FindScope meant(QueryParameters parameters) {
+    String account = parameters.text("account", Bounds.NAME_CHARS).orElse("").strip();
+    List<String> orderIds =
+        Stream.of(parameters.text("orderIds").orElse("").split(",", -1))
+            .map(String::strip)
+            .filter(id -> !id.isEmpty())
+            .toList();
+    if (account.isEmpty() == orderIds.isEmpty() || orderIds.size() > ORDERS_MAX) {
+      throw QueryParameters.refusal("Name either an account or 1 to " + ORDERS_MAX + " orders.");
+    }
+    return new ErasureQuery.FindScope(
+        account.isEmpty() ? null : account, orderIds, parameters.flag("wholeCustomer"));
+  }
+}

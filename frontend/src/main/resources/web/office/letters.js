@@ -1,0 +1,106 @@
+// For somebody who has written a letter: an operator shows or erases their data.
+
+import {personalData} from '../erasure/personal-data.js';
+import {saving, tick} from '../restaurants/kitchen-form.js';
+import {get, post, withQuery} from '../shared/api.js';
+import {button, confirmed, fill, h, notice, parts} from '../shared/dom.js';
+import {addressLines, ERASED, fullDate, plural, typed} from '../shared/format.js';
+import {address, go} from '../shared/router.js';
+
+/** As many as a preview takes. */
+const CHOSEN_MAX = 100;
+
+/** @param whom {account: its id} or {order: its id} */
+export const letterLinks = whom => [
+  h('a', {href: address('data', '', whom), 'data-do': 'data'}, 'Show their data'),
+  h('a', {href: address('erase', '', whom), 'data-do': 'erase'}, 'Erase …')];
+
+/** Somebody who has ordered on several devices is several guests, so their orders can be chosen together. */
+export function orderChoice() {
+  const chosen = new Set();
+  const bar = h('p', {class: 'actions', role: 'status'});
+  const turn = (id, isChosen) => {
+    isChosen ? chosen.add(id) : chosen.delete(id);
+    fill(bar, chosen.size > CHOSEN_MAX ? `Choose at most ${CHOSEN_MAX} orders at a time.` : chosen.size > 0
+      && button(`Erase ${plural(chosen.size, 'chosen order')} …`, () => go(address('erase', '', {order: [...chosen].join(',')})), {id: 'erase-chosen'}));
+  };
+  const actions = order => !order.erased && h('div', {}, h('p', {class: 'actions'}, letterLinks({order: order.id})),
+    tick('Choose, to erase several', {'data-do': 'choose', checked: chosen.has(order.id), onchange: event => turn(order.id, event.target.checked)}));
+  return {bar, actions};
+}
+
+export async function dataView({query, leaving}) {
+  const whom = {account: query.get('account'), order: query.get('order')};
+  if (!whom.account && !whom.order) {
+    return nobody();
+  }
+  const data = await get(withQuery('/v1/personal-data', whom), {signal: leaving, millis: 60_000});
+  const name = data.account?.name ?? data.orders.find(order => order.id === whom.order && !order.erased)?.deliverTo?.name;
+  return h('div', {class: 'editor'}, h('h1', {}, name ? `The data of ${typed(name)}` : 'The data of a customer'),
+    h('p', {class: 'soft screen-only'}, 'The record notes that you have seen this. Send it only to the person themselves. ',
+      !data.account && 'What they have ordered on another device, or by telephone, is kept apart: search for those orders too. ',
+      h('a', {href: address('erase', '', whom)}, 'Erase …')),
+    personalData(data, {fileName: 'personal-data.json'}));
+}
+
+const nobody = () => [h('h1', {}, 'Nobody is chosen'), h('p', {}, h('a', {href: address('find')}, 'Find an account or an order'), ' first.')];
+
+export async function eraseView({query, leaving}) {
+  const account = query.get('account');
+  const orderIds = (query.get('order') ?? '').split(',').filter(Boolean);
+  if (!account && orderIds.length === 0) {
+    return nobody();
+  }
+  const [orders, options] = account ? [[], [await ofAccount(account, leaving)]] : await ofOrders(orderIds, leaving);
+  const choices = options.map(({label, refusal}, index) => [
+    h('label', {class: 'choice'}, h('input', {type: 'radio', name: 'whom', value: index, required: true, checked: options.length === 1, disabled: Boolean(refusal)}), label),
+    refusal && h('p', {class: 'hint'}, refusal)]);
+  const form = saving({
+    id: 'erase', label: 'Erase',
+    read: () => Number(form.querySelector(':checked').value),
+    save: async (index, key) => {
+      const {wish, what} = options[index];
+      if (!await confirmed('Erase it for good?', `This erases ${what}. It cannot be undone.`, 'Yes, erase it', 'No, keep it')) {
+        return [null, notice('info', h('p', {}, 'Nothing was erased.'))];
+      }
+      const {id} = await post('/v1/erasures', wish, {key});
+      go(address('erasures', id), {replace: true});
+      return null;
+    },
+  }, orders.length > 0 && h('ul', {}, orders.map(orderLine)), h('fieldset', {}, h('legend', {}, 'What is erased'), choices),
+  h('p', {class: 'hint'}, 'Names, addresses, phones, e-mail addresses, notes, messages and notifications go from every server. ',
+    'Amounts, dishes and VAT stay. Open orders finish first. If the person also wants to see their data, show it before you erase it.'));
+  return [h('h1', {}, 'Erase somebody’s data'), form];
+}
+
+const preview = (wish, leaving) => get(withQuery('/v1/erasure-preview', wish), {signal: leaving});
+
+const counted = ({orders, moreOrders}) => `${moreOrders ? 'more than ' : ''}${plural(orders, 'order')}`;
+
+const wholeAccount = found => `the account ${typed(found.account.name)}, with ${counted(found)} and all else that is known of it`;
+
+async function ofAccount(account, leaving) {
+  const found = await preview({account}, leaving);
+  // By its id: the name could be another's by the time of the click.
+  return {wish: {account: found.account.id}, what: wholeAccount(found), label: `All of ${wholeAccount(found)}. Nobody can log in with it again`};
+}
+
+async function ofOrders(orderIds, leaving) {
+  const whole = preview({orderIds: orderIds.join(','), wholeCustomer: true}, leaving).catch(problem => ({refusal: problem.message}));
+  const orders = [];
+  // One after the other, because a front end limits the requests of one person.
+  for (const id of orderIds) {
+    orders.push(await get(`/v1/orders/${encodeURIComponent(id)}`, {signal: leaving}));
+  }
+  const names = [...new Set(orders.filter(order => !order.erased && order.deliverTo?.name).map(order => typed(order.deliverTo.name)))].join(' and ') || 'this customer';
+  const found = await whole;
+  const all = found.refusal ? `all that is known of ${names}` : found.account ? wholeAccount(found) : `all that is known of ${names}, with ${counted(found)}`;
+  return [orders, [
+    {wish: {orderIds, wholeCustomer: true}, what: all, label: `Everything: ${all}`, refusal: found.refusal},
+    {wish: {orderIds, wholeCustomer: false}, what: `the personal data in ${plural(orders.length, 'order')} of ${names}`,
+      label: orders.length === 1 ? 'Only this order' : `Only these ${orders.length} orders`},
+  ]];
+}
+
+const orderLine = ({number, placedAt, erased, deliverTo: to}) =>
+  h('li', {}, `${number}, ${fullDate(placedAt)}: `, erased ? ERASED : to ? parts(to.name, ...addressLines(to), to.phone) : 'no name');

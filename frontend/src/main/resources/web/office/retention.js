@@ -1,0 +1,57 @@
+// How long orders keep personal data: the setting, and the question before it erases more.
+
+import {tick} from '../restaurants/kitchen-form.js';
+import {get} from '../shared/api.js';
+import {confirmed, field, h, notice} from '../shared/dom.js';
+import {plural} from '../shared/format.js';
+import {address} from '../shared/router.js';
+
+const MONTHS_MAX = 120;
+const MONTHS_USUAL = 13;
+const DATE = new Intl.DateTimeFormat('en-GB', {dateStyle: 'long', timeZone: 'Europe/London'});
+
+const NONE_SET = 'No retention is set, so names, addresses and phones stay until somebody asks. An upgraded cluster erases nothing before you choose. ';
+
+/** For the views that are not the settings. Nothing if a retention is set. */
+export const retentionHint = ({retentionMonths}) => !retentionMonths
+  && notice('info', h('p', {id: 'no-retention'}, NONE_SET, h('a', {href: address('settings')}, 'Choose in the settings')));
+
+/** A group of the settings' form. */
+export function retentionChoice(months) {
+  const on = tick('Erase the personal data of old orders', {id: 'retention', checked: months > 0, onchange: () => turn()});
+  const kept = field('Months to keep it', {id: 'retention-months', inputmode: 'numeric', required: true, value: String(months || MONTHS_USUAL)},
+    `From 1 to ${MONTHS_MAX}. With ${MONTHS_USUAL}, you can still look into an order of a year ago.`);
+  const turn = () => (kept.hidden = kept.input.disabled = !on.input.checked);
+  turn();
+  const read = () => {
+    const typed = Number(/^\s*(\d+)\s*(?:months?)?\s*$/i.exec(kept.input.value)?.[1]);
+    const isWrong = on.input.checked && !(typed >= 1 && typed <= MONTHS_MAX);
+    kept.say(isWrong ? `Write a whole number of months, from 1 to ${MONTHS_MAX}.` : '');
+    isWrong && kept.input.focus();
+    return isWrong ? null : {retentionMonths: on.input.checked ? typed : 0};
+  };
+  const hint = !months && notice('info', h('p', {id: 'no-retention'}, NONE_SET));
+  const saved = now => hint && (hint.hidden = now > 0);
+  return Object.assign(h('fieldset', {}, h('legend', {}, 'How long personal data is kept'), hint, on, kept,
+    h('p', {class: 'hint'}, 'About once a day, older orders lose their names, addresses, phones, notes and messages. ',
+      'Guests who have not been back lose their e-mail addresses and notifications. This cannot be undone.'),
+    h('p', {class: 'hint'}, 'Amounts, dishes and VAT stay, so takings and receipts still add up. So do accounts, saved addresses, reviews and direct messages. ',
+      'Customers read your choice on the page ', h('a', {href: '/privacy'}, 'Privacy'), '.')), {read, saved});
+}
+
+/** Asks first if these months erase what is kept now. Another operator may have changed that since the form was drawn. */
+export async function mayRetain(months) {
+  const before = months && (await get('/v1/settings')).retentionMonths;
+  if (!months || months >= before) {
+    return true;
+  }
+  const first = new Date();
+  const day = first.getUTCDate();
+  // Day 0 is the last one of the month before, which can be shorter than this month.
+  first.setUTCMonth(first.getUTCMonth() - months + 1, 0);
+  first.setUTCDate(Math.min(day, first.getUTCDate()));
+  return confirmed(`Erase personal data after ${plural(months, 'month')}?`,
+    `Until now it was kept ${before ? `for ${plural(before, 'month')}` : 'until somebody asked'}. All orders from before ${DATE.format(first)} `
+    + 'will lose their names, addresses, phones, notes and messages. That can begin at once. It cannot be undone.',
+    'Yes, erase old data', 'No, keep it');
+}

@@ -57,7 +57,7 @@ async function followed(id, leaving) {
   await look();
   follow();
   const url = new URL(progressUrl(id), location.href).href;
-  return h('div', {class: 'editor'}, news, live, shown.kind === 'PERSON' && h('p', {class: 'ticket'},
+  return h('div', {class: 'editor'}, h('h2', {}, 'How far it is'), news, live, shown.kind === 'PERSON' && h('p', {class: 'ticket'},
     'For your answer: this address shows how far it is. It needs no login, and names nobody. ', h('a', {href: url, id: 'for-the-answer'}, url)));
 }
 

@@ -8,7 +8,6 @@ import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +23,10 @@ public final class Remains {
   private final long nowMillis;
   private final OrderReader.Safety safety;
   private final Set<CallId> rows = new LinkedHashSet<>();
-  private final List<String> openOrders = new ArrayList<>();
+
+  /** A scope can have an order twice: by its id, and by its customer. */
+  private final Set<String> openOrders = new LinkedHashSet<>();
+
   private int orders;
   private boolean isWhole = true;
 

@@ -103,7 +103,7 @@ class OfficePrivacyTest {
     browser.type("#retention-months", "13 months", Keys.ENTER);
     browser.awaitText("dialog", "kept until somebody asked");
     browser.picture("office-retention");
-    browser.click("//dialog//button[.='No, keep it']");
+    browser.driver().switchTo().activeElement().sendKeys(Keys.ENTER);
     browser.awaitText("#settings-said", "Nothing was saved.");
     assertThat(read("/v1/settings").has("retentionMonths")).isFalse();
     browser.click("#save-settings");

@@ -15,6 +15,7 @@ import grapevine.ordering.erasure.AskRetention;
 import grapevine.ordering.erasure.ConfirmErasures;
 import grapevine.ordering.erasure.EraseRows;
 import grapevine.ordering.erasure.Erasure;
+import grapevine.ordering.erasure.ErasureQuery;
 import grapevine.ordering.erasure.ErasureTurns;
 import grapevine.ordering.erasure.Scope;
 import grapevine.ordering.orders.OrderFacts;
@@ -100,5 +101,17 @@ final class ErasureKinds {
             Payment.key(Universe.orderId(PaymentKinds.PAID)))
         .map(key -> Hash128.of(Fact.callId(key)))
         .toList();
+  }
+
+  static List<Query<?>> looks() {
+    Scope guest = Scope.ofGuest(Samples.CUSTOMER);
+    return List.of(
+        new ErasureQuery.FindScope(Universe.ACCOUNTS.get(0), null, false),
+        new ErasureQuery.CheckScope(guest, Universe.NOW),
+        new ErasureQuery.GetPreview(guest),
+        new ErasureQuery.GetErasure(IDS.get(0), Universe.NOW),
+        new ErasureQuery.ListErasures(Query.DEFAULT_LIMIT, null, Universe.NOW),
+        new ErasureQuery.GetPersonalData(guest, null),
+        new ErasureQuery.GetPrivacy());
   }
 }

@@ -77,6 +77,7 @@ final class Looks {
     all.addAll(ContactKinds.looks());
     all.addAll(WebhookKinds.looks());
     all.addAll(MailKinds.looks());
+    all.addAll(ErasureKinds.looks());
     all.add(new OfficeQuery.SeekAccounts("", null, null));
     all.add(new OfficeQuery.SeekRestaurants("", Universe.RESTAURANTS.get(0)));
     all.add(new OfficeQuery.SeekStuck(Stuck.UNANSWERED, Universe.NOW, null));

@@ -60,7 +60,7 @@ export async function eraseView({query, leaving}) {
     read: () => Number(form.querySelector(':checked').value),
     save: async (index, key) => {
       const {wish, what} = options[index];
-      if (!await confirmed('Erase it for good?', `This erases ${what}. It cannot be undone.`, 'Yes, erase it', 'No, keep it')) {
+      if (!await confirmed('Erase it for good?', `This erases ${what}. It cannot be undone.`, 'Yes, erase it', 'No, keep it', {noFirst: true})) {
         return [null, notice('info', h('p', {}, 'Nothing was erased.'))];
       }
       const {id} = await post('/v1/erasures', wish, {key});

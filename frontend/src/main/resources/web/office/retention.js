@@ -35,7 +35,7 @@ export function retentionChoice(months) {
   return Object.assign(h('fieldset', {}, h('legend', {}, 'How long personal data is kept'), hint, on, kept,
     h('p', {class: 'hint'}, 'About once a day, older orders lose their names, addresses, phones, notes and messages. ',
       'Guests who have not been back lose their e-mail addresses and notifications. This cannot be undone.'),
-    h('p', {class: 'hint'}, 'Amounts, dishes and VAT stay, so takings and receipts still add up. So do accounts, saved addresses, reviews and direct messages. ',
+    h('p', {class: 'hint'}, 'Amounts, dishes and VAT stay, so takings and receipts still add up. Accounts, saved addresses, reviews and direct messages stay too. ',
       'Customers read your choice on the page ', h('a', {href: '/privacy'}, 'Privacy'), '.')), {read, saved});
 }
 
@@ -51,7 +51,7 @@ export async function mayRetain(months) {
   first.setUTCMonth(first.getUTCMonth() - months + 1, 0);
   first.setUTCDate(Math.min(day, first.getUTCDate()));
   return confirmed(`Erase personal data after ${plural(months, 'month')}?`,
-    `Until now it was kept ${before ? `for ${plural(before, 'month')}` : 'until somebody asked'}. All orders from before ${DATE.format(first)} `
+    `So far it was kept ${before ? `for ${plural(before, 'month')}` : 'until somebody asked'}. All orders from before ${DATE.format(first)} `
     + 'will lose their names, addresses, phones, notes and messages. That can begin at once. It cannot be undone.',
-    'Yes, erase old data', 'No, keep it');
+    'Yes, erase old data', 'No, keep it', {noFirst: true});
 }

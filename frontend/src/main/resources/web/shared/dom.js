@@ -104,13 +104,13 @@ export function answerOf(dialog) {
   });
 }
 
-/** Asks a question in a dialog. Returns whether the answer was yes. */
-export async function confirmed(title, text, yes, no) {
+/** Asks a question in a dialog. Returns whether the answer was yes. With `noFirst`, a second Enter says no. */
+export async function confirmed(title, text, yes, no, {noFirst = false} = {}) {
   const dialog = h('dialog', {'aria-labelledby': 'question'},
     h('h2', {id: 'question'}, title), h('p', {}, text),
     h('p', {class: 'actions'},
       h('button', {type: 'button', class: 'main', onclick: () => dialog.close('yes')}, yes),
-      h('button', {type: 'button', class: 'quiet', onclick: () => dialog.close('no')}, no)));
+      h('button', {type: 'button', class: 'quiet', autofocus: noFirst, onclick: () => dialog.close('no')}, no)));
   return await answerOf(dialog) === 'yes';
 }
 

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -43,7 +43,7 @@ public record ErasureList(List<Entry> entries) {
       if (scope.beforeMillis() != null && erasure.stage().compareTo(Erasure.Stage.PURGING) < 0) {
         return Optional.empty();
       }
-      SortedSet<String> guests = new TreeSet<>(scope.guestIds());
+      Set<String> guests = new TreeSet<>(scope.guestIds());
       formerGuest(scope, state).filter(id -> guests.size() < Scope.IDS_MAX).ifPresent(guests::add);
       return Optional.of(new Entry(erasure.id(), erasure.askedAtMillis(), with(scope, guests)));
     }
@@ -53,7 +53,7 @@ public record ErasureList(List<Entry> entries) {
      * guest's id does not open what was done with the account.
      */
     Scope scopeIn(CommittedState state) throws CommittedState.Outdated {
-      SortedSet<String> guests = new TreeSet<>(scope.guestIds());
+      Set<String> guests = new TreeSet<>(scope.guestIds());
       formerGuest(scope, state).ifPresent(guests::remove);
       return with(scope, guests);
     }
@@ -68,7 +68,7 @@ public record ErasureList(List<Entry> entries) {
               .filter(id -> !id.equals(scope.accountId()));
     }
 
-    private static Scope with(Scope scope, SortedSet<String> guests) {
+    private static Scope with(Scope scope, Set<String> guests) {
       return new Scope(
           scope.accountId(), List.copyOf(guests), scope.orderIds(), scope.beforeMillis());
     }

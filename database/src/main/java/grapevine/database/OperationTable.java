@@ -137,10 +137,14 @@ final class OperationTable implements WrittenRows {
     return new OpenWorkTable(connection);
   }
 
+  private static String numbers(List<OperationKind> kinds) {
+    return kinds.stream()
+        .map(kind -> Long.toString(kind.number()))
+        .collect(Collectors.joining(", "));
+  }
+
   /** The call ids of the next rows of these kinds, by their sequence numbers. */
   TreeMap<Long, CallId> calls(List<OperationKind> kinds, long after, long limit) {
-    String numbers =
-        kinds.stream().map(kind -> Long.toString(kind.number())).collect(Collectors.joining(", "));
     TreeMap<Long, CallId> calls = new TreeMap<>();
     connection
         .all(
@@ -148,7 +152,7 @@ final class OperationTable implements WrittenRows {
                 Map.entry(
                     row.getLong(1), new CallId(column(row.getLong(2)), column(row.getLong(3)))),
             "SELECT id, call_high, call_low FROM operation WHERE id > ? AND kind IN ("
-                + numbers
+                + numbers(kinds)
                 + ") ORDER BY id LIMIT ?",
             after,
             limit)
@@ -168,12 +172,10 @@ final class OperationTable implements WrittenRows {
   @Override
   public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds) {
     List<OperationRow> rows = new ArrayList<>();
-    String numbers =
-        kinds.stream().map(kind -> Long.toString(kind.number())).collect(Collectors.joining(", "));
     for (byte[] bytes :
         connection.all(
             ROW,
-            SELECT + "id > ? AND id <= ? AND kind IN (" + numbers + ") ORDER BY id",
+            SELECT + "id > ? AND id <= ? AND kind IN (" + numbers(kinds) + ") ORDER BY id",
             after,
             upTo)) {
       rows.add(decoded(bytes, row -> row.sequence() <= upTo, upTo));

@@ -1,7 +1,6 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Erased;
 import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Account;
@@ -160,7 +159,7 @@ public record OrderAnswers(
     Optional<Account> account = facts.account(courier);
     String name = account.map(Account::name).orElse(null);
     // Front ends keep an order until its version changes, and the courier's name with it.
-    boolean isErased = account.filter(Account::deleted).isPresent() && Erased.TEXT.equals(name);
+    boolean isErased = account.filter(Account::hasLostName).isPresent();
     return found.withCourier(
         courier, name, claim.map(FactReader.Claim::forced).orElse(0L) + (isErased ? 1 : 0));
   }

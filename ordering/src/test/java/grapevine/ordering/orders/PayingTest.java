@@ -9,6 +9,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.payments.PaymentMethod;
 import grapevine.ordering.state.OperationRow;
+import grapevine.protocol.CallId;
 import grapevine.protocol.Payload;
 import java.util.List;
 import java.util.stream.Stream;
@@ -98,6 +99,7 @@ class PayingTest {
 
   private static Paying after(Paying paying, Operation event) {
     return paying.after(
-        event, new OperationRow(1, null, null, 1, 0, Payload.of(Json.bytes(event)), null));
+        event,
+        new OperationRow(1, new CallId(1, 2), null, 1, 0, Payload.of(Json.bytes(event)), null));
   }
 }

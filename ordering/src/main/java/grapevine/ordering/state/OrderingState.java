@@ -129,7 +129,9 @@ public final class OrderingState implements Value, ExecutedOperations {
       putDecided(ruling.rowOf(record));
     }
     facts.all().forEach((key, value) -> putFact(key, value, record));
-    erase(ruling.erases(), record);
+    if (!ruling.erases().isEmpty()) {
+      erase(ruling.erases(), record);
+    }
     executedSinceCommit.add(record);
     return decision(decision);
   }

@@ -3,7 +3,6 @@ package grapevine.database;
 import grapevine.ordering.places.ProviderMode;
 import grapevine.protocol.Dot;
 import grapevine.protocol.LogRecord;
-import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.List;
 final class DurableReplica {
   private static final int RECENT_MAX = 4;
   private static final int A_COMMIT = 2;
-  private static final MemberId JOINED = new MemberId("rm3", 33);
 
   private final Path directory;
   private long lastCausal;
@@ -37,11 +35,11 @@ final class DurableReplica {
       execute(database, records.subList(third, 2 * third));
       database.copyTo(snapshot);
     }
-    SnapshotInstall.join(joined, JOINED, snapshot);
-    try (ReplicaDatabase database = open(joined, JOINED)) {
+    SnapshotInstall.join(joined, OneReplica.JOINED, snapshot);
+    try (ReplicaDatabase database = open(joined, OneReplica.JOINED)) {
       execute(database, records.subList(2 * third, records.size()));
     }
-    try (ReplicaDatabase database = open(joined, JOINED);
+    try (ReplicaDatabase database = open(joined, OneReplica.JOINED);
         QueryReader reader = liveReader(database)) {
       List<String> answers = new ArrayList<>();
       for (OneReplica.Look look : OneReplica.LOOKS) {
@@ -80,9 +78,7 @@ final class DurableReplica {
   }
 
   private static void commit(ReplicaDatabase database) {
-    List<Member> members = new ArrayList<>(Samples.members(Samples.ME));
-    members.add(new Member(JOINED, Member.State.JOINING, "", 1, 0));
-    database.save(members, OneReplica.SEEN);
+    database.save(OneReplica.MEMBERS, OneReplica.SEEN);
     database.commit();
   }
 }

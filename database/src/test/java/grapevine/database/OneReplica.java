@@ -14,6 +14,7 @@ import grapevine.ordering.state.RowsOnDisk;
 import grapevine.ordering.state.WrittenRows;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.LogRecord;
+import grapevine.protocol.Member;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
 import grapevine.protocol.Update;
@@ -21,9 +22,17 @@ import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What one replica manager has executed, all of it recent, and what it answers. */
 class OneReplica {
+  static final MemberId JOINED = new MemberId("rm3", 33);
+  static final List<Member> MEMBERS =
+      Stream.concat(
+              Samples.members(Samples.ME).stream(),
+              Stream.of(new Member(JOINED, Member.State.JOINING, "", 1, 0)))
+          .toList();
+
   static final List<Look> LOOKS = Looks.all().stream().map(Look::of).toList();
 
   // Alike for all: how many were executed is no part of the state.
@@ -76,7 +85,7 @@ class OneReplica {
   }
 
   private ReadView view() {
-    return new ReadView(SEEN, List.of(), value.sequence(), 0, value.level(), value.recent());
+    return new ReadView(SEEN, MEMBERS, value.sequence(), 0, value.level(), value.recent());
   }
 
   List<String> answers(List<Look> looks) {

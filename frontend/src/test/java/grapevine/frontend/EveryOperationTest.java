@@ -416,12 +416,11 @@ class EveryOperationTest {
   }
 
   private void forget() {
-    String[] guest = {
-      "Grapevine-Guest", post("/v1/orders", Basket.order()).header("Grapevine-Guest")
-    };
+    HttpAnswer placed = post("/v1/orders", Basket.order());
+    String[] guest = {"Grapevine-Guest", placed.header("Grapevine-Guest")};
     done(frontEnd.get("/v1/privacy"));
     done(frontEnd.get("/v1/personal-data", guest));
-    done(frontEnd.get("/v1/erasure-preview?account=vine", OPERATOR));
+    done(frontEnd.get("/v1/erasure-preview?orderIds=" + placed.text("id"), OPERATOR));
     done(frontEnd.get("/v1/erasures/" + post("/v1/erasures", "{}", guest).text("id")));
     done(frontEnd.get("/v1/erasures", OPERATOR));
   }

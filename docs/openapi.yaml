@@ -3047,7 +3047,7 @@ paths:
       tags: [accounts]
       summary: Delete an account (its owner, operators)
       x-roles: [itself, OPERATOR]
-      description: Its sessions end. Nobody else can take its name.
+      description: Its sessions end. Nobody else can take its name, until an erasure frees it.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/OptionalKey'}]
       responses:
@@ -3884,7 +3884,6 @@ paths:
         '409': {$ref: '#/components/responses/ExportTooLarge'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Undecided'}
-        '504': {$ref: '#/components/responses/Unknown'}
         '507': {$ref: '#/components/responses/DiskFull'}
         default: {$ref: '#/components/responses/AnyRequest'}
   /v1/privacy:

@@ -3,6 +3,10 @@ package grapevine.frontend.api;
 import grapevine.common.Hash128;
 import grapevine.common.Json;
 import grapevine.common.release.FeatureLevel;
+import grapevine.frontend.http.Failures;
+import grapevine.frontend.http.Problem;
+import grapevine.frontend.http.ProblemCode;
+import grapevine.frontend.http.RequestRefused;
 import grapevine.ordering.Deeds;
 import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.Role;
@@ -42,7 +46,16 @@ public final class SpecialRights {
         Arrays.asList(by(call), accountId, orderId, TimeUnit.MILLISECONDS.toMinutes(now));
     Hash128 id = Hash128.of("grapevine/export/1", Json.bytes(parts));
     return call.force(id, id, new NoteExport(id.hex(), by(call), now, accountId, orderId))
+        .exceptionally(SpecialRights::refuseRead)
         .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
+  }
+
+  /** The outcome of a read is never unknown: nothing was shown, even if the entry still comes. */
+  private static <T> T refuseRead(Throwable failure) {
+    Problem problem = Failures.toProblem(failure);
+    throw problem.code() == ProblemCode.OUTCOME_UNKNOWN
+        ? ProblemCode.NO_MAJORITY.refused("The record has not confirmed this export. Try again.")
+        : new RequestRefused(problem);
   }
 
   /** Null if the right comes from the cluster's credential. */

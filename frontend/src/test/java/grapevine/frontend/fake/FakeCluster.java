@@ -255,6 +255,10 @@ public final class FakeCluster implements ReplicaCluster {
     forEach(FakeReplica::loseMajority);
   }
 
+  public void leaveDecisionsOpen() {
+    forEach(FakeReplica::leaveDecisionsOpen);
+  }
+
   public void regainMajority() {
     forEach(FakeReplica::regainMajority);
   }

@@ -33,6 +33,7 @@ final class FakeReplica {
   private boolean isSilentToQueries;
   private boolean isMute;
   private boolean hasMajority = true;
+  private boolean leavesDecisionsOpen;
   private boolean forgetsAnswers;
   private long digest = 7;
 
@@ -49,6 +50,10 @@ final class FakeReplica {
   }
 
   /** Refuses forced updates from now on, and takes all else. */
+  synchronized void leaveDecisionsOpen() {
+    leavesDecisionsOpen = true;
+  }
+
   synchronized void regainMajority() {
     hasMajority = true;
   }
@@ -154,6 +159,9 @@ final class FakeReplica {
     }
     if (!hasMajority) {
       return ReplicaReply.ForcedReply.refused(call, Outcome.NO_MAJORITY, state.lamport());
+    }
+    if (leavesDecisionsOpen) {
+      return ReplicaReply.ForcedReply.refused(call, Outcome.OPEN, state.lamport());
     }
     SharedState.Decided decided = state.decide(update);
     timestamp = timestamp.withForced(state.forced());

@@ -158,6 +158,15 @@ class RecordApiTest {
   }
 
   @Test
+  void an_export_whose_entry_is_open_is_refused_like_any_read() {
+    String id = completed();
+    frontEnd.cluster().leaveDecisionsOpen();
+
+    assertThat(operator.get("/v1/personal-data?order=" + id).refusal())
+        .isEqualTo("503 NO_MAJORITY");
+  }
+
+  @Test
   void each_changed_setting_has_its_old_and_new_value_but_no_mailbox() {
     done(operator.put("/v1/settings", "{'postcodeLookups':true,'publicUrl':'https://a.example'}"));
     done(

@@ -38,6 +38,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -325,13 +326,25 @@ class ErasureInClusterTest {
     return new Update(id, Token.EMPTY, 1, 7, Payload.of(Json.bytes(operation)));
   }
 
+  /** The members purge one after the other, so this waits for one step at a time. */
   private static void awaitStage(TestCluster cluster, Erasure.Stage stage) {
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(erasure(cluster).stage())
-                    .as("missing %s", missing(cluster))
-                    .isEqualTo(stage));
+    Progress last = await().until(() -> progress(cluster), Objects::nonNull);
+    while (last.stage().compareTo(stage) < 0) {
+      Progress before = last;
+      last =
+          await("a step after " + before)
+              .until(() -> progress(cluster), now -> !before.equals(now));
+    }
+    assertThat(last.stage()).isEqualTo(stage);
+  }
+
+  private record Progress(Erasure.Stage stage, List<String> missing) {}
+
+  /** Null while rm1 does not know the erasure. */
+  private static Progress progress(TestCluster cluster) {
+    return read(cluster, "rm1", state -> state.fact(Erasure.key(ERASURE), Erasure.class))
+        .map(found -> new Progress(found.stage(), missing(cluster)))
+        .orElse(null);
   }
 
   private static Erasure erasure(TestCluster cluster) {

@@ -34,7 +34,8 @@ class ViolationOutputTest {
     int exitCode = runBroken("queries-ignore-their-token", "--seeds", "2..2");
 
     assertThat(exitCode).isEqualTo(1);
-    assertThat(err.toString())
+    // A slow run shows its progress first.
+    assertThat(err.toString().replaceFirst("^1 of 1 seeds, .*\\R", ""))
         .startsWith("VIOLATION in seed 2, the last steps before it:")
         .contains("\nread-your-writes: ")
         .contains("\nSee it again: ./grapevine simulate --seed 2 --replay");

@@ -6953,7 +6953,7 @@ components:
         kind: {enum: [PERSON, RETENTION]}
         stage: {enum: [ASKED, GATHERING, ERASING, PURGING, COMPLETE]}
         askedAt: {$ref: '#/components/schemas/Time'}
-        completedAt: {$ref: '#/components/schemas/TimeOrNull'}
+        completedAt: {$ref: '#/components/schemas/TimeOrNull', description: 'Null while it is open, and if a restore has completed it'}
         orders: {type: integer, minimum: 0, description: 'How many it has erased so far'}
         missing: {type: array, description: 'The replica managers that it waits for', items: {type: string}}
         openOrderCount: {type: integer, minimum: 0, description: 'How many orders have to finish first'}

@@ -14,6 +14,7 @@ import {address, go, place, start} from './shared/router.js';
 
 /** Thousands of orders take longer than other answers. */
 const EXPORT_MILLIS = 60_000;
+const onlyShop = brandAsOnlyShop();
 
 async function statementView({leaving}) {
   return [
@@ -21,7 +22,7 @@ async function statementView({leaving}) {
     h('section', {class: 'panel'}, h('h2', {}, 'Your own data'), whoseData(''),
       h('p', {class: 'actions'}, h('a', {href: address('data'), class: 'button main', id: 'see'}, 'See my data'),
         h('a', {href: address('erase'), class: 'button', id: 'erase'}, 'Erase my data'))),
-    statement(await get('/v1/privacy', {signal: leaving})),
+    statement(await get('/v1/privacy', {signal: leaving}), await onlyShop),
   ];
 }
 
@@ -38,7 +39,6 @@ const withWayBack = view => async context =>
   [h('p', {class: 'screen-only'}, h('a', {href: address(''), 'data-icon': 'back'}, 'Privacy')), await view(context)];
 
 startBanner(document.getElementById('banner'));
-brandAsOnlyShop();
 start(document.getElementById('main'), {
   '': statementView,
   data: withWayBack(dataView),

@@ -76,7 +76,7 @@ class OfficePrivacyTest {
     reject(open, owner);
     browser.awaitText("#erasure", "complete on", ERASED_MAX);
     browser.click("//a[.='All erasures']");
-    browser.awaitText("#erasures", "2 orders erased");
+    browser.awaitText("#erasures", "removed from 2 orders");
     look("erasures");
     browser.visit(home + "/office#/find?q=" + over);
     browser.awaitText(card, "data erased");

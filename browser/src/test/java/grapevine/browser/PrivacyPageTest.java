@@ -92,7 +92,24 @@ class PrivacyPageTest {
   }
 
   @Test
-  void an_account_is_erased_only_with_its_password() {
+  void an_order_that_stays_open_in_the_kitchen_loses_its_customer() {
+    String order = Customer.order(browser, home);
+    try (Browser kitchen = Browser.open(Browser.DESK)) {
+      Workers.logIn(kitchen, home + "/kitchen", "Olga");
+      kitchen.click("[data-order='" + order + "'] [data-do=open]");
+      kitchen.awaitText("dialog", "Ada King");
+      Customer.post(home + "/v1/orders/" + order + "/reject", "{\"reason\":\"Sorry\"}", Workers.session(home, "Olga"));
+
+      browser.visit(home + "/privacy#/erase");
+      browser.click("#erase-now");
+      browser.click(YES);
+
+      kitchen.awaitText("dialog", "data erased", ERASED_MAX);
+      assertThat(kitchen.text("dialog")).doesNotContain("Ada", "Messages");
+    }
+  }
+
+  @Test void an_account_is_erased_only_with_its_password() {
     browser.visit(home + "/#/account");
     browser.find(".privacy-link a[href='/privacy']");
     browser.type("input[name=name]", "Bea Lovelace");

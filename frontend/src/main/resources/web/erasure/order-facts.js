@@ -27,6 +27,8 @@ const LABELS = {
   wantedAt: dated('Wanted for'),
   readyAt: dated('Promised for'),
   ...RECIPIENT,
+  // The pages put this word where a collection has no address.
+  line1: ['Address', line => line !== 'Collection' && text(line)],
   note: 'Note',
   lines: ['Dishes', lines => list(lines, dish)],
   subtotalPence: amount('Dishes in all'),

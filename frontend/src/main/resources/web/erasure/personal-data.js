@@ -30,7 +30,7 @@ export function personalData(data, {fileName}) {
     h('p', {class: 'soft small'}, `As of ${fullDate(data.exportedAt)}. Times are those of London. The JSON file has the same data, and also technical details, such as the ids and allergens of dishes.`),
     h('p', {class: 'actions screen-only'}, button('Download as JSON', download, {class: 'main', id: 'download-data'}), button('Print', () => window.print(), {id: 'print-data'})),
     all.filter(part => part.items.length > 0).map(section),
-    none.length > 0 && h('section', {id: 'data-none'}, h('h2', {}, none.length === all.length ? 'Nothing was found' : 'Empty parts'),
+    none.length > 0 && h('section', {id: 'data-none'}, h('h2', {}, none.length === all.length ? 'Nothing was found' : 'Nothing else is kept'),
       h('p', {}, `No ${none.join(', no ')}.`)));
 }
 
@@ -82,7 +82,7 @@ function parts({order, restaurant}) {
     orders: ['Orders', orderFacts],
     deliveries: ['Deliveries as a courier', orderFacts],
     messages: ['Messages', item => facts({...item, written: item.written ? 'Sent' : 'Received'}, {
-      text: 'Text', at, written: 'Direction', from: 'From', role: ['Written as', word], kind: ['Kind', oneOf(THREADS)], about: ['About', order],
+      text: 'Text', at, written: 'Message', from: 'From', role: ['Written as', word], kind: ['Kind', oneOf(THREADS)], about: ['About', order],
     }, ['id'])],
     notices: ['Notices', labelled({text: 'Text', by: 'By', at}, ['id'])],
     reviews: ['Reviews', labelled({orderId: ['About', order], stars: ['Rating', stars => plural(stars, 'star')], text: 'Text', by: 'Shown as', at})],

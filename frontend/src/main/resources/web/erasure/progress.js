@@ -13,7 +13,7 @@ const REFRESH_MILLIS = 3_000;
 /** In the order in which an erasure passes through them. */
 export const STAGES = {
   ASKED: 'Open orders finish',
-  GATHERING: 'The servers gather all that they have',
+  GATHERING: 'The servers find the data',
   ERASING: 'The data is erased',
   PURGING: 'The servers clear their files',
   COMPLETE: 'Complete',
@@ -53,7 +53,7 @@ export async function progressView({argument: id, leaving}) {
 }
 
 const summary = ({stage, askedAt, completedAt, orders}) => stage === 'COMPLETE'
-  ? notice('good', h('p', {}, h('strong', {}, 'Your data is erased.'), ` Every server had confirmed it on ${fullDate(completedAt)}.`,
+  ? notice('good', h('p', {}, h('strong', {}, 'Your data is erased.'), completedAt && ` Every server had confirmed it on ${fullDate(completedAt)}.`,
     orders > 0 && ` It was removed from ${plural(orders, 'order')}.`))
   : notice('info', h('p', {}, h('strong', {}, 'It is not complete yet.'), ` It was asked for on ${fullDate(askedAt)}.`));
 
@@ -71,7 +71,7 @@ const awaited = ({openOrderCount, missing}, openOrders) => [
     h('ul', {}, openOrders.map(link => h('li', {}, link)))),
   // While an order is open, no server has had its turn yet.
   openOrderCount === 0 && missing.length > 0 && h('p', {id: 'missing'},
-    `${missing.length === 1 ? 'This server has' : 'These servers have'} not confirmed the erasure yet: ${missing.join(', ')}. A server that is switched off does its part when it is back.`),
+    `Each server has to confirm this step, which usually takes moments. One that is switched off does so when it is back. Still to confirm: ${missing.join(', ')}.`),
 ];
 
 async function openOrder(id) {

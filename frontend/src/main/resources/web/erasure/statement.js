@@ -1,12 +1,14 @@
 // What this cluster does with personal data. Each sentence follows from the program or from GET /v1/privacy.
 
+import {call} from '../shared/dish-facts.js';
 import {h} from '../shared/dom.js';
 import {plural} from '../shared/format.js';
 
 const section = (id, title, ...lines) =>
   h('section', {id}, h('h2', {}, title), h('ul', {}, lines.filter(Boolean).map(line => h('li', {}, line))));
 
-export const statement = facts => [
+/** @param onlyShop the profile of the restaurant, if the cluster is for one; else null */
+export const statement = (facts, onlyShop) => [
   section('kept', 'What this site keeps',
     'For each order: the name, address, phone number and notes that you give, the dishes, the amounts, and what happened when.',
     'Your messages, reviews and favourites.',
@@ -40,7 +42,8 @@ export const statement = facts => [
   whatStays(),
   section('letter', 'If this browser does not know your orders',
     'Orders without an account belong to the browser in which they were placed. Open this page there.',
-    'If you cannot, or if you ordered by telephone, ask the operators. They can give you your data, or erase it. Tell them the restaurant, the day and the number of an order.'),
+    'If you cannot, or if you ordered by telephone, ask the operators. They can give you your data, or erase it. Tell them the restaurant, the day and the number of an order.',
+    onlyShop?.phone && ['This is the site of ', h('bdi', {}, onlyShop.name), ', whose phone number is ', call(onlyShop.phone), '.']),
 ];
 
 export const whatStays = () => [

@@ -18,9 +18,11 @@ export async function erasuresView({argument: id, leaving}) {
   const page = cursor => get(withQuery('/v1/erasures', {cursor}), {signal: leaving});
   const [first, settings] = await Promise.all([page(), get('/v1/settings', {signal: leaving})]);
   const row = erasure => h('li', {class: 'panel ticket', 'data-id': erasure.id}, card(erasure),
-    h('p', {}, h('a', {href: address('erasures', erasure.id)}, erasure.stage === 'COMPLETE' ? 'Open' : 'Follow it')));
+    h('p', {}, h('a', {href: address('erasures', erasure.id)}, erasure.stage === 'COMPLETE' ? 'Details' : 'Follow it')));
   return [h('h1', {}, 'Erasures'), h('div', {class: 'editor'}, retentionHint(settings), letterForm(),
-    h('section', {id: 'erasures'}, h('h2', {}, 'So far'), paged(first, page, row, 'Nothing has been erased yet.')))];
+    h('section', {id: 'erasures'}, h('h2', {}, 'So far'),
+      h('p', {class: 'soft small'}, 'The one that has changed last comes first. The ', h('a', {href: address('record', '', {kind: 'ERASURE'})}, 'record'), ' has those that an operator asked for.'),
+      paged(first, page, row, 'Nothing has been erased yet.')))];
 }
 
 /** The search shows no deleted accounts, but their data is still there. */
@@ -65,8 +67,8 @@ function card({kind, stage, askedAt, completedAt, orders, missing, openOrders}) 
   const isComplete = stage === 'COMPLETE';
   return [
     h('h3', {}, kind === 'RETENTION' ? 'Old orders, by retention' : 'A person', h('span', {class: `tag ${isComplete ? 'good' : 'warn'}`}, STAGES[stage])),
-    h('p', {class: 'soft'}, [`Asked for on ${fullDate(askedAt)}`, isComplete && `complete on ${fullDate(completedAt)}`,
-      `${plural(orders, 'order')} erased${isComplete ? '' : ' so far'}`].filter(Boolean).join(' · ')),
+    h('p', {class: 'soft'}, [`Asked for on ${fullDate(askedAt)}`, isComplete && (completedAt ? `complete on ${fullDate(completedAt)}` : 'completed by a restore'),
+      `removed from ${plural(orders, 'order')}${isComplete ? '' : ' so far'}`].filter(Boolean).join(' · ')),
     openOrders.length > 0 && [h('p', {}, `It waits for ${plural(openOrders.length, 'open order')}. An order that is still open seven days after it was due is not waited for.`),
       h('ul', {}, openOrders.map((id, index) => h('li', {}, h('a', {href: address('find', '', {q: id})}, `Open order ${index + 1}`))))],
     missing.length > 0 && h('p', {}, 'It waits for ', h('strong', {}, missing.join(', ')), '. That usually takes moments. Start a server that is off, or retire one that is lost. ',

@@ -21,7 +21,8 @@ const KINDS = {
     [`invited ${job ? `a ${job.toLowerCase()}` : ROLES[role]}`, restaurant && [' to ', place(restaurant)]]],
   ACCOUNT_CREATED: ['Accounts created', ({account, details}) => ['created ', person(account), ` as ${ROLES[details.role]}`]],
   ACCOUNT_DELETED: ['Accounts deleted', ({account}) => ['deleted ', person(account)]],
-  RESTAURANT_GIVEN: ['Restaurants given', ({account, restaurant}) => ['gave ', place(restaurant), ' to ', person(account)]],
+  RESTAURANT_GIVEN: ['Restaurants given', ({by, account, restaurant}) =>
+    by.id === account.id ? ['became the owner of ', place(restaurant)] : ['gave ', place(restaurant), ' to ', person(account)]],
   OWNER_REMOVED: ['Owners removed', ({account, restaurant}) => ['took ', place(restaurant), ' from ', person(account)]],
   SETTINGS: ['Settings', ({details}) => `changed ${details.changes.length === 1 ? 'a setting' : 'settings'}`],
   EXPORT: ['Data shown', entry => ['saw the data of ', subject(entry)]],

@@ -41,6 +41,11 @@ export function openOrder(first, minutes) {
   const refunds = mayRefund(first.restaurantId) ? refundPanel(first.id, showAnswer) : null;
   const role = roleIn(first);
   const delivery = role === 'restaurant' ? deliverySteps(command, true) : null;
+  const path = `/v1/orders/${encodeURIComponent(first.id)}`;
+  const talk = h('div', {}, !first.erased && [
+    first.byTelephone && h('p', {class: 'soft small'}, 'The caller cannot read messages. Ring them if something changes.'),
+    workerTalk(path, leaving.signal, role, message => markHeard(first.id, message))]);
+  let isFollowed = false;
   let now = first;
   let status = '';
   let details = '';
@@ -61,26 +66,26 @@ export function openOrder(first, minutes) {
       status = which;
       fill(actions, role === 'operator' ? stopping(order, command) : commands(order, command, () => now, minutes));
     }
+    order.erased && talk.remove();
+    if (isOver(order.status) && !isFollowed && !leaving.signal.aborted) {
+      // No board follows a past order, but it can still be refunded or erased.
+      isFollowed = true;
+      const stop = follow(`order:${first.id}`, {list: ([newest]) => newest && show(newest), refused: problem => fill(said, notice('bad', h('p', {}, problem.message)))});
+      leaving.signal.addEventListener('abort', stop, {once: true});
+    }
   };
   show(first);
-  if (isOver(first.status)) {
-    // No board follows a past order, and its refunds may have changed since it was found.
-    const stop = follow(`order:${first.id}`, {list: ([order]) => order && show(order), refused: problem => fill(said, notice('bad', h('p', {}, problem.message)))});
-    leaving.signal.addEventListener('abort', stop, {once: true});
-  }
   const print = isForBag => {
     printOrder(now, isForBag);
     show(now);
   };
-  const path = `/v1/orders/${encodeURIComponent(first.id)}`;
   const dialog = h('dialog', {class: 'opened', 'aria-labelledby': 'opened', 'data-opened': first.id},
     h('div', {class: 'row'}, h('h2', {id: 'opened'}, `${first.number} · ${first.service === 'DELIVERY' ? 'Delivery' : 'Collection'}`, first.byTelephone && ' · By telephone'),
       button('Back to the list', () => dialog.close(), {class: 'quiet', 'data-do': 'close'})),
     state, due, actions, delivery, said, facts, refunds,
     h('p', {class: 'actions'}, button('Print for the kitchen', () => print(false), {class: 'quiet', 'data-do': 'print'}),
       button('Print for the bag', () => print(true), {class: 'quiet', 'data-do': 'print-bag'})),
-    first.byTelephone && !first.erased && h('p', {class: 'soft small'}, 'The caller cannot read messages. Ring them if something changes.'),
-    !first.erased && workerTalk(path, leaving.signal, role, message => markHeard(first.id, message)));
+    talk);
   const closed = answerOf(dialog).finally(() => leaving.abort());
   return {id: first.id, show, order: () => now, closed};
 }

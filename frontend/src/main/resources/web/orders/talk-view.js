@@ -4,7 +4,7 @@ import {workerTalk} from '../messages/talk.js';
 import {dueMark} from '../payments/due.js';
 import {get} from '../shared/api.js';
 import {button, h} from '../shared/dom.js';
-import {statusOf} from '../shared/format.js';
+import {ERASED, statusOf} from '../shared/format.js';
 import {doorNoteOf, linesOf, roleIn} from './cards.js';
 
 export async function talkView({argument: id, leaving}) {
@@ -15,7 +15,7 @@ export async function talkView({argument: id, leaving}) {
     h('p', {class: 'soft'}, `${statusOf(order)} · `, h('code', {}, order.id)),
     h('section', {class: 'panel', 'aria-label': 'What was ordered'}, dueMark(order), linesOf(order),
       order.note && order.note !== order.doorNote && h('p', {class: 'typed'}, `Note: ${order.note}`), doorNoteOf(order)),
-    workerTalk(path, leaving, roleIn(order)),
+    order.erased ? h('p', {class: 'soft'}, ERASED) : workerTalk(path, leaving, roleIn(order)),
     h('p', {}, button('Back', () => history.back(), {class: 'quiet'})),
   ];
 }

@@ -19,13 +19,14 @@ export async function brandAs(restaurantId, name) {
   }
 }
 
-/** Changes nothing unless the cluster is for one restaurant. */
+/** Changes nothing unless the cluster is for one restaurant. Returns that restaurant's profile, or null. */
 export async function brandAsOnlyShop() {
   const id = (await look('/v1/only-restaurant'))?.restaurantId;
   const profile = id && await look(`/v1/restaurants/${encodeURIComponent(id)}/profile`);
   if (profile) {
     await brandAs(id, profile.name);
   }
+  return profile || null;
 }
 
 function show(shop, name) {

@@ -54,7 +54,7 @@ export async function watchErasure(banner) {
     return;
   }
   isWatching = true;
-  const line = banner.appendChild(h('p', {id: 'erasing'}, 'Your data will be erased. ', h('a', {href: progressUrl(id)}, 'See how far that is')));
+  const line = banner.appendChild(h('p', {id: 'erasing'}, 'Your data will be erased. ', h('a', {href: progressUrl(id)}, 'See the progress')));
   while (read('erasure')?.id === id) {
     if (await get(`/v1/erasures/${encodeURIComponent(id)}`).then(forgetIfDue).catch(() => false)) {
       // The page still shows the person, and holds what was typed.

@@ -8,7 +8,7 @@ const WORDS = {
   SESSION_EXPIRED: 'Your session has ended. Log in again.',
   NAME_TAKEN: 'This name is taken. Choose another one.',
   RESTAURANT_UNKNOWN: 'There is no such restaurant. Search again with your postcode.',
-  ORDER_UNKNOWN: 'You have no such order here. If you placed it in another browser, log in with the same account in both.',
+  ORDER_UNKNOWN: 'You have no such order here. If you placed it in another browser, log in with the same account in both. An order whose data was erased is not shown any more.',
   PRICE_CHANGED: 'The price has changed, so your order was not placed. Check the new price, and order again if you agree.',
   SOLD_OUT: 'There are not enough portions left, so your order was not placed. Change the basket, and order again.',
   VOUCHER_USED_UP: 'The voucher is used up, so your order was not placed. Remove the voucher, and order again.',

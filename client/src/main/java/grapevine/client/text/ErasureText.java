@@ -28,7 +28,7 @@ public final class ErasureText {
     String doing =
         switch (erasure.stage()) {
           case "ASKED" -> "It is about to begin.";
-          case "GATHERING" -> "The servers gather all that they have.";
+          case "GATHERING" -> "The servers find the data.";
           case "ERASING" -> "The data is being erased.";
           case "PURGING" -> "The servers clear their files.";
           default -> erasure.stage() + ".";

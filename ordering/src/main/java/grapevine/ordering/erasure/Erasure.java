@@ -33,6 +33,9 @@ public record Erasure(
   /** The audience of all erasures. The one that has changed last comes first. */
   public static final String ALL = "erasures";
 
+  /** The time of one that a restore has completed. Its list does not say when it first was. */
+  static final long BY_RESTORE = 0;
+
   /** Each erasure passes through these from top to bottom. */
   public enum Stage {
     /** Open orders finish first. */
@@ -69,6 +72,11 @@ public record Erasure(
     return stage == Stage.COMPLETE
         ? List.of()
         : List.of(new Listing(OPEN, new ListCursor(askedAtMillis, row), 0, null));
+  }
+
+  /** Empty while it is open, and if a restore has completed it. */
+  public Optional<Long> completedAtMillis() {
+    return Optional.of(stageAtMillis).filter(at -> stage == Stage.COMPLETE && at != BY_RESTORE);
   }
 
   Erasure in(Stage next, long nextTurn, long atMillis) {

@@ -75,8 +75,9 @@ public final class ErasuresAgain {
         }
       } while (!remains.isNone());
     }
-    erasures += erasure.stage() == Erasure.Stage.PURGING ? 1 : 0;
+    boolean isLast = erasure.stage() == Erasure.Stage.PURGING;
+    erasures += isLast ? 1 : 0;
     // The clocks of the machines differ, so the time stands still.
-    return new AdvanceErasure(erasure.id(), turn, erasure.stageAtMillis());
+    return new AdvanceErasure(erasure.id(), turn, isLast ? Erasure.BY_RESTORE : erasure.stageAtMillis());
   }
 }

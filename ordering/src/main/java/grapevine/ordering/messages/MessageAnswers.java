@@ -82,11 +82,13 @@ public final class MessageAnswers {
       return OrderAnswers.unknown();
     }
     Found found = part.get().found();
+    // No erasure would find a message that comes after it.
+    boolean takesMessages = part.get().hasMessages() && found.order().erased() == null;
     return new MessageQuery.FoundOrderPart(
         get.orderId(),
         found.order().restaurantId(),
         found.exactStatus(),
-        part.get().hasMessages() ? part.get().actors() : List.of(),
+        takesMessages ? part.get().actors() : List.of(),
         reviews
             .find(CanonicalHash.callIdOf(get.orderId()).orElseThrow(), get.orderId())
             .orElse(null));

@@ -234,9 +234,7 @@ public record ErasureApi(CallHandler calls, OperatorRights operators, PasswordCh
         erasure.scope().beforeMillis() == null ? "PERSON" : "RETENTION",
         erasure.stage(),
         Rfc3339.ofMillis(erasure.askedAtMillis()),
-        erasure.stage() == Erasure.Stage.COMPLETE
-            ? Rfc3339.ofMillis(erasure.stageAtMillis())
-            : null,
+        erasure.completedAtMillis().map(Rfc3339::ofMillis).orElse(null),
         erasure.orders(),
         found.missing(),
         found.openOrders().size(),

@@ -69,7 +69,18 @@ class ErasureApiTest {
   }
 
   @Test
-  void an_account_needs_its_password_and_its_retry_works_when_it_is_closed() {
+  void an_erased_order_takes_no_more_messages() {
+    Person guest = Person.guest(frontEnd);
+    String messages = "/v1/orders/" + completed(guest) + "/messages";
+    done(shop.owner().post(messages, "{'text':'You left your umbrella'}"));
+    ask(guest, "{}");
+    finish(frontEnd);
+
+    assertThat(shop.owner().post(messages, "{'text':'Still here'}").text("detail")).contains("erased");
+    assertThat(shop.owner().ids(messages)).isEmpty();
+  }
+
+  @Test void an_account_needs_its_password_and_its_retry_works_when_it_is_closed() {
     Person ann = Person.guest(frontEnd).signUp("Ann", Role.CUSTOMER);
     assertThat(ann.post(ERASURES, "{}").text("pointer")).isEqualTo("/password");
     assertThat(ann.post(ERASURES, "{'password':'wrong'}").text("pointer")).isEqualTo("/password");

@@ -98,7 +98,10 @@ class PrivacyPageTest {
       Workers.logIn(kitchen, home + "/kitchen", "Olga");
       kitchen.click("[data-order='" + order + "'] [data-do=open]");
       kitchen.awaitText("dialog", "Ada King");
-      Customer.post(home + "/v1/orders/" + order + "/reject", "{\"reason\":\"Sorry\"}", Workers.session(home, "Olga"));
+      Customer.post(
+          home + "/v1/orders/" + order + "/reject",
+          "{\"reason\":\"Sorry\"}",
+          Workers.session(home, "Olga"));
 
       browser.visit(home + "/privacy#/erase");
       browser.click("#erase-now");
@@ -109,7 +112,8 @@ class PrivacyPageTest {
     }
   }
 
-  @Test void an_account_is_erased_only_with_its_password() {
+  @Test
+  void an_account_is_erased_only_with_its_password() {
     browser.visit(home + "/#/account");
     browser.find(".privacy-link a[href='/privacy']");
     browser.type("input[name=name]", "Bea Lovelace");

@@ -20,6 +20,7 @@ record DatabaseFile(
     DirectoryLock lock,
     SqliteConnection writer,
     SqliteConnection reader,
+    Writeback writeback,
     MemberId owner,
     boolean isNew)
     implements AutoCloseable {
@@ -44,7 +45,8 @@ record DatabaseFile(
       MemberId owner = identity(writer, name, newIncarnation, schema);
       writer.commit();
       reader = SqliteConnection.openReader(path);
-      return opener.apply(new DatabaseFile(path, lock, writer, reader, owner, isNew));
+      return opener.apply(
+          new DatabaseFile(path, lock, writer, reader, new Writeback(path), owner, isNew));
     } catch (RuntimeException e) {
       if (reader != null) {
         reader.close();
@@ -116,6 +118,7 @@ record DatabaseFile(
   @Override
   public void close() {
     try (lock;
+        writeback;
         writer) {
       reader.close();
     }

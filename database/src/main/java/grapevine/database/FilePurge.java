@@ -107,7 +107,7 @@ final class FilePurge {
           null);
     }
     long beganNanos = System.nanoTime();
-    boolean isRewritten = connection.vacuum(() -> isInTheWay);
+    boolean isRewritten = file.writeback().during(() -> connection.vacuum(() -> isInTheWay));
     if (isRewritten) {
       long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
       LOG.info("the database is written anew: {} MiB in {} ms", bytes >> 20, tookMillis);
@@ -116,7 +116,7 @@ final class FilePurge {
   }
 
   private boolean emptyWriteAheadLog() throws IOException {
-    if (!connection.emptyWriteAheadLog()) {
+    if (!file.writeback().during(connection::emptyWriteAheadLog)) {
       LOG.info("the purge waits for a long read of the database, such as a backup");
       return false;
     }

@@ -50,7 +50,7 @@ class OfflineErasuresTest {
     long elsewhere = restored.digest();
     try (ErasingDatabase next = restore(backup, OF_ACCOUNT)) {
       assertThat(restored.repeated()).isEqualTo(new NewCluster.Repeated(1, 250));
- assertThat(erasure(next).completedAtMillis()).as("the list does not say when").isEmpty();
+      assertThat(erasure(next).completedAtMillis()).as("the list does not say when").isEmpty();
       assertThat(next.database.value().digest()).isEqualTo(elsewhere).isNotEqualTo(unerased);
       assertThat(next.filesWith(MARK)).isEmpty();
       assertThat(next.filesWith(KEPT_MARK)).isNotEmpty();

@@ -9,6 +9,7 @@ import grapevine.ordering.state.ListedFact;
 import grapevine.ordering.state.Listing;
 import grapevine.protocol.CallId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A fact: an immediate update that forgets a person or old orders, and how far it is.

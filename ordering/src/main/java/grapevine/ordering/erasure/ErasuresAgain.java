@@ -78,6 +78,7 @@ public final class ErasuresAgain {
     boolean isLast = erasure.stage() == Erasure.Stage.PURGING;
     erasures += isLast ? 1 : 0;
     // The clocks of the machines differ, so the time stands still.
-    return new AdvanceErasure(erasure.id(), turn, isLast ? Erasure.BY_RESTORE : erasure.stageAtMillis());
+    return new AdvanceErasure(
+        erasure.id(), turn, isLast ? Erasure.BY_RESTORE : erasure.stageAtMillis());
   }
 }

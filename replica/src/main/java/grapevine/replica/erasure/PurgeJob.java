@@ -141,7 +141,8 @@ public final class PurgeJob {
         purged.get(WAIT_SAID_NANOS, TimeUnit.NANOSECONDS);
         return;
       } catch (TimeoutException e) {
-        sayWait("the database is being cleared, for which every member must have its records");
+        sayWait(
+            "the database is written anew, which takes minutes for some gigabytes. It begins when every member has the records of this one");
       }
     }
   }

@@ -76,11 +76,13 @@ class ErasureApiTest {
     ask(guest, "{}");
     finish(frontEnd);
 
-    assertThat(shop.owner().post(messages, "{'text':'Still here'}").text("detail")).contains("erased");
+    assertThat(shop.owner().post(messages, "{'text':'Still here'}").text("detail"))
+        .contains("erased");
     assertThat(shop.owner().ids(messages)).isEmpty();
   }
 
-  @Test void an_account_needs_its_password_and_its_retry_works_when_it_is_closed() {
+  @Test
+  void an_account_needs_its_password_and_its_retry_works_when_it_is_closed() {
     Person ann = Person.guest(frontEnd).signUp("Ann", Role.CUSTOMER);
     assertThat(ann.post(ERASURES, "{}").text("pointer")).isEqualTo("/password");
     assertThat(ann.post(ERASURES, "{'password':'wrong'}").text("pointer")).isEqualTo("/password");

@@ -1,0 +1,100 @@
+package grapevine.database;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings gigabytes to the disk in small pieces while SQLite writes them. The system would collect
+ * them and write them at once, and every commit on that disk would wait for a second. Nothing
+ * depends on these syncs, because SQLite makes its own. Used by whoever has the writing connection.
+ */
+final class Writeback implements AutoCloseable {
+  private static final long PAUSE_MILLIS = 50;
+
+  /** SQLite's temporary files have no name. Linux lists them here. */
+  private static final Path OPEN_FILES = Path.of("/proc/self/fd");
+
+  private static final Logger LOG = LoggerFactory.getLogger(Writeback.class);
+
+  private final Path database;
+
+  /** It stays open, because closing it would end SQLite's locks. Null until it is needed. */
+  private RandomAccessFile opened;
+
+  Writeback(Path database) {
+    this.database = database;
+  }
+
+  /** Does the work on this thread, and returns its result. */
+  boolean during(BooleanSupplier work) {
+    CountDownLatch isOver = new CountDownLatch(1);
+    CompletableFuture<Void> syncs =
+        CompletableFuture.runAsync(
+            () -> run(isOver), task -> new Thread(task, "writeback").start());
+    try {
+      return work.getAsBoolean();
+    } finally {
+      isOver.countDown();
+      syncs.join();
+    }
+  }
+
+  private void run(CountDownLatch isOver) {
+    try {
+      while (!isOver.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
+        sync();
+      }
+    } catch (IOException | InterruptedException e) {
+      LOG.warn("commits may wait for the purge, whose writes are not synced: {}", e.toString());
+    }
+  }
+
+  void sync() throws IOException {
+    if (opened == null) {
+      opened = new RandomAccessFile(database.toFile(), "r");
+    }
+    opened.getFD().sync();
+    DurableFiles.sync(DatabaseFile.beside(database, "-wal"));
+    if (Files.isDirectory(OPEN_FILES)) {
+      syncTemporaryFiles();
+    }
+  }
+
+  private void syncTemporaryFiles() throws IOException {
+    String prefix = database.toRealPath().resolveSibling("etilqs_").toString();
+    try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(OPEN_FILES)) {
+      for (Path descriptor : descriptors) {
+        try {
+          if (Files.readSymbolicLink(descriptor).toString().startsWith(prefix)) {
+            DurableFiles.sync(descriptor);
+          }
+        } catch (NoSuchFileException closed) {
+          // Its owner has closed it meanwhile.
+        }
+      }
+    }
+  }
+
+  /** Call this after the connections are closed. */
+  @Override
+  public void close() {
+    try {
+      if (opened != null) {
+        opened.close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

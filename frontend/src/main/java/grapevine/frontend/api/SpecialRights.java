@@ -51,7 +51,7 @@ public final class SpecialRights {
   }
 
   /** The outcome of a read is never unknown: nothing was shown, even if the entry still comes. */
-  private static <T> T refuseRead(Throwable failure) {
+  private static ClusterCall.Ruled refuseRead(Throwable failure) {
     Problem problem = Failures.toProblem(failure);
     throw problem.code() == ProblemCode.OUTCOME_UNKNOWN
         ? ProblemCode.NO_MAJORITY.refused("The record has not confirmed this export. Try again.")

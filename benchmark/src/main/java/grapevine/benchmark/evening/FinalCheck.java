@@ -27,7 +27,9 @@ final class FinalCheck {
   private static final int AT_ONCE = 16;
   private static final long SETTLE_MILLIS = 2_000;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(40);
-  private static final long ROUND_MILLIS_MAX = 180_000;
+  // A round may take longer after a longer evening.
+  private static final long ROUND_MILLIS = 180_000;
+  private static final long MILLIS_A_LOOK = 10;
 
   private final Evening evening;
   private final Deque<Look> waiting = new ArrayDeque<>();
@@ -86,7 +88,7 @@ final class FinalCheck {
       evening.loop.runFor(SETTLE_MILLIS);
       waiting.addAll(open);
       beginMore();
-      evening.loop.runUntil(() -> running == 0, ROUND_MILLIS_MAX);
+      evening.loop.runUntil(() -> running == 0, ROUND_MILLIS + MILLIS_A_LOOK * open.size());
     }
     waiting.clear();
     open.forEach(look -> evening.findings.add(look.outcome, look.detail));

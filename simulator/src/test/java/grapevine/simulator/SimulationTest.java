@@ -64,6 +64,12 @@ class SimulationTest {
     assertThat(new SeedCheck.Erasures().apply(153)).isNull();
   }
 
+  /** Here a guest orders again at a member that is retired while the erasure purges. */
+  @Test
+  void a_resubmitted_order_that_came_after_the_last_row_is_whole() {
+    assertThat(new SeedCheck.Erasures().apply(405)).isNull();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {7, 20, 111})
   void a_seed_run_twice_gives_the_same_trace(long seed) {

@@ -44,6 +44,9 @@ public record AdvanceErasure(String id, long turn, long atMillis) implements For
     }
     state.keep(
         ErasureTurns.KEY, next == Erasure.Stage.PURGING ? turns.nextToPurge() : turns.next());
+    if (next == Erasure.Stage.PURGING) {
+      state.keep(Erasure.Emptied.key(id), new Erasure.Emptied());
+    }
     state.keep(Erasure.key(id), erasure.in(next, turn + 1, atMillis));
     return ForcedResult.DONE;
   }

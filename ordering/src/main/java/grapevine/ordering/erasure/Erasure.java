@@ -59,6 +59,13 @@ public record Erasure(
     }
   }
 
+  /** A fact: the erasure has erased its last row. The fact's own row says at which place. */
+  record Emptied() {
+    static String key(String erasureId) {
+      return ForcedFacts.key("erasure-emptied", erasureId);
+    }
+  }
+
   public static String key(String id) {
     return ForcedFacts.key("erasure", id);
   }

@@ -35,10 +35,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * R30: says what a retired member may resubmit of the updates that only it had. An erasure that was
- * complete before the retirement has gathered all that came before it. Any other has missed these
- * updates, so the member blanks them itself, before another log gets them. It is pure. Use one for
- * all records of a retired member, in their sequence.
+ * R30: says what a retired member may resubmit of the updates that only it had. An erasure that had
+ * erased its last row before the retirement has gathered all that came before it. Any other has
+ * missed these updates, so the member blanks them itself, before another log gets them. It is pure.
+ * Use one for all records of a retired member, in their sequence.
  */
 public final class Forgotten {
   private static final int PAGE = 200;
@@ -136,9 +136,10 @@ public final class Forgotten {
             state.newest(
                 RowIndex.AUDIENCE, Subjects.of(Erasure.ALL), OperationKind.FACT, place, PAGE);
         for (OperationRow row : page) {
-          Scope scope = erasureIn(row).scope();
+          Erasure erasure = Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Erasure.class);
+          Scope scope = erasure.scope();
           boolean isOld = scope.beforeMillis() != null && dueAtMillis < scope.beforeMillis();
-          if ((isOld || scope.orderIds().contains(orderId)) && hasMissed(row)) {
+          if ((isOld || scope.orderIds().contains(orderId)) && hasMissed(erasure.id())) {
             return true;
           }
         }
@@ -169,17 +170,14 @@ public final class Forgotten {
 
     private boolean hasLastMissed(String personId) throws CommittedState.Outdated {
       Optional<Erasure.Last> last = state.fact(Erasure.Last.key(personId), Erasure.Last.class);
-      return last.isPresent()
-          && hasMissed(
-              state.operation(Fact.callId(Erasure.key(last.get().erasureId()))).orElseThrow());
+      return last.isPresent() && hasMissed(last.get().erasureId());
     }
 
-    private boolean hasMissed(OperationRow erasure) {
-      return erasure.dot().n() > retiredAt || erasureIn(erasure).stage() != Erasure.Stage.COMPLETE;
-    }
-
-    private static Erasure erasureIn(OperationRow row) {
-      return Json.readOwn(Fact.valueIn(row, Fact.keyIn(row)), Erasure.class);
+    private boolean hasMissed(String erasureId) throws CommittedState.Outdated {
+      return state
+          .operation(Fact.callId(Erasure.Emptied.key(erasureId)))
+          .filter(emptied -> emptied.dot().n() < retiredAt)
+          .isEmpty();
     }
   }
 }

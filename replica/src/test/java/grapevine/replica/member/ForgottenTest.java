@@ -30,6 +30,7 @@ import grapevine.protocol.Update;
 import grapevine.replica.PersonalData;
 import grapevine.replica.StateInMemory;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** R30: what a retired member resubmits of the updates that only it had. */
@@ -51,6 +52,16 @@ class ForgottenTest {
   void what_a_guest_did_after_an_erasure_that_was_complete_before_the_retirement_stays() {
     erase(Scope.ofGuest(GUEST));
     state.retire(RETIRED);
+
+    assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isTrue();
+  }
+
+  /** Such an erasure waits for the member's purge, and completes by its retirement. */
+  @Test
+  void it_also_stays_if_the_erasure_was_only_purging_by_then() {
+    String id = eraseUpTo(Erasure.Stage.PURGING, Scope.ofGuest(GUEST));
+    state.retire(RETIRED);
+    advance(id);
 
     assertThat(isKept(ORDER, MARKED.order(ORDER, GUEST, BEFORE))).isTrue();
   }
@@ -131,12 +142,21 @@ class ForgottenTest {
   }
 
   private void erase(Scope scope) {
+    eraseUpTo(Erasure.Stage.COMPLETE, scope);
+  }
+
+  private String eraseUpTo(Erasure.Stage last, Scope scope) {
     String id = "erasure-" + ++erasures;
     state.force(new AskErasure(id, scope, ERASED_AT));
-    for (int stage = 1; stage < Erasure.Stage.values().length; stage++) {
-      long turn = state.newest(now -> ErasureTurns.in(now::fact)).turn();
-      state.force(new AdvanceErasure(id, turn, ERASED_AT));
-    }
+    Stream.of(Erasure.Stage.values())
+        .takeWhile(stage -> stage != last)
+        .forEach(stage -> advance(id));
+    return id;
+  }
+
+  private void advance(String id) {
+    long turn = state.newest(now -> ErasureTurns.in(now::fact)).turn();
+    state.force(new AdvanceErasure(id, turn, ERASED_AT));
   }
 
   private boolean isKept(CallId callId, Operation operation) {

@@ -1,5 +1,6 @@
 package grapevine.simulator.check;
 
+import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.erasure.Erasure;
 import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
@@ -47,6 +48,7 @@ public final class NothingLeft implements Probe {
   private final Map<String, CallId> traces = new LinkedHashMap<>();
   private final Map<MemberId, Replica> replicas = new TreeMap<>();
   private final List<Cuts.Course> complete = new ArrayList<>();
+  private final Set<CallId> resubmittedBlank = new TreeSet<>();
 
   private static final class Replica {
     private final Set<CallId> inFiles = new TreeSet<>();
@@ -91,7 +93,7 @@ public final class NothingLeft implements Probe {
       for (PersonalUpdate update : updates.values()) {
         Optional<OperationRow> row = row(of(member), update.row());
         boolean isOwed = row.isPresent() || (isNoDiskLost && cuts.isTaken(update));
-        if (isOwed && !cuts.mayBeErased(update) && !hasWord(row, update)) {
+        if (isOwed && !mayBeErased(of(member), update) && !hasWord(row, update)) {
           throw new InvariantViolated(TOO_MUCH, member + " has " + row + " in place of " + update);
         }
         if (hasWord(row, update)
@@ -103,6 +105,17 @@ public final class NothingLeft implements Probe {
     }
     requireForgotten(members);
     updates.values().forEach(update -> countEnding(of(members.get(0)), update));
+  }
+
+  /** R30: a retired member also blanks what it took later about an order that is erased. */
+  private boolean mayBeErased(Replica replica, PersonalUpdate update) {
+    return cuts.mayBeErased(update)
+        || (resubmittedBlank.contains(update.callId())
+            && update.order() != null
+            && !update.isOrder()
+            && row(replica, CanonicalHash.callIdOf(update.order().id()).orElseThrow())
+                .filter(OperationRow::isErased)
+                .isPresent());
   }
 
   @Override
@@ -157,6 +170,7 @@ public final class NothingLeft implements Probe {
       }
     } else if (record.origin().equals(member)) {
       reached.accept(Mark.RESUBMITTED_BLANK);
+      resubmittedBlank.add(record.callId());
       if (update.isOrder()) {
         cuts.resubmittedBlank(update.order().id());
       }
@@ -191,9 +205,12 @@ public final class NothingLeft implements Probe {
     Replica replica = of(member);
     for (PersonalUpdate update : updates.values()) {
       if (update.isOrder() && row(replica, update.order().finish()).isEmpty()) {
-        // A resubmitted order can arrive without its personal data.
+        // A resubmitted order can arrive without its personal data, and wins over a retry (R30).
         Optional<OperationRow> row = row(replica, update.row());
-        if (row.isPresent() && replica.inFiles.contains(update.callId()) && !hasWord(row, update)) {
+        if (row.isPresent()
+            && replica.inFiles.contains(update.callId())
+            && !resubmittedBlank.contains(update.callId())
+            && !hasWord(row, update)) {
           throw new InvariantViolated(OPEN, member + " has erased " + update);
         }
       }

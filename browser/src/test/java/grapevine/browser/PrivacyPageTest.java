@@ -96,6 +96,7 @@ class PrivacyPageTest {
     String order = Customer.order(browser, home);
     try (Browser kitchen = Browser.open(Browser.DESK)) {
       Workers.logIn(kitchen, home + "/kitchen", "Olga");
+      kitchen.click("#restaurants a");
       kitchen.click("[data-order='" + order + "'] [data-do=open]");
       kitchen.awaitText("dialog", "Ada King");
       Customer.post(

@@ -69,7 +69,7 @@ class PersonalKindsTest {
       """
       guest link owner owned staff claim told announced mail-stopped erasure erasure-turns
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
-      record retention voucher vouchers vouchers-of webhook webhooks
+      erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

@@ -21,6 +21,7 @@ import grapevine.protocol.Member;
 import grapevine.protocol.Value;
 import grapevine.protocol.VectorTimestamp;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -245,6 +246,11 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
         ? CompletableFuture.failedFuture(
             new IllegalStateException("a purge needs feature level " + LogTail.LEVEL))
         : writer.purge(hasRoomFor);
+  }
+
+  /** Syncs what a purge is writing, from another thread. Returns the pause before the next call. */
+  public Duration writeBack() {
+    return file.writeback().look();
   }
 
   /** For a database that nobody else uses: keeps only these records of the log, and purges it. */

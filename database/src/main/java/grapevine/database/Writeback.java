@@ -7,9 +7,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,10 +15,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings gigabytes to the disk in small pieces while SQLite writes them. The system would collect
  * them and write them at once, and every commit on that disk would wait for a second. Nothing
- * depends on these syncs, because SQLite makes its own. Used by whoever has the writing connection.
+ * depends on these syncs, because SQLite makes its own. Thread-safe.
  */
 final class Writeback implements AutoCloseable {
-  private static final long PAUSE_MILLIS = 50;
+  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration PAUSE_IDLE = Duration.ofMillis(250);
 
   /** SQLite's temporary files have no name. Linux lists them here. */
   private static final Path OPEN_FILES = Path.of("/proc/self/fd");
@@ -28,6 +27,7 @@ final class Writeback implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Writeback.class);
 
   private final Path database;
+  private boolean isWriting;
 
   /** It stays open, because closing it would end SQLite's locks. Null until it is needed. */
   private RandomAccessFile opened;
@@ -36,31 +36,34 @@ final class Writeback implements AutoCloseable {
     this.database = database;
   }
 
-  /** Does the work on this thread, and returns its result. */
+  /** Does the work on this thread, and returns its result. Meanwhile {@link #look} syncs. */
   boolean during(BooleanSupplier work) {
-    CountDownLatch isOver = new CountDownLatch(1);
-    CompletableFuture<Void> syncs =
-        CompletableFuture.runAsync(
-            () -> run(isOver), task -> new Thread(task, "writeback").start());
+    setWriting(true);
     try {
       return work.getAsBoolean();
     } finally {
-      isOver.countDown();
-      syncs.join();
+      setWriting(false);
     }
   }
 
-  private void run(CountDownLatch isOver) {
+  private synchronized void setWriting(boolean isNow) {
+    isWriting = isNow;
+  }
+
+  /** Returns the pause before the next look. */
+  synchronized Duration look() {
     try {
-      while (!isOver.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (isWriting) {
         sync();
       }
-    } catch (IOException | InterruptedException e) {
+    } catch (IOException e) {
       LOG.warn("commits may wait for the purge, whose writes are not synced: {}", e.toString());
+      isWriting = false;
     }
+    return isWriting ? PAUSE : PAUSE_IDLE;
   }
 
-  void sync() throws IOException {
+  private void sync() throws IOException {
     if (opened == null) {
       opened = new RandomAccessFile(database.toFile(), "r");
     }
@@ -88,7 +91,7 @@ final class Writeback implements AutoCloseable {
 
   /** Call this after the connections are closed. */
   @Override
-  public void close() {
+  public synchronized void close() {
     try {
       if (opened != null) {
         opened.close();

@@ -23,7 +23,7 @@ class WritebackTest {
       Schema.create(writer);
       writer.commit();
 
-      writeback.sync();
+      writeback.during(() -> writeback.look().isZero());
 
       assertThat(Files.readString(Path.of("/proc/locks")))
           .containsPattern(

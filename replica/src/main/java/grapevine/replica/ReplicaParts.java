@@ -463,6 +463,7 @@ final class ReplicaParts {
     scheduler.pace("outbox", Duration.ZERO, outbox::look);
     scheduler.pace("erasure", Duration.ZERO, erasure::look);
     scheduler.pace("purge", Duration.ZERO, purge::look);
+    scheduler.pace("writeback", Duration.ZERO, database::writeBack);
     photos.start(scheduler);
     scheduler.pace("expiry", Duration.ZERO, expiry::look);
     scheduler.pace("releases", Duration.ZERO, releases::look);

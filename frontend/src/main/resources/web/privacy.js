@@ -2,7 +2,7 @@
 
 import {loginForm} from './accounts/login.js';
 import {eraseView} from './erasure/erase.js';
-import {personalData} from './erasure/personal-data.js';
+import {EXPORT_MILLIS, personalData} from './erasure/personal-data.js';
 import {progressView} from './erasure/progress.js';
 import {statement} from './erasure/statement.js';
 import {whoseData} from './erasure/whose.js';
@@ -12,8 +12,6 @@ import {brandAsOnlyShop, brandName} from './shared/brand.js';
 import {h} from './shared/dom.js';
 import {address, go, place, start} from './shared/router.js';
 
-/** Thousands of orders take longer than other answers. */
-const EXPORT_MILLIS = 60_000;
 const onlyShop = brandAsOnlyShop();
 
 async function statementView({leaving}) {

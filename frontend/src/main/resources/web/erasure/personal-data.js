@@ -6,6 +6,8 @@ import {fullDate, plural, word} from '../shared/format.js';
 import {anything, facts, list, spelled, text} from './facts.js';
 import {dated, orderFacts, orderName, RECIPIENT} from './order-facts.js';
 
+/** Thousands of orders take longer than other answers. */
+export const EXPORT_MILLIS = 60_000;
 /** Of a longer list the rest waits for a click or for the printer, because a phone needs seconds for thousands of orders. */
 const AT_FIRST = 20;
 const COUNT = new Intl.NumberFormat('en-GB');

@@ -19,36 +19,46 @@ export const STAGES = {
   COMPLETE: 'Complete',
 };
 
+/**
+ * Shows an erasure once, and then again and again until it is complete.
+ *
+ * @param live says whether the page is up to date
+ * @param show (erasure, whether it has changed) => draws it
+ * @return the erasure as it was at first
+ */
+export async function followErasure(id, leaving, live, show) {
+  let shown = null;
+  const look = async () => {
+    const erasure = await get(`/v1/erasures/${encodeURIComponent(id)}`, {signal: leaving});
+    await show(erasure, JSON.stringify(erasure) !== JSON.stringify(shown));
+    shown = erasure;
+    live.textContent = erasure.stage === 'COMPLETE' ? '' : 'This page updates by itself. You can close it: the erasure goes on.';
+  };
+  const follow = async () => {
+    while (shown.stage !== 'COMPLETE' && !leaving.aborted) {
+      await wait(REFRESH_MILLIS, leaving);
+      await look().catch(() => (live.textContent = 'No updates at the moment: trying again …'));
+    }
+  };
+  await look();
+  follow();
+  return shown;
+}
+
 export async function progressView({argument: id, leaving}) {
   const news = h('div', {id: 'progress', role: 'status'});
   const live = h('p', {class: 'soft small'});
-  let shown = '';
-  /** Returns whether it is complete. */
-  const look = async () => {
-    const erasure = await get(`/v1/erasures/${encodeURIComponent(id)}`, {signal: leaving});
+  const view = h('div', {}, h('h1', {}, 'Erasing your data'), news, live,
+    h('p', {}, 'Bookmark this page to look again later. It needs no login, and names nobody.'));
+  await followErasure(id, leaving, live, async (erasure, hasChanged) => {
     const isGuestLeft = await forgetIfDue(erasure) && await hasOrders();
-    if (shown !== JSON.stringify(erasure)) {
+    if (hasChanged) {
       fill(news, summary(erasure), steps(erasure, await Promise.all(erasure.openOrders.map(openOrder))));
-      shown = JSON.stringify(erasure);
     }
     if (isGuestLeft) {
       live.after(guestLeft());
     }
-    live.textContent = erasure.stage === 'COMPLETE' ? '' : 'This page updates by itself. You can close it: the erasure goes on.';
-    return erasure.stage === 'COMPLETE';
-  };
-  const view = h('div', {}, h('h1', {}, 'Erasing your data'), news, live,
-    h('p', {}, 'Bookmark this page to look again later. It needs no login, and names nobody.'));
-  const follow = async isComplete => {
-    while (!isComplete && !leaving.aborted) {
-      await wait(REFRESH_MILLIS, leaving);
-      isComplete = await look().catch(() => {
-        live.textContent = 'No updates at the moment: trying again …';
-        return false;
-      });
-    }
-  };
-  follow(await look());
+  });
   return view;
 }
 

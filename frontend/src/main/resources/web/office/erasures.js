@@ -1,14 +1,12 @@
 // The erasures of the cluster, and what each of them waits for.
 
-import {progressUrl, STAGES} from '../erasure/progress.js';
-import {get, wait, withQuery} from '../shared/api.js';
+import {followErasure, progressUrl, STAGES} from '../erasure/progress.js';
+import {get, withQuery} from '../shared/api.js';
 import {field, fill, h} from '../shared/dom.js';
 import {fullDate, plural} from '../shared/format.js';
 import {paged} from '../shared/paged.js';
 import {address, go} from '../shared/router.js';
 import {retentionHint} from './retention.js';
-
-const REFRESH_MILLIS = 3_000;
 
 /** With an erasure's id, it follows only that one. */
 export async function erasuresView({argument: id, leaving}) {
@@ -43,23 +41,9 @@ function letterForm() {
 async function followed(id, leaving) {
   const news = h('div', {class: 'panel ticket', id: 'erasure', role: 'status'});
   const live = h('p', {class: 'soft small'});
-  let shown = null;
-  const look = async () => {
-    const erasure = await get(`/v1/erasures/${encodeURIComponent(id)}`, {signal: leaving});
-    JSON.stringify(erasure) === JSON.stringify(shown) || fill(news, card(erasure));
-    shown = erasure;
-    live.textContent = erasure.stage === 'COMPLETE' ? '' : 'This page updates by itself. You can close it: the erasure goes on.';
-  };
-  const follow = async () => {
-    while (shown.stage !== 'COMPLETE' && !leaving.aborted) {
-      await wait(REFRESH_MILLIS, leaving);
-      await look().catch(() => (live.textContent = 'No updates at the moment: trying again …'));
-    }
-  };
-  await look();
-  follow();
+  const {kind} = await followErasure(id, leaving, live, (erasure, hasChanged) => hasChanged && fill(news, card(erasure)));
   const url = new URL(progressUrl(id), location.href).href;
-  return h('div', {class: 'editor'}, h('h2', {}, 'How far it is'), news, live, shown.kind === 'PERSON' && h('p', {class: 'ticket'},
+  return h('div', {class: 'editor'}, h('h2', {}, 'How far it is'), news, live, kind === 'PERSON' && h('p', {class: 'ticket'},
     'For your answer: this address shows how far it is. It needs no login, and names nobody. ', h('a', {href: url, id: 'for-the-answer'}, url)));
 }
 

@@ -1,6 +1,6 @@
 // For somebody who has written a letter: an operator shows or erases their data.
 
-import {personalData} from '../erasure/personal-data.js';
+import {EXPORT_MILLIS, personalData} from '../erasure/personal-data.js';
 import {saving, tick} from '../restaurants/kitchen-form.js';
 import {get, post, withQuery} from '../shared/api.js';
 import {button, confirmed, fill, h, notice, parts} from '../shared/dom.js';
@@ -34,7 +34,7 @@ export async function dataView({query, leaving}) {
   if (!whom.account && !whom.order) {
     return nobody();
   }
-  const data = await get(withQuery('/v1/personal-data', whom), {signal: leaving, millis: 60_000});
+  const data = await get(withQuery('/v1/personal-data', whom), {signal: leaving, millis: EXPORT_MILLIS});
   const name = data.account?.name ?? data.orders.find(order => order.id === whom.order && !order.erased)?.deliverTo?.name;
   return h('div', {class: 'editor'}, h('h1', {}, name ? `The data of ${typed(name)}` : 'The data of a customer'),
     h('p', {class: 'soft screen-only'}, 'The record notes that you have seen this. Send it only to the person themselves. ',

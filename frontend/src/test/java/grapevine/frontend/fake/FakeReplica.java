@@ -49,7 +49,6 @@ final class FakeReplica {
     outcome = refusal;
   }
 
-  /** Refuses forced updates from now on, and takes all else. */
   synchronized void leaveDecisionsOpen() {
     leavesDecisionsOpen = true;
   }
@@ -58,6 +57,7 @@ final class FakeReplica {
     hasMajority = true;
   }
 
+  /** Refuses forced updates from now on, and takes all else. */
   synchronized void loseMajority() {
     hasMajority = false;
   }

@@ -32,7 +32,7 @@ export function personalData(data, {fileName}) {
     h('p', {class: 'soft small'}, `As of ${fullDate(data.exportedAt)}. Times are those of London. The JSON file has the same data, and also technical details, such as the ids and allergens of dishes.`),
     h('p', {class: 'actions screen-only'}, button('Download as JSON', download, {class: 'main', id: 'download-data'}), button('Print', () => window.print(), {id: 'print-data'})),
     all.filter(part => part.items.length > 0).map(section),
-    none.length > 0 && h('section', {id: 'data-none'}, h('h2', {}, none.length === all.length ? 'Nothing was found' : 'Nothing else is kept'),
+    none.length > 0 && h('section', {id: 'data-none'}, h('h2', {}, none.length === all.length ? 'Nothing was found' : 'What was not found'),
       h('p', {}, `No ${none.join(', no ')}.`)));
 }
 

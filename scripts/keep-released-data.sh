@@ -21,8 +21,9 @@ main() {
   git clone -q --no-checkout "$root" "$release"
   git -C "$release" checkout -q --detach "$commit"
   mkdir -p "$kept" "$work/sessions"
-  # The program that fills the cluster is one of the tests' classes.
-  (cd "$release" && ./mvnw --quiet --batch-mode -pl client -am test-compile)
+  # The program that fills the cluster is one of the tests' classes, and uses their libraries.
+  (cd "$release" && ./mvnw --quiet --batch-mode -pl client -am test-compile \
+    dependency:build-classpath -Dmdep.outputFile=target/test-class-path.txt)
 
   launch --port "$port" 2 3 0
   live
@@ -69,7 +70,8 @@ fail() { echo "keep-released-data.sh: $1" >&2; exit 2; }
 launch() { "$release/launch.sh" --detach --data "$data" "$@"; }
 
 live() {
-  "$java" -cp "$release/client/target/test-classes:$release/client/target/grapevine-client.jar" \
+  local built=$release/client/target
+  "$java" -cp "$built/test-classes:$built/grapevine-client.jar:$(<"$built/test-class-path.txt")" \
     grapevine.client.endtoend.KeepReleasedData "http://127.0.0.1:$port" "$data/cluster.key" "$work/sessions" "$kept/people.json"
 }
 

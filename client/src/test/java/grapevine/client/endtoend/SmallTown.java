@@ -60,7 +60,9 @@ final class SmallTown {
   /** Creates all the data, then stores the answers that each user gets. */
   void live() {
     openRestaurants();
+    eraseGuest();
     order();
+    workInKitchen();
     talk();
     openShop();
     leaveContacts();
@@ -110,6 +112,19 @@ final class SmallTown {
     boss.post("/v1/vouchers", "{\"code\": \"WELCOME-1\", \"discountPence\": 300, \"limit\": 3}");
   }
 
+  /**
+   * It comes early, because its purge empties the logs. Retention stays off: one day it would erase
+   * the stored orders.
+   */
+  private void eraseGuest() {
+    Resident leaver = new Resident("leaver", null, frontEnd, folder);
+    String collected = order(leaver, 1, "COLLECTION", null);
+    List.of("accept", "prepare", "ready", "collect").forEach(word -> move(vine, collected, word));
+    JsonNode asked = leaver.post("/v1/erasures", "{}");
+    boss.awaitErasure(asked);
+    boss.see("/v1/erasures/" + asked.path("id").asText());
+  }
+
   private static Instant in(int amount, ChronoUnit unit) {
     return Instant.now().plus(amount, unit).truncatedTo(ChronoUnit.SECONDS);
   }
@@ -156,6 +171,31 @@ final class SmallTown {
     move(vine, party, "accept");
     String flooded = order(guest, 1, "COLLECTION", null);
     boss.post("/v1/orders/" + flooded + "/cancel", "{\"reason\": \"The street is flooded\"}");
+  }
+
+  private void workInKitchen() {
+    vine.put(BURGER + "/vat", "{\"rates\": [{\"of\": \"ALL_DISHES\", \"percent\": 20}]}");
+    vine.post(BURGER + "/vouchers", "{\"code\": \"VINE-2\", \"discountPence\": 200, \"limit\": 5}");
+    String invitation =
+        """
+        {"purpose": "STAFF", "restaurantId": "dh1-3le-burger", "job": "DRIVER"}
+        """;
+    String secret = vine.post("/v1/links", invitation).path("secret").asText();
+    account("driver", "COURIER").post("/v1/links/use", "{\"secret\": \"%s\"}".formatted(secret));
+    String called =
+        vine.post(
+                "/v1/telephone-orders",
+                """
+                {"restaurantId": "dh1-3le-burger", "service": "COLLECTION",
+                 "lines": [{"itemId": "classic-beef-burger", "quantity": 2}],
+                 "deliverTo": {"name": "A caller", "phone": "01910000001"}}
+                """)
+            .path("id")
+            .asText();
+    List.of("prepare", "ready", "collect").forEach(word -> move(vine, called, word));
+    vine.post("/v1/orders/" + called + "/refunds", "{\"reason\": \"Cold\"}");
+    vine.see("/v1/orders/" + called + "/receipt");
+    List.of("/vat", "/vouchers", "/staff").forEach(part -> vine.see(BURGER + part));
   }
 
   /**
@@ -259,5 +299,6 @@ final class SmallTown {
     slow.see("/v1/deliveries?mine=true");
     guest.see("/v1/notices?limit=100");
     boss.see("/v1/accounts?limit=100");
+    boss.see("/v1/record");
   }
 }

@@ -3,6 +3,8 @@ package grapevine.database;
 import grapevine.protocol.DiskFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import org.slf4j.Logger;
@@ -116,12 +118,25 @@ final class FilePurge {
   }
 
   private boolean emptyWriteAheadLog() throws IOException {
-    if (!file.writeback().during(connection::emptyWriteAheadLog)) {
+    Path log = DatabaseFile.beside(file.path(), "-wal");
+    long bytes = Files.size(log);
+    if (!file.writeback().during(() -> shorten(bytes) && connection.emptyWriteAheadLog())) {
       LOG.info("the purge waits for a long read of the database, such as a backup");
       return false;
     }
     // SQLite does not sync this. It has no lock on that file, which closing it here could end.
-    DurableFiles.sync(DatabaseFile.beside(file.path(), "-wal"));
+    DurableFiles.sync(log);
+    return true;
+  }
+
+  /** The write-ahead log is as large as the database now, so it is freed in pieces. */
+  private boolean shorten(long bytes) {
+    long piece = Writeback.FREED_BYTES_MAX;
+    for (long kept = bytes - piece; kept > 0 && !isInTheWay; kept -= piece) {
+      if (!connection.shortenWriteAheadLog(kept)) {
+        return false;
+      }
+    }
     return true;
   }
 }

@@ -27,7 +27,7 @@ final class Schema {
   static final Schema CURRENT = new Schema(STEPS);
 
   /** "GRPV": distinguishes our files from other SQLite files. */
-  private static final long APPLICATION_ID = 0x47525056;
+  static final long APPLICATION_ID = 0x47525056;
 
   private static final List<String> TABLES =
       List.of(

@@ -277,14 +277,39 @@ final class SqliteConnection implements AutoCloseable {
    */
   boolean emptyWriteAheadLog() {
     try {
-      return withoutTransaction(
-          statement -> {
-            try (ResultSet result = statement.executeQuery("PRAGMA wal_checkpoint(TRUNCATE)")) {
-              return result.next() && result.getInt(1) == 0;
-            }
-          });
+      return withoutTransaction(statement -> checkpoint(statement, "TRUNCATE"));
     } catch (SQLException e) {
       throw failed("wal_checkpoint", e);
+    }
+  }
+
+  /**
+   * As {@link #emptyWriteAheadLog}, but the log's file keeps this size, and old pages with it.
+   * SQLite has to cut it: after a crash, it would replay the rest of a log that we had cut.
+   */
+  boolean shortenWriteAheadLog(long bytes) {
+    try {
+      return withoutTransaction(
+          statement -> checkpoint(statement, "RESTART") && commitWithin(statement, bytes));
+    } catch (SQLException e) {
+      throw failed("wal_checkpoint", e);
+    }
+  }
+
+  private static boolean checkpoint(Statement statement, String mode) throws SQLException {
+    try (ResultSet result = statement.executeQuery("PRAGMA wal_checkpoint(" + mode + ")")) {
+      return result.next() && result.getInt(1) == 0;
+    }
+  }
+
+  /** The limit counts only at the first commit of a restarted log. This one changes nothing. */
+  private static boolean commitWithin(Statement statement, long bytes) throws SQLException {
+    statement.executeUpdate("PRAGMA journal_size_limit = " + bytes);
+    try {
+      statement.executeUpdate("PRAGMA application_id = " + Schema.APPLICATION_ID);
+      return true;
+    } finally {
+      statement.executeUpdate("PRAGMA journal_size_limit = -1");
     }
   }
 

@@ -3,9 +3,6 @@ package grapevine.database;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -18,15 +15,16 @@ import org.slf4j.LoggerFactory;
  * depends on these syncs, because SQLite makes its own. Thread-safe.
  */
 final class Writeback implements AutoCloseable {
+  /** While the system frees gigabytes at once, every commit on that disk waits for seconds too. */
+  static final long FREED_BYTES_MAX = 16 << 20;
+
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final Duration PAUSE_IDLE = Duration.ofMillis(250);
-
-  /** SQLite's temporary files have no name. Linux lists them here. */
-  private static final Path OPEN_FILES = Path.of("/proc/self/fd");
 
   private static final Logger LOG = LoggerFactory.getLogger(Writeback.class);
 
   private final Path database;
+  private final UnnamedFiles temporary;
   private boolean isWriting;
 
   /** It stays open, because closing it would end SQLite's locks. Null until it is needed. */
@@ -34,6 +32,7 @@ final class Writeback implements AutoCloseable {
 
   Writeback(Path database) {
     this.database = database;
+    this.temporary = new UnnamedFiles(database);
   }
 
   /** Does the work on this thread, and returns its result. Meanwhile {@link #look} syncs. */
@@ -56,11 +55,19 @@ final class Writeback implements AutoCloseable {
       if (isWriting) {
         sync();
       }
+      if (isBusy()) {
+        temporary.look();
+      }
     } catch (IOException e) {
       LOG.warn("commits may wait for the purge, whose writes are not synced: {}", e.toString());
       isWriting = false;
+      letGoOfTemporaryFiles();
     }
-    return isWriting ? PAUSE : PAUSE_IDLE;
+    return isBusy() ? PAUSE : PAUSE_IDLE;
+  }
+
+  private boolean isBusy() {
+    return isWriting || temporary.isAnyHeld();
   }
 
   private void sync() throws IOException {
@@ -69,29 +76,20 @@ final class Writeback implements AutoCloseable {
     }
     opened.getFD().sync();
     DurableFiles.sync(DatabaseFile.beside(database, "-wal"));
-    if (Files.isDirectory(OPEN_FILES)) {
-      syncTemporaryFiles();
-    }
   }
 
-  private void syncTemporaryFiles() throws IOException {
-    String prefix = database.toRealPath().resolveSibling("etilqs_").toString();
-    try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(OPEN_FILES)) {
-      for (Path descriptor : descriptors) {
-        try {
-          if (Files.readSymbolicLink(descriptor).toString().startsWith(prefix)) {
-            DurableFiles.sync(descriptor);
-          }
-        } catch (NoSuchFileException closed) {
-          // Its owner has closed it meanwhile.
-        }
-      }
+  private void letGoOfTemporaryFiles() {
+    try {
+      temporary.close();
+    } catch (IOException e) {
+      LOG.warn("a temporary file of the purge was not closed: {}", e.toString());
     }
   }
 
   /** Call this after the connections are closed. */
   @Override
   public synchronized void close() {
+    letGoOfTemporaryFiles();
     try {
       if (opened != null) {
         opened.close();

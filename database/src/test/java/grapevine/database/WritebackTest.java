@@ -2,9 +2,14 @@ package grapevine.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -32,5 +37,72 @@ class WritebackTest {
                   + Files.getAttribute(file, "unix:ino")
                   + " ");
     }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_temporary_file_is_freed_in_pieces_and_only_after_its_owner_has_closed_it()
+      throws IOException {
+    long piece = Writeback.FREED_BYTES_MAX;
+    Path database = Files.createFile(directory.resolve(DatabaseFile.NAME));
+    Files.createFile(DatabaseFile.beside(database, "-wal"));
+    Path copy = directory.toRealPath().resolve("etilqs_1");
+    try (Writeback writeback = new Writeback(database)) {
+      try (RandomAccessFile owner = new RandomAccessFile(copy.toFile(), "rw")) {
+        Files.delete(copy);
+        owner.setLength(3 * piece);
+        writeback.during(() -> writeback.look().isZero());
+        writeback.look();
+        assertThat(owner.length()).isEqualTo(3 * piece);
+      }
+
+      List<Long> sizes = new ArrayList<>();
+      for (int look = 0; look < 4; look++) {
+        sizes.addAll(sizesOfOpen(copy));
+        writeback.look();
+      }
+
+      assertThat(sizes).containsExactly(3 * piece, 2 * piece, piece);
+    }
+  }
+
+  @Test
+  void a_shortened_write_ahead_log_loses_no_commit_in_a_crash() throws IOException {
+    Path file = directory.resolve(DatabaseFile.NAME);
+    Path log = DatabaseFile.beside(file, "-wal");
+    Path crashed = directory.resolve("crashed.db");
+    try (SqliteConnection writer = SqliteConnection.openWriter(file)) {
+      Schema.create(writer);
+      writer.update("CREATE TABLE pages (bytes BLOB)");
+      for (int i = 0; i < 10; i++) {
+        writer.update("INSERT INTO pages VALUES (randomblob(50000))");
+        writer.commit();
+      }
+
+      for (long bytes : List.of(300_000L, 100_000L)) {
+        assertThat(writer.shortenWriteAheadLog(bytes)).isTrue();
+        assertThat(log).hasSize(bytes);
+      }
+      Files.copy(file, crashed);
+      Files.copy(log, DatabaseFile.beside(crashed, "-wal"));
+    }
+
+    try (SqliteConnection reopened = SqliteConnection.openWriter(crashed)) {
+      assertThat(reopened.number("SELECT sum(length(bytes)) FROM pages")).isEqualTo(500_000);
+    }
+  }
+
+  private static List<Long> sizesOfOpen(Path deleted) throws IOException {
+    List<Long> sizes = new ArrayList<>();
+    for (File descriptor : new File("/proc/self/fd").listFiles()) {
+      try {
+        if (Files.readSymbolicLink(descriptor.toPath()).toString().equals(deleted + " (deleted)")) {
+          sizes.add(descriptor.length());
+        }
+      } catch (NoSuchFileException closed) {
+        // Such as the descriptor that has listed the directory.
+      }
+    }
+    return sizes;
   }
 }

@@ -181,7 +181,9 @@ final class SmallTown {
         {"purpose": "STAFF", "restaurantId": "dh1-3le-burger", "job": "DRIVER"}
         """;
     String secret = vine.post("/v1/links", invitation).path("secret").asText();
-    account("driver", "COURIER").post("/v1/links/use", "{\"secret\": \"%s\"}".formatted(secret));
+    Resident driver = account("driver", "COURIER");
+    driver.post("/v1/links/use", "{\"secret\": \"%s\"}".formatted(secret));
+    driver.see("/v1/sessions");
     String called =
         vine.post(
                 "/v1/telephone-orders",

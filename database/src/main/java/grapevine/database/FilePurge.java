@@ -120,23 +120,14 @@ final class FilePurge {
   private boolean emptyWriteAheadLog() throws IOException {
     Path log = DatabaseFile.beside(file.path(), "-wal");
     long bytes = Files.size(log);
-    if (!file.writeback().during(() -> shorten(bytes) && connection.emptyWriteAheadLog())) {
-      LOG.info("the purge waits for a long read of the database, such as a backup");
+    if (!file.writeback().during(() -> connection.emptyWriteAheadLog(bytes, () -> isInTheWay))) {
+      if (!isInTheWay) {
+        LOG.info("the purge waits for a long read of the database, such as a backup");
+      }
       return false;
     }
     // SQLite does not sync this. It has no lock on that file, which closing it here could end.
     DurableFiles.sync(log);
-    return true;
-  }
-
-  /** The write-ahead log is as large as the database now, so it is freed in pieces. */
-  private boolean shorten(long bytes) {
-    long piece = Writeback.FREED_BYTES_MAX;
-    for (long kept = bytes - piece; kept > 0 && !isInTheWay; kept -= piece) {
-      if (!connection.shortenWriteAheadLog(kept)) {
-        return false;
-      }
-    }
     return true;
   }
 }

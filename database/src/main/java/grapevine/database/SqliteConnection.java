@@ -284,7 +284,23 @@ final class SqliteConnection implements AutoCloseable {
   }
 
   /**
-   * As {@link #emptyWriteAheadLog}, but the log's file keeps this size, and old pages with it.
+   * The same for a log that may have gigabytes, which is freed in pieces. Also returns false if it
+   * was stopped between two pieces.
+   *
+   * @param bytes the size of the log's file
+   */
+  boolean emptyWriteAheadLog(long bytes, BooleanSupplier isStopped) {
+    long piece = Writeback.FREED_BYTES_MAX;
+    for (long kept = bytes - piece; kept > 0; kept -= piece) {
+      if (isStopped.getAsBoolean() || !shortenWriteAheadLog(kept)) {
+        return false;
+      }
+    }
+    return emptyWriteAheadLog();
+  }
+
+  /**
+   * As {@link #emptyWriteAheadLog()}, but the log's file keeps this size, and old pages with it.
    * SQLite has to cut it: after a crash, it would replay the rest of a log that we had cut.
    */
   boolean shortenWriteAheadLog(long bytes) {

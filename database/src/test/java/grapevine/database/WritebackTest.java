@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -89,6 +90,28 @@ class WritebackTest {
 
     try (SqliteConnection reopened = SqliteConnection.openWriter(crashed)) {
       assertThat(reopened.number("SELECT sum(length(bytes)) FROM pages")).isEqualTo(500_000);
+    }
+  }
+
+  @Test
+  void a_large_write_ahead_log_is_freed_in_pieces_also_after_a_stop() {
+    long piece = Writeback.FREED_BYTES_MAX;
+    Path file = directory.resolve(DatabaseFile.NAME);
+    File log = DatabaseFile.beside(file, "-wal").toFile();
+    try (SqliteConnection writer = SqliteConnection.openWriter(file)) {
+      Schema.create(writer);
+      writer.update("CREATE TABLE pages AS SELECT zeroblob(" + 3 * piece + ")");
+      writer.commit();
+      long bytes = log.length();
+
+      assertThat(writer.emptyWriteAheadLog(bytes, () -> log.length() < bytes)).isFalse();
+      assertThat(log).hasSize(bytes - piece);
+
+      List<Long> sizes = new ArrayList<>();
+      BooleanSupplier neverStopped = () -> !sizes.add(log.length());
+      assertThat(writer.emptyWriteAheadLog(log.length(), neverStopped)).isTrue();
+      assertThat(sizes).containsExactly(bytes - piece, bytes - 2 * piece);
+      assertThat(log).isEmpty();
     }
   }
 

@@ -16,7 +16,8 @@ package grapevine.common.release;
  *       lines of orders have headings; orders give back what they took; vouchers are found wherever
  *       their dashes are; restaurants need no position. Accounts have approvals, jobs and one-time
  *       links. There are settings, the office, own drivers, notes for the door, telephone orders
- *       and answers to reviews.
+ *       and answers to reviews. Also payments, webhooks, mail, push, shops and erasures.
+ *   <li>7: the next release.
  * </ul>
  */
 public final class FeatureLevel {
@@ -35,8 +36,11 @@ public final class FeatureLevel {
   /** What the additions of the third release need. */
   public static final int SIXTH = 6;
 
+  /** What the additions of the fourth release need. */
+  public static final int SEVENTH = 7;
+
   /** The highest that this release knows. */
-  public static final int KNOWN = SIXTH;
+  public static final int KNOWN = SEVENTH;
 
   /** Sent by both ends of a link before it opens; a process of the first release sends none. */
   public static final String HEADER = "Grapevine-Level";

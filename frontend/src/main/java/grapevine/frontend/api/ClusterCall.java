@@ -210,7 +210,7 @@ public final class ClusterCall {
               // Replica managers of earlier releases may leave out fields that reading would add.
               return wrapped
                   .in(answered.answer())
-                  .filter(body -> level() == FeatureLevel.KNOWN)
+                  .filter(body -> level() >= FeatureLevel.SIXTH)
                   .map(CompletableFuture::completedFuture)
                   .orElseGet(() -> otherwise.apply(seen(answered)).thenApply(Json::bytes));
             });

@@ -39,6 +39,7 @@ import grapevine.replica.forced.ForcedLogFactory;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.DiskSpace;
 import grapevine.replica.input.InputQueue;
+import grapevine.replica.input.Wakeups;
 import grapevine.replica.link.AddressBook;
 import grapevine.replica.link.ChangeFeed;
 import grapevine.replica.link.FrontEndDirectory;
@@ -105,6 +106,7 @@ final class ReplicaParts {
   private final IncomingLinks connections;
   private final ProcessMetrics process = new ProcessMetrics();
   private final ReplicaMetrics metrics;
+  private final Wakeups wakeups;
   private final QueryReaders readers;
   private final SnapshotStore snapshots;
   private final DiskSpace space;
@@ -190,7 +192,8 @@ final class ReplicaParts {
     opened.push(process);
     connections = new IncomingLinks(peers.counters());
     database.observe(metrics);
-    database.observeChanges(new ChangeFeed(connections, scheduler.executor("changes")));
+    wakeups = new Wakeups(new ChangeFeed(connections, scheduler.executor("changes")));
+    database.observeChanges(wakeups);
     readers = new QueryReaders(name, database::newReader, metrics, callWaitMax.toNanos(), clock);
     snapshots =
         new SnapshotStore(
@@ -460,8 +463,8 @@ final class ReplicaParts {
     scheduler.repeat("status", StatusBroadcast.PAUSE, StatusBroadcast.PAUSE, status::tick);
     scheduler.repeat("scrub", Scrubber.PAUSE, Scrubber.PAUSE, scrubber::look);
     scheduler.repeat("reservations", Duration.ZERO, Adjuster.PAUSE, adjuster::look);
-    scheduler.pace("outbox", Duration.ZERO, outbox::look);
-    scheduler.pace("erasure", Duration.ZERO, erasure::look);
+    outbox.start(scheduler, wakeups);
+    erasure.start(scheduler, wakeups);
     scheduler.pace("purge", Duration.ZERO, purge::look);
     scheduler.pace("writeback", Duration.ZERO, database::writeBack);
     photos.start(scheduler);

@@ -2,8 +2,6 @@ package grapevine.common.time;
 
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the background work of one process. The process closes it, which ends all that work, so a
@@ -43,41 +41,23 @@ public interface Scheduler extends AutoCloseable {
           job.run();
           return pause;
         };
-    runAfter(first, executor, name, steady, pause);
+    new Repetition(name, executor, steady, pause).runAfter(first);
     return executor;
   }
 
-  /** Like {@link #repeat}, but each run chooses the pause. After an exception, it is a second. */
-  default void pace(String name, Duration first, PacedJob job) {
-    runAfter(first, executor(name), name, job, Duration.ofSeconds(1));
+  /**
+   * Like {@link #repeat}, but each run chooses the pause. After an exception, it is a second.
+   *
+   * @return wakes the job: it ends the pause, or skips the next one if the job is running. It never
+   *     blocks
+   */
+  default Runnable pace(String name, Duration first, PacedJob job) {
+    Repetition repetition = new Repetition(name, executor(name), job, Duration.ofSeconds(1));
+    repetition.runAfter(first);
+    return repetition::wake;
   }
 
   /** Drops the waiting tasks, interrupts the running ones, and waits a few seconds for them. */
   @Override
   void close();
-
-  private static void runAfter(
-      Duration delay,
-      ScheduledExecutorService executor,
-      String name,
-      PacedJob job,
-      Duration afterFailure) {
-    Runnable run =
-        () -> {
-          Duration pause = afterFailure;
-          try {
-            pause = job.run();
-          } catch (InterruptedException e) {
-            pause = PacedJob.END;
-          } catch (RuntimeException e) {
-            LoggerFactory.getLogger(Scheduler.class).error("the job '{}' has failed", name, e);
-          }
-          if (pause.equals(PacedJob.END)) {
-            executor.shutdown();
-          } else {
-            runAfter(pause, executor, name, job, afterFailure);
-          }
-        };
-    var unused = executor.schedule(run, delay.toNanos(), TimeUnit.NANOSECONDS);
-  }
 }

@@ -1,6 +1,7 @@
 package grapevine.replica.erasure;
 
 import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.erasure.Eraser;
 import grapevine.ordering.erasure.ErasureTurns;
@@ -9,6 +10,7 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.OwnUpdates;
+import grapevine.replica.input.Wakeups;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +67,10 @@ public final class ErasureJob {
     this.metrics = metrics;
     this.clock = clock;
     this.eraser = new Eraser(me);
+  }
+
+  public void start(Scheduler scheduler, Wakeups wakeups) {
+    scheduler.pace("erasure", Duration.ZERO, this::look);
   }
 
   /** Makes one look, and waits until its step is decided. Returns the pause before the next. */

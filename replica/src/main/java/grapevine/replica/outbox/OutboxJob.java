@@ -1,6 +1,7 @@
 package grapevine.replica.outbox;
 
 import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.ordering.Causes;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.answer.CommittedStates;
@@ -13,6 +14,7 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.OwnUpdates;
+import grapevine.replica.input.Wakeups;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +61,10 @@ public final class OutboxJob {
         new Outbox(me, new SecureRandom().nextLong(), performers.kinds(), OutboxSettings.STANDARD);
     this.reader = new OutboxReader(outbox, Causes.ALL);
     this.measuredAtNanos = clock.nanos();
+  }
+
+  public void start(Scheduler scheduler, Wakeups wakeups) {
+    scheduler.pace("outbox", Duration.ZERO, this::look);
   }
 
   /** Makes one look, and waits until its batch is decided. Returns the pause before the next. */

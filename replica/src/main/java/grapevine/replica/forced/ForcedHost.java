@@ -207,7 +207,15 @@ public final class ForcedHost implements ForcedLog.Listener, AutoCloseable {
   /** May be lost, for example without a leader. The front end or the core then tries again. */
   public void propose(ForcedCommand command) {
     ForcedLog current = log;
-    if (current != null && current.propose(WireCodec.encode(command))) {
+    if (current == null) {
+      return;
+    }
+    byte[] bytes = WireCodec.encode(command);
+    // A front end sends each forced update to two members. A change of the members can come too
+    // early to have an effect, so its repetition must be committed again.
+    if (command instanceof ForcedCommand.Decide
+        ? current.proposeOnce(bytes)
+        : current.propose(bytes)) {
       metrics.proposed();
     }
   }

@@ -19,6 +19,12 @@ public interface ForcedLog extends AutoCloseable {
   boolean propose(byte[] command);
 
   /**
+   * Like {@link #propose}, for a command that several members propose at the same time. Equal
+   * commands within a few seconds are usually committed only once.
+   */
+  boolean proposeOnce(byte[] command);
+
+  /**
    * The database holds the results of all commands up to this index, either executed here or from a
    * snapshot. The log may delete them (R25). Commands that a snapshot contained may still be
    * delivered afterwards; the caller ignores them.

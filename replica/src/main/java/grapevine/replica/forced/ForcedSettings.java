@@ -53,8 +53,7 @@ public record ForcedSettings(
   }
 
   /**
-   * Settings for a few commands a second on a busy machine. A stall of up to 0.4 s causes no
-   * election.
+   * The usual settings. A stall of up to 0.4 s causes no election.
    *
    * @param cluster any text that is the same at all members
    */

@@ -66,6 +66,11 @@ final class MajorityWatch {
     return !isLeader || now - answered <= graceNanos;
   }
 
+  /** The result of the last {@link #look}. */
+  boolean isMajorityThere() {
+    return Boolean.TRUE.equals(told);
+  }
+
   private void tell(boolean isThere) {
     if (told == null || told != isThere) {
       told = isThere;

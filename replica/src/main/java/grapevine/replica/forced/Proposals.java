@@ -1,11 +1,13 @@
 package grapevine.replica.forced;
 
+import grapevine.common.Hash128;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
@@ -18,7 +20,13 @@ final class Proposals {
    * The proposer and its number for the proposal. As long as the library remembers a key, it does
    * not accept it again.
    */
-  record Key(ClientId proposer, long number) {}
+  record Key(ClientId proposer, long number) {
+    /** A key that is the same at every member that proposes this command. */
+    static Key of(byte[] command) {
+      Hash128 hash = Hash128.of("grapevine/proposal/1", command);
+      return new Key(ClientId.valueOf(new UUID(hash.high(), hash.low())), 1);
+    }
+  }
 
   record Due(Key key, ByteString command) {}
 
@@ -50,12 +58,16 @@ final class Proposals {
     this.settings = settings;
   }
 
-  synchronized boolean add(ByteString command, long now) {
+  synchronized Key nextKey() {
+    return new Key(me, ++numbers);
+  }
+
+  synchronized boolean add(Key key, ByteString command, long now) {
     if (own.size() >= settings.proposalsMax() || bytes + command.size() > BYTES_MAX) {
       return false;
     }
     bytes += command.size();
-    own.put(new Key(me, ++numbers), new Waiting(command, now));
+    forget(own.put(key, new Waiting(command, now)));
     return true;
   }
 

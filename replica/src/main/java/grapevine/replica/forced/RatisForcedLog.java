@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class RatisForcedLog implements ForcedLog {
   private static final Logger LOG = LoggerFactory.getLogger(RatisForcedLog.class);
   private static final long LOOK_MILLIS = 100;
+  private static final long IDLE_LOOK_MILLIS = 500;
   private static final long SILENT_CLOSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long BEHIND_NANOS = 1_000_000_000L;
 
@@ -175,10 +176,21 @@ public final class RatisForcedLog implements ForcedLog {
 
   @Override
   public boolean propose(byte[] command) {
+    return propose(proposals.nextKey(), command);
+  }
+
+  @Override
+  public boolean proposeOnce(byte[] command) {
+    return propose(Proposals.Key.of(command), command);
+  }
+
+  private boolean propose(Proposals.Key key, byte[] command) {
     if (command.length > ForcedSettings.COMMAND_BYTES_MAX) {
       throw new IllegalArgumentException("a command of " + command.length + " bytes");
     }
-    if (isClosed || isFailed || !proposals.add(ByteString.copyFrom(command), System.nanoTime())) {
+    if (isClosed
+        || isFailed
+        || !proposals.add(key, ByteString.copyFrom(command), System.nanoTime())) {
       return false;
     }
     wake();
@@ -198,7 +210,7 @@ public final class RatisForcedLog implements ForcedLog {
   /** One at a time, so that fillers never take the room of real proposals. */
   private void fill() {
     if (!proposals.isWaiting(LogPurge.FILLER)
-        && proposals.add(LogPurge.FILLER, System.nanoTime())) {
+        && proposals.add(proposals.nextKey(), LogPurge.FILLER, System.nanoTime())) {
       wake();
     }
   }
@@ -295,7 +307,8 @@ public final class RatisForcedLog implements ForcedLog {
   }
 
   private void awaitNews() throws InterruptedException {
-    if (news.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+    boolean isIdle = proposals.size() == 0 && watch.isMajorityThere() && voters.isSettled();
+    if (news.tryAcquire(isIdle ? IDLE_LOOK_MILLIS : LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
       news.drainPermits();
     }
   }

@@ -77,6 +77,14 @@ final class VoterChanges {
     step(current, additions, surplus);
   }
 
+  /** Whether the wanted members are the voters. */
+  boolean isSettled() {
+    Collection<RaftPeer> current = division.getRaftConf().getCurrentPeers();
+    Set<RaftPeerId> target = wanted;
+    return current.size() == target.size()
+        && current.stream().allMatch(peer -> target.contains(peer.getId()));
+  }
+
   private void step(Collection<RaftPeer> current, List<RaftPeer> additions, List<RaftPeer> surplus)
       throws IOException {
     int choice = turn++ % (additions.size() + surplus.size());

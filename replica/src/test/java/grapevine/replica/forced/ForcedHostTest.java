@@ -104,6 +104,11 @@ class ForcedHostTest {
     }
 
     @Override
+    public boolean proposeOnce(byte[] command) {
+      return propose(command);
+    }
+
+    @Override
     public void applied(long index) {
       applied = index;
     }

@@ -39,6 +39,23 @@ class ForcedLogTest {
   }
 
   @Test
+  void a_command_that_all_members_propose_once_is_committed_once() {
+    try (TestGroup group = three()) {
+      group.commit(group.member(1), "first");
+      for (TestMember member : group.all()) {
+        member.proposeOnce("claim");
+        member.propose("after " + member.id.name());
+      }
+      for (TestMember member : group.all()) {
+        TestGroup.awaitCommand(group.all(), "after " + member.id.name());
+      }
+      TestGroup.awaitCommand(group.all(), "claim");
+
+      assertThat(group.member(1).commands()).containsOnlyOnce("claim");
+    }
+  }
+
+  @Test
   void the_others_go_on_without_their_leader_which_catches_up_when_it_is_back() {
     try (TestGroup group = three()) {
       TestMember leader = group.awaitLeader(group.all());

@@ -80,6 +80,12 @@ final class TestMember implements ForcedLog.Listener {
     }
   }
 
+  void proposeOnce(String command) {
+    if (!log.proposeOnce(command.getBytes(StandardCharsets.UTF_8))) {
+      throw new IllegalStateException(id + " took no more");
+    }
+  }
+
   /** As if a snapshot of the donor's database were installed while this runs. */
   void install(TestMember donor) {
     restore(donor);

@@ -46,6 +46,8 @@ public final class FrontEnd {
       begin(new PendingCall.Decision(update.call(), stamped(update), tick));
     } else if (input instanceof FrontEndInput.Reply reply) {
       receive(reply.replica(), reply.reply());
+    } else if (input instanceof FrontEndInput.Cancelled cancelled) {
+      choice.cancelled(cancelled.replica());
     } else if (input instanceof FrontEndInput.Report report) {
       lamport = Math.max(lamport, report.report().lamport());
       choice.reported(report, tick);

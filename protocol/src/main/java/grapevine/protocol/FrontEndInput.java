@@ -22,6 +22,9 @@ public sealed interface FrontEndInput {
 
   record Reply(String replica, ReplicaReply reply) implements FrontEndInput {}
 
+  /** A query has ended, and this replica manager was told not to answer it. */
+  record Cancelled(String replica) implements FrontEndInput {}
+
   record Report(String replica, ReplicaStatus status, ReplicaReport report)
       implements FrontEndInput {}
 

@@ -106,6 +106,12 @@ final class ReplicaChoice {
     heard(replica, tick);
   }
 
+  /** It owes one answer less, but that is no sign of life. */
+  void cancelled(String name) {
+    Replica replica = replica(name);
+    replica.inFlight = Math.max(0, replica.inFlight - 1);
+  }
+
   /** A reply showed this state: the replica manager covers it from now on. */
   void shown(String name, VectorTimestamp valueTimestamp) {
     Replica replica = replica(name);

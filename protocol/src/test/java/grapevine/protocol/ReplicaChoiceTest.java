@@ -34,6 +34,15 @@ class ReplicaChoiceTest {
   }
 
   @Test
+  void a_cancelled_query_is_not_owed_any_more() {
+    FrontEnd frontEnd = newFrontEnd("rm1", "rm2", "rm3");
+    List<String> first = asked(frontEnd);
+    frontEnd.step(new FrontEndInput.Cancelled(first.get(1)));
+
+    assertThat(asked(frontEnd)).contains(first.get(1)).doesNotContain(first.get(0));
+  }
+
+  @Test
   void links_reports_and_members_may_come_in_any_order() {
     List<FrontEndInput> news =
         List.of(

@@ -130,7 +130,7 @@ final class ReplicaParts {
   private final PurgeJob purge;
   private final ErasureListFile erasureList;
   private final ErasureJob erasure;
-  private final Map<String, ProviderWorker> workers = new TreeMap<>();
+  private final List<ProviderWorker> workers;
   private final Chaos chaos;
   private final CallTracer tracer;
   private final EventLoop loop;
@@ -274,7 +274,7 @@ final class ReplicaParts {
             metrics,
             space,
             chaos,
-            clock);
+            scheduler);
     loop = loop(core, gauge, onFailure);
     scrubber =
         new Scrubber(
@@ -299,7 +299,7 @@ final class ReplicaParts {
     purge = new PurgeJob(configuration.data(), forced, database, space, snapshots, clock);
     erasureList = new ErasureListFile(configuration.data(), configuration.clusterKey().clusterId());
     erasure = erasure();
-    providers.sources().forEach(source -> workers.put(source.provider(), worker(source)));
+    workers = providers.sources().stream().map(this::worker).toList();
     gauges();
   }
 
@@ -472,10 +472,7 @@ final class ReplicaParts {
     scheduler.pace("releases", Duration.ZERO, releases::look);
     scheduler.pace("resubmission", Duration.ZERO, resubmission::look);
     scheduler.pace("fence-watch", FenceWatch.FIRST, fenceWatch::look);
-    workers.forEach(
-        (provider, worker) ->
-            scheduler.repeat(
-                "provider-" + provider, Duration.ZERO, ProviderWorker.PAUSE, worker::look));
+    workers.forEach(worker -> worker.start(scheduler, wakeups));
   }
 
   MemberId me() {

@@ -36,6 +36,7 @@ class ExpiryTest {
       TestFrontEnd link = cluster.link("rm1");
       long placedAtMillis = time.millis();
       assertThat(link.place(OVERDUE, placedAtMillis).outcome()).isEqualTo(Outcome.DONE);
+      cluster.awaitEqual(1);
       time.jump(ANSWER_MAX.minusSeconds(1));
       assertThat(link.place(FRESH, time.millis()).outcome()).isEqualTo(Outcome.DONE);
       cluster.awaitEqual(2);

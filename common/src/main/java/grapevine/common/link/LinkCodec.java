@@ -7,6 +7,7 @@ import grapevine.common.codec.WireLimits;
 import grapevine.common.codec.WireReader;
 import grapevine.common.codec.WireWriter;
 import grapevine.common.release.ProcessRelease;
+import grapevine.protocol.ReplicaCall;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.ReplicaStatus;
 import java.nio.ByteBuffer;
@@ -37,7 +38,9 @@ public final class LinkCodec {
   private static final int WATCH = 6;
   private static final int CHANGES = 7;
   private static final int RELEASES = 8;
-  private static final int KINDS = 9;
+  private static final int STANDBY = 9;
+  private static final int CANCEL = 10;
+  private static final int KINDS = 11;
 
   private static final int FRONT_END_BYTES_MIN = 4;
   private static final int RELEASE_BYTES_MIN = 3;
@@ -135,6 +138,12 @@ public final class LinkCodec {
     } else if (message instanceof LinkMessage.Call call) {
       writer.sink().putByte(CALL);
       writer.put(call.call());
+    } else if (message instanceof LinkMessage.Standby standby) {
+      writer.sink().putByte(STANDBY);
+      writer.put(standby.query());
+    } else if (message instanceof LinkMessage.Cancel cancel) {
+      writer.sink().putByte(CANCEL);
+      writer.sink().putLong(cancel.call());
     } else if (message instanceof LinkMessage.Reply reply) {
       writer.sink().putByte(REPLY);
       writer.put(reply.reply());
@@ -173,6 +182,8 @@ public final class LinkCodec {
     return switch (kind) {
       case GOSSIP -> new LinkMessage.PeerGossip(reader.readGossip());
       case CALL -> new LinkMessage.Call(reader.readCall());
+      case STANDBY -> readStandby(reader);
+      case CANCEL -> new LinkMessage.Cancel(reader.source().readLong());
       case REPLY -> new LinkMessage.Reply(reader.readReply());
       case STATUS -> readStatus(reader);
       case FRONT_END -> readFrontEnd(reader);
@@ -183,6 +194,14 @@ public final class LinkCodec {
       case RELEASES -> readReleases(reader);
       default -> throw new IllegalStateException("a kind of message that is not read: " + kind);
     };
+  }
+
+  private static LinkMessage.Standby readStandby(WireReader reader)
+      throws MalformedMessageException {
+    if (reader.readCall() instanceof ReplicaCall.QueryCall query) {
+      return new LinkMessage.Standby(query);
+    }
+    throw new MalformedMessageException("only a query can be a standby");
   }
 
   private static LinkMessage.Changes readChanges(WireReader reader)

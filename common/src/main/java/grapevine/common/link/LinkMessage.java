@@ -18,6 +18,17 @@ public sealed interface LinkMessage {
 
   record Call(ReplicaCall call) implements LinkMessage {}
 
+  /**
+   * The second copy of a query. Its receiver holds it for a moment, and answers it unless a {@link
+   * Cancel} arrives. Both are only for processes that know level {@link #LEVEL}.
+   */
+  record Standby(ReplicaCall.QueryCall query) implements LinkMessage {
+    public static final int LEVEL = FeatureLevel.SEVENTH;
+  }
+
+  /** The front end no longer needs an answer to the {@link Standby} with this number. */
+  record Cancel(long call) implements LinkMessage {}
+
   record Reply(ReplicaReply reply) implements LinkMessage {}
 
   /**

@@ -40,7 +40,7 @@ public final class ProtocolValues {
   }
 
   private LinkMessage message() {
-    return switch (random.nextInt(9)) {
+    return switch (random.nextInt(11)) {
       case 0 -> new LinkMessage.PeerGossip(gossip());
       case 1 -> new LinkMessage.Call(call());
       case 2 -> new LinkMessage.Reply(reply());
@@ -50,6 +50,9 @@ public final class ProtocolValues {
       case 5 -> new LinkMessage.Consensus(member(), member(), payload());
       case 6 -> new LinkMessage.Watch(random.nextBoolean());
       case 7 -> new LinkMessage.Changes(several(5, random::nextLong), timestamp());
+      case 8 ->
+          new LinkMessage.Standby(new ReplicaCall.QueryCall(small(), token(), payload(), small()));
+      case 9 -> new LinkMessage.Cancel(random.nextLong());
       default -> new LinkMessage.Releases(release(), small(), several(3, this::release));
     };
   }

@@ -16,6 +16,8 @@ import grapevine.protocol.FrontEndInput;
 import grapevine.protocol.FrontEndSettings;
 import grapevine.protocol.Payload;
 import grapevine.protocol.PendingWrite;
+import grapevine.protocol.ReplicaCall;
+import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaView;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
@@ -25,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -54,11 +55,6 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   // count: they need no sync, and waiting only makes them slower.
   private static final int CROWDED_UPDATES = 32;
 
-  // Beside so many streams, processor time is scarcer than a few milliseconds. Calls then leave
-  // together every few ticks, so that each frame, wake-up and sync serves many of them.
-  private static final int CROWDED_STREAMS = 200;
-  private static final int GATHER_TICKS = 3;
-
   private final String name;
   private final String url;
   private final ReplicaCluster cluster;
@@ -77,11 +73,12 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   private final ReleaseDirectory releases = new ReleaseDirectory();
   private final FollowedMembers members;
   private final Completions completions;
-  private final Map<String, List<LinkMessage>> outbox = new TreeMap<>();
+  private final SendQueue outgoing;
   private int openUpdates;
+
+  // Calls have even numbers. The standby copies of a query have the odd number after it.
   private long lastCall;
   private long ticks;
-  private long sentTicks;
 
   /**
    * The records of the updates that were acknowledged here. Only shown: no call waits for them
@@ -108,6 +105,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
     this.url = url;
     this.members = new FollowedMembers(name, cluster, settings.replicas());
     this.cluster = cluster;
+    this.outgoing = new SendQueue(cluster::send);
     this.completions = new Completions(executor);
     this.metrics = metrics;
     this.core = new FrontEnd(settings);
@@ -115,9 +113,16 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
     metrics.queue(turns::waiting);
   }
 
-  /** A call that the core has not completed yet. */
+  /**
+   * A call that the core has not completed yet.
+   *
+   * @param standbys the replica managers that hold a copy of this query, and have not answered
+   */
   private record OpenCall(
-      CompletableFuture<Completion> completion, FrontEndMetrics.CallMeters kind, long sinceNanos) {}
+      CompletableFuture<Completion> completion,
+      FrontEndMetrics.CallMeters kind,
+      long sinceNanos,
+      List<String> standbys) {}
 
   /** Must be called before the start. */
   public void observe(ChangeObserver newObserver) {
@@ -243,10 +248,11 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   private CompletableFuture<Completion> call(
       FrontEndMetrics.CallMeters kind, LongFunction<FrontEndInput> input) {
     CompletableFuture<Completion> completion = new CompletableFuture<>();
-    OpenCall open = new OpenCall(completion, kind, clock.nanos());
+    OpenCall open = new OpenCall(completion, kind, clock.nanos(), new ArrayList<>(0));
     Runnable begin =
         () -> {
-          calls.put(++lastCall, open);
+          lastCall += 2;
+          calls.put(lastCall, open);
           if (kind == metrics.updates()) {
             openUpdates++;
           }
@@ -264,7 +270,9 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
    * How many ticks from now on have no effect: none during calls, else all until the next report.
    */
   private int quietTicks() {
-    return core.isQuiet() ? REPORT_TICKS - 1 - (int) (ticks % REPORT_TICKS) : 0;
+    return core.isQuiet() && outgoing.isEmpty()
+        ? REPORT_TICKS - 1 - (int) (ticks % REPORT_TICKS)
+        : 0;
   }
 
   /** Lets the ticks pass that have had no effect since the last turn. */
@@ -299,16 +307,16 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
   }
 
   private void report(String replica) {
-    gather(replica, report());
-    gather(replica, new LinkMessage.Watch(observer.count() > 0));
+    outgoing.add(replica, report());
+    outgoing.add(replica, new LinkMessage.Watch(observer.count() > 0));
     if (cluster.levelOf(replica) >= LinkMessage.Releases.LEVEL) {
-      gather(replica, new LinkMessage.Releases(release(), 0, List.of()));
+      outgoing.add(replica, new LinkMessage.Releases(release(), 0, List.of()));
     }
   }
 
   private void receive(String replica, LinkMessage message) {
     if (message instanceof LinkMessage.Reply reply) {
-      step(new FrontEndInput.Reply(replica, reply.reply()));
+      receive(replica, reply.reply());
     } else if (message instanceof LinkMessage.Status status) {
       sightings.heard(replica, status.frontEnds());
       if (members.heard(replica, status.report())) {
@@ -325,29 +333,45 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
     }
   }
 
+  private void receive(String replica, ReplicaReply reply) {
+    if (reply.call() % 2 == 0) {
+      step(new FrontEndInput.Reply(replica, reply));
+      return;
+    }
+    // If the cancel came too late, the core has stopped counting this reply as owed.
+    OpenCall query = calls.get(reply.call() - 1);
+    if (query != null && query.standbys.remove(replica)) {
+      step(new FrontEndInput.Reply(replica, reply.withCall(reply.call() - 1)));
+    }
+  }
+
   private void step(FrontEndInput input) {
+    boolean isAsked = false;
     for (FrontEndEffect effect : core.step(input)) {
       if (effect instanceof FrontEndEffect.Send send) {
-        gather(send.replica(), new LinkMessage.Call(send.call()));
+        // Only the first answer to a query is used, so the other replica managers stand by.
+        send(send.replica(), send.call(), isAsked && input instanceof FrontEndInput.Query);
+        isAsked = true;
       } else if (effect instanceof FrontEndEffect.Complete done) {
-        end(calls.remove(done.call()), done.completion());
+        OpenCall call = calls.remove(done.call());
+        for (String standby : call.standbys) {
+          outgoing.add(standby, new LinkMessage.Cancel(done.call() + 1));
+          step(new FrontEndInput.Cancelled(standby));
+        }
+        end(call, done.completion());
       }
     }
   }
 
-  private void gather(String replica, LinkMessage message) {
-    outbox.computeIfAbsent(replica, first -> new ArrayList<>()).add(message);
-  }
-
-  // One frame per replica manager and turn, because a frame costs more than its content.
-  private void sendAll() {
-    boolean isGathering = observer.count() >= CROWDED_STREAMS && ticks - sentTicks < GATHER_TICKS;
-    if (outbox.isEmpty() || (isGathering && !core.isQuiet())) {
-      return;
+  private void send(String replica, ReplicaCall call, boolean isStandby) {
+    if (isStandby
+        && call instanceof ReplicaCall.QueryCall query
+        && cluster.levelOf(replica) >= LinkMessage.Standby.LEVEL) {
+      calls.get(query.call()).standbys.add(replica);
+      outgoing.add(replica, new LinkMessage.Standby(query.withCall(query.call() + 1)));
+    } else {
+      outgoing.add(replica, new LinkMessage.Call(call));
     }
-    sentTicks = ticks;
-    outbox.forEach(cluster::send);
-    outbox.clear();
   }
 
   private LinkMessage.FrontEndReport report() {
@@ -396,7 +420,7 @@ public final class FrontEndLoop implements ReplicaCluster.Listener, AutoCloseabl
       nextTickNanos = passQuietTicks(nextTickNanos);
       inputs.forEach(Runnable::run);
       nextTickNanos = tickUntilNow(nextTickNanos);
-      sendAll();
+      outgoing.flush(ticks, observer.count());
       completions.handOver();
       metrics.turned(inputs.size(), calls.size());
       return nextTickNanos + quietTicks() * TICK_NANOS;

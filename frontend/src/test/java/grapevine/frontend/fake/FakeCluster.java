@@ -61,6 +61,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -100,6 +101,9 @@ public final class FakeCluster implements ReplicaCluster {
   private volatile ClusterLevel level = new ClusterLevel(FeatureLevel.KNOWN);
   private volatile Listener listener;
   private volatile boolean isWatched;
+  private final Map<Long, Runnable> standbys = new ConcurrentSkipListMap<>();
+  private volatile boolean holdsStandbys;
+  private volatile boolean losesCalls;
   private boolean isDemo = true;
 
   public FakeCluster(List<String> names, LongSupplier nowMillis) {
@@ -148,7 +152,9 @@ public final class FakeCluster implements ReplicaCluster {
 
   @Override
   public void send(String name, List<LinkMessage> messages) {
-    messages.forEach(message -> send(name, message));
+    messages.stream()
+        .filter(message -> !(losesCalls && message instanceof LinkMessage.Call))
+        .forEach(message -> send(name, message));
   }
 
   private void send(String name, LinkMessage message) {
@@ -158,11 +164,36 @@ public final class FakeCluster implements ReplicaCluster {
       if (reply != null) {
         listener.received(name, List.of(new LinkMessage.Reply(reply)));
       }
+    } else if (message instanceof LinkMessage.Standby standby) {
+      standbys.put(standby.query().call(), () -> send(name, new LinkMessage.Call(standby.query())));
+      if (!holdsStandbys) {
+        releaseStandbys();
+      }
+    } else if (message instanceof LinkMessage.Cancel cancel) {
+      standbys.remove(cancel.call());
     } else if (message instanceof LinkMessage.FrontEndReport) {
       listener.received(name, List.of(replica.status(otherFrontEnds)));
     } else if (message instanceof LinkMessage.Watch watch) {
       isWatched = watch.isOn();
     }
+  }
+
+  /** From now on the second copies of queries wait for {@link #releaseStandbys}. */
+  public void holdStandbys() {
+    holdsStandbys = true;
+  }
+
+  /** Answers the second copies that were not cancelled. Returns their number. */
+  public int releaseStandbys() {
+    List<Runnable> due = List.copyOf(standbys.values());
+    standbys.clear();
+    due.forEach(Runnable::run);
+    return due.size();
+  }
+
+  /** As if whoever gets the first copy of a call were paused. */
+  public void loseFirstCopies() {
+    losesCalls = true;
   }
 
   /** Whether the front end asks for messages about changes. */

@@ -20,7 +20,10 @@ final class LinkRights {
       return sender.name().equals(releases.sender().process());
     } else if (message instanceof LinkMessage.FrontEndReport report) {
       return sender.equals(ProcessIdentity.frontEnd(report.name()));
-    } else if (message instanceof LinkMessage.Call || message instanceof LinkMessage.Watch) {
+    } else if (message instanceof LinkMessage.Call
+        || message instanceof LinkMessage.Standby
+        || message instanceof LinkMessage.Cancel
+        || message instanceof LinkMessage.Watch) {
       return sender.role() == Role.FRONT_END;
     }
     return true; // Replies, statuses and changes have no effect on a replica manager.

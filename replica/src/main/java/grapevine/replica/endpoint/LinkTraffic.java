@@ -2,6 +2,7 @@ package grapevine.replica.endpoint;
 
 import grapevine.common.link.LinkMessage;
 import grapevine.common.time.HostClock;
+import grapevine.common.time.Scheduler;
 import grapevine.common.tls.ProcessIdentity;
 import grapevine.protocol.Input;
 import grapevine.protocol.Member;
@@ -12,6 +13,7 @@ import grapevine.protocol.ReplicaReply;
 import grapevine.protocol.ReplicaStatus;
 import grapevine.replica.chaos.Chaos;
 import grapevine.replica.forced.ForcedHost;
+import grapevine.replica.input.Caller;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.DiskSpace;
 import grapevine.replica.input.InputQueue;
@@ -20,6 +22,7 @@ import grapevine.replica.link.FrontEndDirectory;
 import grapevine.replica.link.IncomingLink;
 import grapevine.replica.link.PeerLinks;
 import grapevine.replica.loop.CoveredQueries;
+import grapevine.replica.loop.StandbyQueries;
 import grapevine.replica.member.ReleaseWatch;
 import grapevine.replica.member.Resubmission;
 import grapevine.replica.status.ReplicaMetrics;
@@ -35,6 +38,7 @@ import java.util.Optional;
 public final class LinkTraffic implements IncomingLink.Listener {
   private final InputQueue queue;
   private final CoveredQueries covered;
+  private final StandbyQueries standbys;
   private final CoreView view;
   private final FrontEndDirectory frontEnds;
   private final ReleaseWatch releases;
@@ -61,8 +65,11 @@ public final class LinkTraffic implements IncomingLink.Listener {
       ReplicaMetrics metrics,
       DiskSpace space,
       Chaos chaos,
-      HostClock clock) {
-    this.clock = clock;
+      Scheduler scheduler) {
+    this.clock = scheduler.clock();
+    this.standbys =
+        new StandbyQueries(
+            scheduler.executor("standby"), clock, query -> admit(query.caller(), List.of(query)));
     this.queue = queue;
     this.covered = covered;
     this.view = view;
@@ -114,12 +121,8 @@ public final class LinkTraffic implements IncomingLink.Listener {
   }
 
   private void take(IncomingLink connection, List<LinkMessage> messages) {
-    boolean isOffline =
-        status.reported().current() == ReplicaStatus.OFFLINE || resubmission.isPending() || isOut;
     long nowNanos = clock.nanos();
-    boolean isShortOfSpace = space.isShort();
     List<QueuedInput> arrivals = new ArrayList<>(messages.size());
-    List<LinkMessage> replies = new ArrayList<>(0);
     Optional<ProcessIdentity> sender = connection.identity();
     for (LinkMessage message : messages) {
       if (sender.isPresent() && !LinkRights.maySend(sender.get(), message)) {
@@ -128,16 +131,15 @@ public final class LinkTraffic implements IncomingLink.Listener {
       }
       if (message instanceof LinkMessage.Call call) {
         connection.countCall();
-        if (isOffline) {
-          replies.add(refused(call.call(), Outcome.OFFLINE));
-        } else if (isShortOfSpace && !(call.call() instanceof ReplicaCall.QueryCall)) {
-          replies.add(refused(call.call(), Outcome.DISK_FULL));
-        } else {
-          QueuedInput arrival = QueuedInput.call(call.call(), connection, nowNanos);
-          if (!covered.take(arrival, replies)) {
-            arrivals.add(arrival);
-          }
+        arrivals.add(QueuedInput.call(call.call(), connection, nowNanos));
+      } else if (message instanceof LinkMessage.Standby standby) {
+        connection.countCall();
+        QueuedInput query = QueuedInput.call(standby.query(), connection, nowNanos);
+        if (covered.isTraced() || !standbys.hold(query)) {
+          arrivals.add(query);
         }
+      } else if (message instanceof LinkMessage.Cancel cancel) {
+        standbys.cancel(connection, cancel.call());
       } else if (message instanceof LinkMessage.Consensus ordering) {
         if (isKnown(ordering.sender())) {
           forced.received(ordering);
@@ -157,7 +159,29 @@ public final class LinkTraffic implements IncomingLink.Listener {
       }
       // Only replica managers send replies, statuses and changes. They are ignored here.
     }
-    for (QueuedInput arrival : queue.offerAll(arrivals)) {
+    if (!arrivals.isEmpty()) {
+      admit(connection, arrivals);
+    }
+  }
+
+  /** Refuses calls, or passes them to the readers or the event loop. Gossip goes to the loop. */
+  private void admit(Caller caller, List<QueuedInput> arrivals) {
+    boolean isOffline =
+        status.reported().current() == ReplicaStatus.OFFLINE || resubmission.isPending() || isOut;
+    List<QueuedInput> forLoop = new ArrayList<>(arrivals.size());
+    List<LinkMessage> replies = new ArrayList<>(0);
+    for (QueuedInput arrival : arrivals) {
+      if (!arrival.isCall()) {
+        forLoop.add(arrival);
+      } else if (isOffline) {
+        replies.add(refused(arrival.call(), Outcome.OFFLINE));
+      } else if (space.isShort() && !(arrival.call() instanceof ReplicaCall.QueryCall)) {
+        replies.add(refused(arrival.call(), Outcome.DISK_FULL));
+      } else if (!covered.take(arrival, replies)) {
+        forLoop.add(arrival);
+      }
+    }
+    for (QueuedInput arrival : queue.offerAll(forLoop)) {
       // Gossip that finds the queue full is lost; its sender repeats it.
       if (arrival.input() instanceof Input.Call call) {
         metrics.countBusy();
@@ -165,7 +189,7 @@ public final class LinkTraffic implements IncomingLink.Listener {
       }
     }
     if (!replies.isEmpty()) {
-      connection.send(replies);
+      caller.send(replies);
     }
   }
 

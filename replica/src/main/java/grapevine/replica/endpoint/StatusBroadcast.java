@@ -23,8 +23,7 @@ import java.util.function.BooleanSupplier;
  * every 200 ms. Has its own thread, so that a disk that hangs shows as OVERLOADED.
  */
 public final class StatusBroadcast {
-  static final long PUSH_MILLIS = 200;
-  public static final Duration PAUSE = Duration.ofMillis(100);
+  public static final Duration PAUSE = Duration.ofMillis(200);
   private static final long SIMULATE_MILLIS = 1000;
 
   private final InputQueue queue;
@@ -81,9 +80,7 @@ public final class StatusBroadcast {
     if (tickedMillis % SIMULATE_MILLIS == 0) {
       reported.simulate();
     }
-    if (tickedMillis % PUSH_MILLIS == 0) {
-      push();
-    }
+    push();
   }
 
   public LinkMessage message() {

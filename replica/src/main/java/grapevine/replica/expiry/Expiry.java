@@ -2,6 +2,7 @@ package grapevine.replica.expiry;
 
 import grapevine.common.time.HostClock;
 import grapevine.ordering.orders.UnansweredOrders;
+import grapevine.ordering.state.ListCursor;
 import grapevine.protocol.ReplicaReport;
 import grapevine.protocol.Update;
 import grapevine.replica.input.CoreView;
@@ -22,6 +23,9 @@ import org.slf4j.LoggerFactory;
 public final class Expiry {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
+  /** The pause if no order expires within it. An order that arrives overdue waits this long. */
+  private static final Duration IDLE_PAUSE = Duration.ofSeconds(5);
+
   /** The pause while it catches up, so that it uses only a part of a processor. */
   private static final Duration SHORT_PAUSE = Duration.ofMillis(50);
 
@@ -34,6 +38,7 @@ public final class Expiry {
   private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
 
   private final CoreView view;
+  private final UnansweredOrders orders;
   private final OwnUpdates updates;
 
   private final BooleanSupplier isOpen;
@@ -53,6 +58,7 @@ public final class Expiry {
       HostClock clock) {
     this.isOpen = isOpen;
     this.view = view;
+    this.orders = orders;
     this.updates = new OwnUpdates(queue);
 
     this.scans = List.of(new ExpiryScan(orders, false), new ExpiryScan(orders, true));
@@ -62,10 +68,19 @@ public final class Expiry {
   /** Makes the next update, or looks for more. Returns the pause before the next call. */
   public Duration look() throws InterruptedException {
     if (due.isEmpty()) {
+      if (!isAnyDueSoon()) {
+        return IDLE_PAUSE;
+      }
       scan();
     }
     Duration rest = due.isEmpty() ? Duration.ZERO : make(due.remove());
     return due.isEmpty() ? rest.plus(isCaughtUp ? PAUSE : SHORT_PAUSE) : rest;
+  }
+
+  private boolean isAnyDueSoon() {
+    long now = clock.millis();
+    long until = now - UnansweredOrders.ANSWER_MILLIS_MAX + IDLE_PAUSE.toMillis();
+    return !orders.due(ListCursor.endOf(now - ExpiryScan.LOOK_BACK_MILLIS), until, 1).isEmpty();
   }
 
   private void scan() {

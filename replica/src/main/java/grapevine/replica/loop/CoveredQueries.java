@@ -39,14 +39,18 @@ public final class CoveredQueries {
    * @param replies gets the reply if it is known already; otherwise a reader sends it
    */
   public boolean take(QueuedInput arrival, List<LinkMessage> replies) {
-    // The live view draws only the calls that pass through the loop.
     if (!(arrival.call() instanceof ReplicaCall.QueryCall query)
-        || tracer.isWatched()
+        || isTraced()
         || !isCovered(query.prev(), committedValue.get(), view.report())) {
       return false;
     }
     CallTable.Origin origin = CallTable.Origin.of(arrival);
     return readers.recall(origin, query.query(), replies) || readers.offer(origin, query.query());
+  }
+
+  /** Whether somebody watches the live view, which draws only the calls that pass the loop. */
+  public boolean isTraced() {
+    return tracer.isWatched();
   }
 
   static boolean isCovered(Token prev, VectorTimestamp committed, ReplicaReport report) {

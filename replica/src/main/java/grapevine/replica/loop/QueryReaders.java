@@ -36,7 +36,7 @@ public final class QueryReaders implements AutoCloseable {
   static final int READERS = 2;
   static final int WAITING_MAX = 8192;
   private static final int BATCH_MAX = 16;
-  private static final long IDLE_MILLIS = 200;
+  private static final long IDLE_MILLIS = 2_000;
   private static final int PAUSES = 3;
   private static final Logger LOG = LoggerFactory.getLogger(QueryReaders.class);
 

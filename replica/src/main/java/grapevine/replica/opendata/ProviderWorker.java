@@ -1,10 +1,12 @@
 package grapevine.replica.opendata;
 
 import grapevine.common.Json;
+import grapevine.common.time.Scheduler;
 import grapevine.ordering.places.ProviderFact;
 import grapevine.ordering.places.ProviderFact.ProviderSilenced;
 import grapevine.ordering.places.ProviderFact.RestaurantFound;
 import grapevine.ordering.places.ProviderFact.Want;
+import grapevine.ordering.places.ProviderKeys;
 import grapevine.ordering.places.ProviderWants;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
@@ -17,6 +19,7 @@ import grapevine.protocol.VectorTimestamp;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.OwnUpdates;
+import grapevine.replica.input.Wakeups;
 import grapevine.replica.opendata.ProviderSource.Fetched;
 import grapevine.replica.opendata.ProviderSource.Silence;
 import java.time.Duration;
@@ -34,6 +37,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class ProviderWorker {
   public static final Duration PAUSE = Duration.ofMillis(100);
+
+  /** The pause while nothing is wanted. A new want ends it. */
+  private static final Duration IDLE_PAUSE = Duration.ofSeconds(10);
+
   private static final int ROWS_AT_ONCE = 5_000;
   private static final Logger LOG = LoggerFactory.getLogger(ProviderWorker.class);
 
@@ -68,39 +75,53 @@ public final class ProviderWorker {
     this.clock = clock;
   }
 
-  /** Asks for the want that is due, if there is one, and waits for the provider. */
-  public void look() throws InterruptedException {
+  public void start(Scheduler scheduler, Wakeups wakeups) {
+    wakeups.on(
+        ProviderKeys.WANTS,
+        scheduler.pace("provider-" + source.provider(), Duration.ZERO, this::look));
+  }
+
+  /**
+   * Asks for the want that is due, if there is one, and waits for the provider. Returns the pause
+   * before the next call.
+   */
+  Duration look() throws InterruptedException {
     ReplicaReport report = view.report();
     if (!CoreView.isActive(report) || report.isStarting() || !isOpen.getAsBoolean()) {
-      return;
+      return PAUSE;
     }
     try {
       if (!source.isOn(wants)) {
         position = -1; // So the rows of the time in between are not read one by one.
-        return;
+        return IDLE_PAUSE;
       }
-      readWants();
+      boolean isAllRead = readWants();
       List<MemberId> members = there.apply(report);
       Optional<Want> due = schedule.due(report.member(), members, clock.millis());
       if (due.isPresent()) {
         ask(due.get(), members.size());
       }
+      return isAllRead && schedule.size() == 0 ? IDLE_PAUSE : PAUSE;
     } catch (RuntimeException e) {
       LOG.error("nothing is asked of {} for now: check the disk", source.provider(), e);
+      return IDLE_PAUSE;
     }
   }
 
-  private void readWants() {
+  /** Returns false if more rows are left to read. */
+  private boolean readWants() {
     long now = clock.millis();
     if (position < 0) {
       position = wants.newest();
       note(wants.since(now - FetchSchedule.AGE_MILLIS_MAX), now);
     }
-    long upTo = Math.min(wants.newest(), position + ROWS_AT_ONCE);
+    long newest = wants.newest();
+    long upTo = Math.min(newest, position + ROWS_AT_ONCE);
     if (upTo > position) {
       note(wants.between(position, upTo), now);
       position = upTo;
     }
+    return position >= newest;
   }
 
   private void note(List<Want> read, long now) {

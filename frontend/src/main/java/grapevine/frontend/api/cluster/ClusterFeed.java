@@ -20,8 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -36,7 +34,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterFeed implements AutoCloseable {
   static final int WATCHERS_MAX = 64;
-  private static final long FRAME_MILLIS = 200;
+  private static final Duration FRAME_PAUSE = Duration.ofMillis(200);
+  private static final Duration UNWATCHED_PAUSE = Duration.ofHours(1);
   private static final int QUIET_FRAMES = 5;
   private static final int DETAIL_FRAMES = 5;
   private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
@@ -52,7 +51,7 @@ public final class ClusterFeed implements AutoCloseable {
   private final boolean isPlayground;
   private final Set<Watcher> watchers = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isMaking = new AtomicBoolean();
-  private final ScheduledExecutorService pace;
+  private final Runnable wake;
 
   // Below: used only while a frame is built, and one is built at a time.
   private volatile Seen seen = new Seen(List.of(), -1);
@@ -85,12 +84,9 @@ public final class ClusterFeed implements AutoCloseable {
     this.urlOf = urlOf;
     this.isPlayground = isPlayground;
     this.clock = scheduler.clock();
-    this.pace = scheduler.executor("cluster-feed");
     this.port = port;
     this.details = new ReplicaDetails(port, urlOf);
-    // Cancelled with the executor only.
-    var unused =
-        pace.scheduleWithFixedDelay(this::tick, FRAME_MILLIS, FRAME_MILLIS, TimeUnit.MILLISECONDS);
+    this.wake = scheduler.pace("cluster-feed", Duration.ZERO, this::tick);
   }
 
   boolean isPlayground() {
@@ -145,17 +141,28 @@ public final class ClusterFeed implements AutoCloseable {
   void add(EventStream stream) {
     Watcher watcher = new Watcher(stream);
     stream.own(watcher);
-    if (watchers.isEmpty()) {
+    boolean isFirst = watchers.isEmpty();
+    if (isFirst) {
       details.forget(); // They are old, because nobody was watching.
     }
     watchers.add(watcher);
     seen = new Seen(List.of(), -1); // So that the new watcher gets a frame at once.
+    if (isFirst) {
+      wake.run();
+    }
   }
 
-  private void tick() {
-    if (watchers.isEmpty() || !isMaking.compareAndSet(false, true)) {
-      return;
+  private Duration tick() {
+    if (watchers.isEmpty()) {
+      return UNWATCHED_PAUSE;
     }
+    if (isMaking.compareAndSet(false, true)) {
+      beginFrame();
+    }
+    return FRAME_PAUSE;
+  }
+
+  private void beginFrame() {
     var unused =
         loop.view()
             .thenAccept(this::make)
@@ -202,7 +209,6 @@ public final class ClusterFeed implements AutoCloseable {
 
   @Override
   public void close() {
-    pace.shutdownNow();
     watchers.forEach(watcher -> watcher.stream.close());
   }
 

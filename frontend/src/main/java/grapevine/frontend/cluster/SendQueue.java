@@ -1,0 +1,98 @@
+package grapevine.frontend.cluster;
+
+import grapevine.common.link.LinkMessage;
+import grapevine.protocol.ReplicaCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Decides when the messages for replica managers leave. A frame costs more than its content, and a
+ * frame with updates also costs syncs and gossip at every member. So a busy front end sends its
+ * calls in batches. Used only during the turns of the loop.
+ */
+final class SendQueue {
+  /** With this many open streams, processor time is scarcer than a few milliseconds. */
+  static final int BUSY_STREAMS = 200;
+
+  static final int BATCH_TICKS = 2;
+
+  /**
+   * From this many calls in a tick on, queries are batched too, and batches last longer. Below it,
+   * the queries that come before an update would each add the wait for a batch.
+   */
+  static final int HEAVY_CALLS = 16;
+
+  static final int HEAVY_BATCH_TICKS = 3;
+
+  /** The load is measured over this many ticks, so that one burst changes nothing. */
+  static final int WINDOW_TICKS = 50;
+
+  private final BiConsumer<String, List<LinkMessage>> link;
+  private final Map<String, List<LinkMessage>> prompt = new TreeMap<>();
+  private final Map<String, List<LinkMessage>> batched = new TreeMap<>();
+  private final Map<String, List<LinkMessage>> cancels = new TreeMap<>();
+  private long batchTick = -HEAVY_BATCH_TICKS;
+  private long cancelsTick;
+  private long windowTick;
+  private int windowCalls;
+  private boolean isHeavy;
+
+  SendQueue(BiConsumer<String, List<LinkMessage>> link) {
+    this.link = link;
+  }
+
+  void add(String replica, LinkMessage message) {
+    Map<String, List<LinkMessage>> queue = prompt;
+    if (message instanceof LinkMessage.Cancel) {
+      queue = cancels;
+    } else if (message instanceof LinkMessage.Call call) {
+      windowCalls++;
+      queue = isHeavy || !(call.call() instanceof ReplicaCall.QueryCall) ? batched : prompt;
+    } else if (message instanceof LinkMessage.Standby && isHeavy) {
+      queue = batched;
+    }
+    listOf(replica, queue).add(message);
+  }
+
+  /** Whether nothing waits for a later tick. */
+  boolean isEmpty() {
+    return batched.isEmpty() && cancels.isEmpty();
+  }
+
+  /** Sends what is due, in one frame for each replica manager. Call this at the end of a turn. */
+  void flush(long tick, int streams) {
+    if (tick - windowTick >= WINDOW_TICKS) {
+      isHeavy = streams >= BUSY_STREAMS && windowCalls >= HEAVY_CALLS * (tick - windowTick);
+      windowTick = tick;
+      windowCalls = 0;
+    }
+    int batchTicks = streams < BUSY_STREAMS ? 0 : isHeavy ? HEAVY_BATCH_TICKS : BATCH_TICKS;
+    if (!batched.isEmpty() && tick - batchTick >= batchTicks) {
+      batchTick = tick;
+      batched.forEach((replica, calls) -> listOf(replica, prompt).addAll(calls));
+      batched.clear();
+    }
+    // A cancel goes with the next frame, and gets one of its own only at the next tick.
+    if (tick > cancelsTick) {
+      cancels.keySet().forEach(replica -> listOf(replica, prompt));
+    }
+    cancelsTick = tick;
+    prompt.forEach(this::send);
+    prompt.clear();
+  }
+
+  private void send(String replica, List<LinkMessage> messages) {
+    List<LinkMessage> cancelled = cancels.remove(replica);
+    if (cancelled != null) {
+      messages.addAll(cancelled);
+    }
+    link.accept(replica, messages);
+  }
+
+  private static List<LinkMessage> listOf(String replica, Map<String, List<LinkMessage>> queue) {
+    return queue.computeIfAbsent(replica, first -> new ArrayList<>());
+  }
+}

@@ -87,6 +87,8 @@ class CourierPageTest {
       Workers.move(home, order, "prepare", owner);
       Workers.move(home, order, "ready", owner);
       browser.find(Workers.press(order, "pick-up"));
+      browser.click("#mine " + Workers.card(order) + " summary");
+      browser.awaitText("#mine " + Workers.card(order), Customer.CHOICES);
       Workers.look(browser, "deliveries");
       browser.click(Workers.press(order, "pick-up"));
       browser.click(Workers.press(order, "deliver"));

@@ -22,6 +22,9 @@ final class Customer {
   /** A restaurant that never closes, so that the tests also work at night. */
   static final String RESTAURANT = "dh1-3le-burger";
 
+  /** The first choice of each option of that restaurant's first dish. */
+  static final String CHOICES = "Chips and a soft drink, Garlic mayo";
+
   static final String CARD_LINK = "[data-restaurant='" + RESTAURANT + "'] h2 a";
 
   static final String KNOWS_TWO_FRONT_ENDS =
@@ -41,15 +44,46 @@ final class Customer {
     addDishes(browser);
   }
 
-  /** Adds a dish without choices until the minimum for a delivery is reached. */
+  /**
+   * Adds one dish until the minimum for a delivery is reached, with options if the menu has any.
+   */
   static void addDishes(Browser browser) {
+    String choose = "//li[@class='dish']//button[.='Choose']";
+    browser.find(".dish > button");
+    if (!browser.isShown(choose)) {
+      addPlainDishes(browser);
+      return;
+    }
+    repeatUntilMinimum(
+        browser,
+        () -> {
+          browser.click(choose);
+          chooseAndAdd(browser);
+        });
+  }
+
+  static void addPlainDishes(Browser browser) {
+    repeatUntilMinimum(browser, () -> browser.click("//li[@class='dish']//button[.='Add']"));
+  }
+
+  private static void repeatUntilMinimum(Browser browser, Runnable add) {
     int added = 0;
     do {
       assertThat(added++).as("dishes in the basket").isLessThan(DISHES_MAX);
-      browser.click("//li[@class='dish']//button[.='Add']");
+      add.run();
     } while ((Boolean)
         browser.run(
             "return document.querySelector('.basket').textContent.includes('to get a delivery')"));
+  }
+
+  /** Takes the first choice of each option in the open dialog of a dish. */
+  static void chooseAndAdd(Browser browser) {
+    browser.find("dialog fieldset");
+    for (int option = browser.count("dialog fieldset"); option > 0; option--) {
+      browser.click("dialog fieldset:nth-of-type(" + option + ") input");
+    }
+    browser.click("dialog .main");
+    browser.awaitTrue("document.querySelector('dialog') === null");
   }
 
   static void toCheckout(Browser browser) {

@@ -27,7 +27,8 @@ class CustomerCheckoutTest {
 
   @Test
   void it_fits_two_screens_of_a_phone_with_the_way_back_the_time_and_the_total_in_view() {
-    Customer.fillBasket(browser, home);
+    browser.visit(home + "/#/menu/" + Customer.RESTAURANT + "?postcode=DH1+3LE");
+    Customer.addPlainDishes(browser);
     Customer.toCheckout(browser);
     Object height = browser.run("return document.documentElement.scrollHeight");
     assertThat((Long) height).isLessThanOrEqualTo(2L * Browser.PHONE.height);

@@ -37,6 +37,7 @@ class CustomerTrackingTest {
     browser.awaitText("#place", "Place order for");
     browser.click("#place");
     String order = Customer.placed(browser);
+    browser.awaitText("main", Customer.CHOICES);
     browser.run("window.sameLoad = true");
     browser.click("details summary");
     kitchen.does("accept", order);

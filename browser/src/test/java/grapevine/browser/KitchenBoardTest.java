@@ -204,19 +204,21 @@ class KitchenBoardTest {
     openBoard(Browser.DESK);
     // A real print dialog would wait for a person.
     browser.run(
-        "window.print = () => { window.printed = document.querySelector('.sheet').textContent;"
+        "window.print = () => { window.printed = document.querySelector('.printout').textContent;"
             + " window.dispatchEvent(new Event('afterprint')); };");
     String order = Workers.order(home, customer);
     browser.click(Workers.press(order, "open"));
     browser.click(Workers.pressOpened(order, "print"));
     assertThat(browser.run("return window.printed").toString())
         .contains("No onions <b>", "Ada King", "Collect \u00a3")
+        .contains(Customer.CHOICES.split(", "))
         .containsOnlyOnce("\u00a3")
         .doesNotContain("1 North Road");
     browser.click(Workers.pressOpened(order, "print-bag"));
     assertThat(browser.run("return window.printed").toString())
-        .contains("1 North Road", "0191 496 0000", "\u00a3");
-    assertThat(browser.count(".sheet")).isZero();
+        .contains("1 North Road", "0191 496 0000", "\u00a3")
+        .contains(Customer.CHOICES.split(", "));
+    assertThat(browser.count(".printout")).isZero();
     assertThat(browser.complaints()).isEmpty();
   }
 

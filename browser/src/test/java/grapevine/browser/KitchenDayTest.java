@@ -56,10 +56,6 @@ class KitchenDayTest {
     browser.click(css + " option:nth-child(" + index + ")");
   }
 
-  private void addDish() {
-    browser.click("[data-dish='" + Workers.dish(home).path("id").asText() + "']");
-  }
-
   private JsonNode orders(String status) {
     return Customer.send(
             "GET",
@@ -79,7 +75,7 @@ class KitchenDayTest {
     browser.awaitText("[data-voucher=RING-1]", "Used 0 of 5");
 
     view("telephone");
-    addDish();
+    browser.click("[data-dish='" + Workers.dish(home).path("id").asText() + "']");
     choose("#caller-service", 2);
     browser.type("#caller-name", "Ada <b>");
     // The cook looks at the board in the middle of the call.
@@ -112,6 +108,25 @@ class KitchenDayTest {
   }
 
   @Test
+  void the_choices_of_a_caller_reach_the_card_and_the_printed_ticket() {
+    open(Browser.DESK, "Eve", "telephone");
+    browser.run("window.print = () => {}");
+    Workers.addForCaller(browser, home);
+    browser.awaitText(".basket", Customer.CHOICES);
+    browser.type("#caller-name", "Tom");
+    browser.click("#place");
+    browser.click("//button[.='Print for the kitchen']");
+    browser.await(".printout");
+    assertThat(browser.run("return document.querySelector('.printout').textContent").toString())
+        .contains(Customer.CHOICES.split(", "));
+    assertThat(browser.isShown(".printout")).isFalse();
+
+    view("inbox");
+    browser.awaitText(".ticket .what", Customer.CHOICES);
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  @Test
   void the_cook_is_not_told_to_ask_the_restaurant() {
     open(Browser.DESK, "Dee", "inbox");
     String soup = "{\"category\":\"Specials\",\"name\":\"Soup\",\"pricePence\":350}";
@@ -125,7 +140,7 @@ class KitchenDayTest {
   @Test
   void an_order_for_tomorrow_is_placed_once_although_its_answer_is_lost() {
     open(Browser.PHONE, "Bea", "telephone");
-    addDish();
+    Workers.addForCaller(browser, home);
     choose("#caller-day", 3);
     browser.type("#caller-name", "Tom");
     browser.run(

@@ -118,7 +118,7 @@ class KitchenNewsTest {
                   2,
                   "mobile",
                   false));
-      assertThat(browser.text(".sheet")).contains(both).contains("For ");
+      assertThat(browser.text(".printout")).contains(both).contains("For ");
       assertThat(browser.isShown("main")).isFalse();
       assertThat((Long) browser.run("return document.documentElement.scrollWidth"))
           .isLessThanOrEqualTo(ROLL.width);
@@ -126,7 +126,7 @@ class KitchenNewsTest {
     }
     Object parts =
         browser.run(
-            "return [...document.querySelectorAll('.sheet .figure')].slice(0, -1)"
+            "return [...document.querySelectorAll('.printout .figure')].slice(0, -1)"
                 + ".reduce((sum, cell) => sum + Number(cell.textContent.replace(/[^-0-9]/g, '')), 0)");
     assertThat(parts).isEqualTo(Workers.seen(home, order, customer).path("totalPence").asLong());
   }
@@ -140,7 +140,7 @@ class KitchenNewsTest {
     assertThat(browser.isShown(Workers.pressOpened(order, "accept"))).isFalse();
     browser.run("window.print = () => {}");
     browser.click(Workers.pressOpened(order, "print"));
-    assertThat(browser.run("return document.querySelector('.sheet').textContent").toString())
+    assertThat(browser.run("return document.querySelector('.printout').textContent").toString())
         .startsWith("CANCELLED");
     browser.click(Workers.pressOpened(order, "close"));
     browser.awaitText("[data-lost='" + order + "']", "cancelled by the customer");

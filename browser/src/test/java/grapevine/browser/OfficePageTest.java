@@ -49,6 +49,8 @@ class OfficePageTest {
     browser.type("#q", "+44 191 4960000", Keys.ENTER);
     browser.awaitText("#orders " + card, "Ada King");
     browser.awaitText("#orders", "Found 1. That is all.");
+    browser.click("#orders " + card + " summary");
+    browser.awaitText("#orders " + card, Customer.CHOICES);
     browser.click(card + " [data-do^=cancel]");
     browser.type(card + " form input", "No <b>driver", Keys.ENTER);
 

@@ -52,6 +52,7 @@ class OrderAgainTest {
     browser.click("#place:enabled");
 
     assertThat(Customer.placed(browser)).isNotEqualTo(first);
+    browser.awaitText("main", Customer.CHOICES);
     assertThat(browser.run("return window.taps")).isEqualTo(2L);
     assertThat(browser.complaints()).isEmpty();
   }

@@ -166,7 +166,7 @@ class PayAtDoorTest {
   @Test
   void a_telephone_order_takes_a_way_at_the_door() {
     openKitchen("telephone");
-    worker.click("[data-dish='" + Workers.dish(home).path("id").asText() + "']");
+    Workers.addForCaller(worker, home);
     worker.type("#caller-name", "Bo");
     worker.click("#caller-paymentMethod option[value=CASH]");
     assertThat(worker.text("#caller-paymentMethod")).doesNotContain("online");

@@ -156,7 +156,7 @@ class PayOnlineTest {
   void a_dish_that_is_taken_off_is_set_apart_for_the_packer_and_still_told_when_ready() {
     openBoard();
     Customer.fillBasket(customer, home);
-    customer.click("//li[@class='dish']//button[.='Add']/following::button[.='Add']");
+    customer.click("//li[@class='dish']//button[.='Add']");
     Customer.toCheckout(customer);
     Customer.sayWhere(customer);
     customer.click("input[value=CASH]");
@@ -293,7 +293,7 @@ class PayOnlineTest {
   private String print(String order) {
     worker.run("window.print = () => {}");
     worker.click(Workers.pressOpened(order, "print-bag"));
-    return (String) worker.run("return document.querySelector('.sheet').textContent");
+    return (String) worker.run("return document.querySelector('.printout').textContent");
   }
 
   static String pounds(long pence) {

@@ -43,6 +43,7 @@ class PrivacyPageTest {
 
     browser.click("#see");
     browser.awaitText("#data-orders", "1 North Road");
+    browser.awaitText("#data-orders", Customer.CHOICES);
     assertThat(browser.text("#data-orders")).contains("Ada King", "0191 496 0000", "DH1 3LE");
     assertThat(browser.text("#data-orders")).doesNotContainIgnoringCase("pence");
     look("privacy-data");

@@ -37,13 +37,14 @@ class ShopTabTest {
     browser.picture("shop-tab");
 
     browser.run(
-        "window.print = () => { window.printed = [...document.querySelectorAll('.sheet .qr')].filter(code => code.naturalWidth > 0).length; }");
+        "window.print = () => { window.printed = [...document.querySelectorAll('.printout .qr')].filter(code => code.naturalWidth > 0).length; }");
     browser.click("#print-leaflets");
     browser.awaitTrue("window.printed === 4");
-    assertThat((String) browser.run("return document.querySelector('.sheet').textContent"))
+    assertThat((String) browser.run("return document.querySelector('.printout').textContent"))
         .contains("Mon-Sun all day");
     assertThat(
-            browser.run("return document.querySelector('.sheet').style.getPropertyValue('--band')"))
+            browser.run(
+                "return document.querySelector('.printout').style.getPropertyValue('--band')"))
         .isEqualTo("#ffe600");
 
     browser.visit(home + "/r/" + Customer.RESTAURANT);

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.client.endtoend.RunningCluster;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -72,7 +74,7 @@ final class Workers {
     return new String[] {"Authorization", "Bearer " + session.path("session").asText()};
   }
 
-  /** Places an order and returns its id. */
+  /** Places an order for a dish with {@link Customer#CHOICES}, and returns its id. */
   static String order(String frontEnd, String[] customer) {
     return order(frontEnd, customer, "No onions <b>");
   }
@@ -84,7 +86,7 @@ final class Workers {
   static String orderAt(
       String frontEnd, String[] customer, String id, String postcode, String note) {
     String restaurant = frontEnd + "/v1/restaurants/" + id;
-    JsonNode dish = done(() -> dish(frontEnd, id));
+    JsonNode dish = done(() -> dishWithOptions(frontEnd, id));
     long least =
         done(() -> Customer.send("GET", restaurant, "", customer))
             .path("minimumOrderPence")
@@ -93,10 +95,10 @@ final class Workers {
     String order =
         """
         {"restaurantId":"%s","service":"DELIVERY","postcode":"%s","note":"%s",
-        "lines":[{"itemId":"%s","quantity":%d,"choices":[]}],
+        "lines":[{"itemId":"%s","quantity":%d,"choices":%s}],
         "deliverTo":{"name":"Ada King","line1":"1 North Road","phone":"0191 496 0000"}}\
         """
-            .formatted(id, postcode, note, dish.path("id").asText(), quantity);
+            .formatted(id, postcode, note, dish.path("id").asText(), quantity, firstChoices(dish));
     // One key for all tries, so that it stays one order.
     String[] headers =
         Stream.concat(Stream.of(customer), Stream.of("Idempotency-Key", "" + UUID.randomUUID()))
@@ -120,16 +122,41 @@ final class Workers {
 
   /** A dish without choices. */
   static JsonNode dish(String frontEnd) {
-    return dish(frontEnd, Customer.RESTAURANT);
-  }
-
-  private static JsonNode dish(String frontEnd, String restaurant) {
-    JsonNode menu = Customer.send("GET", frontEnd + "/v1/restaurants/" + restaurant + "/menu", "");
-    return StreamSupport.stream(menu.path("categories").spliterator(), false)
-        .flatMap(category -> StreamSupport.stream(category.path("items").spliterator(), false))
+    return dishes(frontEnd, Customer.RESTAURANT)
         .filter(each -> each.path("options").isEmpty())
         .findFirst()
         .orElseThrow();
+  }
+
+  /** The first dish with options, or the first dish if none has any. */
+  private static JsonNode dishWithOptions(String frontEnd, String restaurant) {
+    return dishes(frontEnd, restaurant)
+        .min(Comparator.comparing(each -> each.path("options").isEmpty()))
+        .orElseThrow();
+  }
+
+  private static Stream<JsonNode> dishes(String frontEnd, String restaurant) {
+    JsonNode menu = Customer.send("GET", frontEnd + "/v1/restaurants/" + restaurant + "/menu", "");
+    return all(menu.path("categories")).flatMap(category -> all(category.path("items")));
+  }
+
+  /** The id of the first choice of each option. The list prints as JSON. */
+  private static List<JsonNode> firstChoices(JsonNode dish) {
+    return all(dish.path("options")).map(option -> option.at("/choices/0/id")).toList();
+  }
+
+  private static Stream<JsonNode> all(JsonNode array) {
+    return StreamSupport.stream(array.spliterator(), false);
+  }
+
+  /** Adds a dish with options to the telephone order on the kitchen's page. */
+  static void addForCaller(Browser browser, String frontEnd) {
+    String dish = dishWithOptions(frontEnd, Customer.RESTAURANT).path("id").asText();
+    browser.click("[data-dish='" + dish + "']");
+    browser.find("dialog");
+    look(browser, "dish dialog");
+    browser.picture("telephone-dish");
+    Customer.chooseAndAdd(browser);
   }
 
   static JsonNode seen(String frontEnd, String order, String[] viewer) {

@@ -76,7 +76,7 @@ export class Actions {
     const status = el('select', {'aria-label': `Status of ${name}`},
       ['AUTO', 'ACTIVE', 'OVERLOADED', 'OFFLINE'].map(it => el('option', {value: it, selected: it === details?.orderedStatus}, it)));
     status.addEventListener('change', () => this.#setStatus(name, status.value));
-    const controls = [el('div', {class: 'line'},
+    const controls = [el('div', {class: 'side-by-side'},
       el('button', {type: 'button', class: 'drain', onclick: () => this.#setStatus(name, isDrained ? 'AUTO' : 'OFFLINE')},
         isDrained ? `Let ${name} take calls` : `Drain ${name}`), status)];
     if (details?.chaos) {
@@ -100,9 +100,9 @@ export class Actions {
     });
     pause.addEventListener('change', apply);
     links.forEach(it => it.select.addEventListener('change', apply));
-    return [el('label', {class: 'line'}, pause, 'Pause gossip'),
-      links.map(it => el('label', {class: 'line'}, `Link to ${it.peer}`, it.select)),
-      el('div', {class: 'line'},
+    return [el('label', {class: 'side-by-side'}, pause, 'Pause gossip'),
+      links.map(it => el('label', {class: 'side-by-side'}, `Link to ${it.peer}`, it.select)),
+      el('div', {class: 'side-by-side'},
         el('button', {type: 'button', class: 'heal', onclick: () => this.#setChaos(name, {})}, 'Heal all'),
         surely('Kill', `Really kill ${name}?`, () => this.#setChaos(name, {killed: true})))];
   }

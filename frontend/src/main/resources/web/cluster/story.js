@@ -56,7 +56,7 @@ export class Story {
     const isLast = this.#at === STEPS.length - 1;
     const rule = step.rule ? el('p', {class: 'soft'}, el('a', {href: `/gallery/${step.rule.toLowerCase()}.html`}, isLast ? 'All rules of the protocol' : `Rule ${step.rule}`), ', with moving pictures') : null;
     this.#box.replaceChildren(title, text, ...[act].filter(Boolean), result, hint, ...[rule].filter(Boolean),
-      el('div', {class: 'line'}, ...this.#at >= 0 ? [back] : [], ...isLast ? [] : [next]));
+      el('div', {class: 'side-by-side'}, ...this.#at >= 0 ? [back] : [], ...isLast ? [] : [next]));
     this.#parts = {text, result, hint, next};
     this.#update();
     if (isChosen) {

@@ -14,14 +14,14 @@ const PRINTED_MAX = 200;
 
 /** @param isForBag otherwise it is for the kitchen */
 export function printOrder(order, isForBag) {
-  const sheet = h('section', {class: isForBag ? 'sheet bag' : 'sheet'}, head(order), isForBag ? bag(order) : kitchen(order),
+  const sheet = h('section', {class: isForBag ? 'printout bag' : 'printout'}, head(order), isForBag ? bag(order) : kitchen(order),
     takenOff(order) && h('p', {class: 'warned'}, takenOff(order)));
   const others = read('printed', []).filter(each => each.id !== order.id || each.isForBag !== isForBag);
   write('printed', [...others, {id: order.id, isForBag, due: dueText(order)}].slice(-PRINTED_MAX));
   printSheet(sheet);
 }
 
-/** Prints this element of the class `sheet`, and nothing else of the page. */
+/** Prints this element of the class `printout`, and nothing else of the page. */
 export function printSheet(sheet) {
   // A browser that does not report the end of printing has left the last sheet behind.
   tidy();
@@ -39,7 +39,7 @@ export function outdatedMark(order) {
 }
 
 function tidy() {
-  document.querySelector('.sheet')?.remove();
+  document.querySelector('.printout')?.remove();
   document.body.classList.remove('printing');
 }
 

@@ -18,7 +18,7 @@ export const printButtons = (shop, about) => [
 ];
 
 async function printCards(shop, {name, address, postcode, phone, opening}, count) {
-  const sheet = h('section', {class: count === 1 ? 'sheet leaflets' : 'sheet leaflets several'}, Array.from({length: count}, () => h('div', {},
+  const sheet = h('section', {class: count === 1 ? 'printout leaflets' : 'printout leaflets several'}, Array.from({length: count}, () => h('div', {},
     shop.cover && h('img', {class: 'cover', src: pictureUrl(shop.cover, 'large'), alt: ''}),
     shop.logo && h('img', {class: 'logo', src: pictureUrl(shop.logo, 'medium'), alt: ''}),
     h('h1', {}, h('bdi', {}, name)), h('p', {}, 'Scan to see our menu and order'), qrCode(shop),

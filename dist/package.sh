@@ -11,6 +11,13 @@ readonly root out=$root/dist/target
 readonly tree=$out/grapevine-$version parts="launcher replica frontend standin client simulator faults benchmark"
 
 main() {
+  # Two runs would delete each other's files, and both would fail.
+  exec 9>"$out/package.lock"
+  flock 9
+  if [ ! -d "$out/jars" ]; then
+    echo "package.sh: another build has taken $out/jars: run only one ./mvnw at a time in a checkout" >&2
+    exit 1
+  fi
   # Taken from the commit, so that packages of later commits are newer for apt too.
   SOURCE_DATE_EPOCH=$(git -C "$root" log -1 --format=%ct 2>/dev/null || date -d "$timestamp" +%s)
   export SOURCE_DATE_EPOCH

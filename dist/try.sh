@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Tries a package as its users will: an ordinary user unpacks it where nobody can write, without sources and network, starts a
-# cluster, orders, stops it, and removes it. Made for root, who can leave the network and become another user; for anybody
-# else these two steps are skipped. With --quick, only the first start is tried.
+# cluster, orders, stops it, and removes it. Made for root, who can leave the network and become another user. Where that is
+# not allowed, as in most containers, these two steps are skipped.
+# With --quick, only the first start is tried.
 set -eu
 
 script=$(readlink -f "${BASH_SOURCE[0]}")
@@ -15,23 +16,28 @@ options=()   # of the second run
 main() {
   if [ "${1-}" = --inside ]; then inner=true; shift; fi
   if [ "${1-}" = --quick ]; then quick=true; options=(--quick); shift; fi
+  if $inner; then place=$PWD; try; return; fi
   if [ ! -f "${1-}" ]; then echo "Usage: dist/try.sh [--quick] dist/target/grapevine-VERSION.tar.gz" >&2; exit 2; fi
   package=$(readlink -f "$1")
-  if $inner; then place=$PWD; try; return; fi
   place=$(mktemp -d)
   trap 'chmod -R u+w "$place" && rm -rf "$place"' EXIT
   mkdir "$place/a place" "$place/a home"
   tar -C "$place/a place" -xzf "$package"
   chmod -R a-w "$place/a place"
   cd "$place"
-  if [ "$(id -u)" -eq 0 ]; then
+  # A copy, because another user may not be able to read the checkout.
+  install -m 644 "$script" "$place/try.sh"
+  # With the caller's XDG_DATA_HOME, it would stop the caller's own cluster.
+  local inside=(env -i PATH="$PATH" LANG=C.UTF-8 ${JAVA_HOME:+JAVA_HOME="$JAVA_HOME"} HOME="$place/a home"
+    bash "$place/try.sh" --inside "${options[@]}")
+  if [ "$(id -u)" -eq 0 ] && unshare --net -- ip link set lo up 2>/dev/null; then
     chmod 755 "$place"
     chown "$user" "$place/a home"
     # shellcheck disable=SC2016 # the inner shell expands these
-    unshare --net -- bash -c 'ip link set lo up && exec setpriv --reuid="$1" --regid="$1" --clear-groups -- "${@:2}"' bash "$user" \
-      env -i PATH="$PATH" LANG=C.UTF-8 ${JAVA_HOME:+JAVA_HOME="$JAVA_HOME"} HOME="$place/a home" bash "$script" --inside "${options[@]}" "$package"
+    unshare --net -- bash -c 'ip link set lo up && exec setpriv --reuid="$1" --regid="$1" --clear-groups -- "${@:2}"' bash "$user" "${inside[@]}"
   else
-    HOME="$place/a home" bash "$script" --inside "${options[@]}" "$package"
+    echo "try.sh: running as this user, with this machine's network" >&2
+    "${inside[@]}"
   fi
   echo "The package works: $(basename "$package")"
 }

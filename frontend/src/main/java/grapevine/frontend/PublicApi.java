@@ -112,7 +112,7 @@ final class PublicApi {
     new PrivacyApi(calls).addTo(router);
     ClusterRoutes.addTo(router, calls, operators, loop, feed, tokens);
     new PlaceApi(calls, openData).addTo(router);
-    new PhotoApi(calls, photos).addTo(router);
+    new PhotoApi(calls, photos, admission).addTo(router);
     new ReviewApi(calls).addTo(router);
     new VoucherApi(calls, operators).addTo(router);
     new AddressApi(calls).addTo(router);

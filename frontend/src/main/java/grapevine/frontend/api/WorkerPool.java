@@ -1,11 +1,14 @@
 package grapevine.frontend.api;
 
+import grapevine.frontend.http.Admission;
 import grapevine.frontend.http.ProblemCode;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -19,11 +22,38 @@ public final class WorkerPool {
 
   private static final long IDLE_SECONDS = 30;
 
+  /** A thread that gives way works for a fifth of the time. */
+  private static final int PAUSE_PER_WORK = 4;
+
+  /** Short enough for a queue of 16 photos to be done within {@link #WAIT_MAX_NANOS}. */
+  private static final long PAUSE_MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final ThreadPoolExecutor threads;
   private final LongSupplier nanos;
+  private final BooleanSupplier shouldGiveWay;
+  private final LongConsumer pause;
 
   public WorkerPool(String name, int count, int waitingMax, LongSupplier nanos) {
+    this(name, count, waitingMax, nanos, () -> false, WorkerPool::sleep);
+  }
+
+  /** One thread, which pauses after each piece of work if other requests are under way. */
+  public static WorkerPool givingWay(
+      String name, int waitingMax, LongSupplier nanos, Admission others) {
+    return new WorkerPool(
+        name, 1, waitingMax, nanos, () -> others.underWay() > 0, WorkerPool::sleep);
+  }
+
+  WorkerPool(
+      String name,
+      int count,
+      int waitingMax,
+      LongSupplier nanos,
+      BooleanSupplier shouldGiveWay,
+      LongConsumer pause) {
     this.nanos = nanos;
+    this.shouldGiveWay = shouldGiveWay;
+    this.pause = pause;
     threads =
         new ThreadPoolExecutor(
             count,
@@ -42,9 +72,27 @@ public final class WorkerPool {
   public <T> CompletableFuture<T> run(Supplier<T> work) {
     long sinceNanos = nanos.getAsLong();
     try {
-      return CompletableFuture.supplyAsync(() -> inTime(sinceNanos, work), threads);
+      return CompletableFuture.supplyAsync(
+          () -> inTime(sinceNanos, work), task -> threads.execute(() -> runAndGiveWay(task)));
     } catch (RejectedExecutionException e) {
       throw ProblemCode.OVERLOADED.refused();
+    }
+  }
+
+  /** The pause comes after the result is delivered, so it delays only the next piece of work. */
+  private void runAndGiveWay(Runnable task) {
+    long beganNanos = nanos.getAsLong();
+    task.run();
+    if (shouldGiveWay.getAsBoolean()) {
+      pause.accept(Math.min(PAUSE_MAX_NANOS, PAUSE_PER_WORK * (nanos.getAsLong() - beganNanos)));
+    }
+  }
+
+  private static void sleep(long nanos) {
+    try {
+      TimeUnit.NANOSECONDS.sleep(nanos);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -1,5 +1,6 @@
 package grapevine.frontend.photo;
 
+import java.awt.geom.AffineTransform;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -8,7 +9,8 @@ import java.nio.ByteOrder;
  * else, and so takes no memory, whatever the notes claim.
  */
 final class Exif {
-  private static final int UPRIGHT = 1;
+  static final int UPRIGHT = 1;
+
   private static final int ORIENTATION_TAG = 0x112;
   private static final int ENTRY_BYTES = 12;
 
@@ -32,5 +34,19 @@ final class Exif {
     } catch (IndexOutOfBoundsException missing) {
       return UPRIGHT;
     }
+  }
+
+  /** Maps a stored picture of this size to the upright one (TIFF 6.0, tag Orientation). */
+  static AffineTransform toUpright(int orientation, int width, int height) {
+    return switch (orientation) {
+      case 2 -> new AffineTransform(-1, 0, 0, 1, width, 0);
+      case 3 -> new AffineTransform(-1, 0, 0, -1, width, height);
+      case 4 -> new AffineTransform(1, 0, 0, -1, 0, height);
+      case 5 -> new AffineTransform(0, 1, 1, 0, 0, 0);
+      case 6 -> new AffineTransform(0, 1, -1, 0, height, 0);
+      case 7 -> new AffineTransform(0, -1, -1, 0, height, width);
+      case 8 -> new AffineTransform(0, -1, 1, 0, 0, width);
+      default -> new AffineTransform();
+    };
   }
 }

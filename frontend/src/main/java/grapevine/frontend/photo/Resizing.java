@@ -1,9 +1,11 @@
 package grapevine.frontend.photo;
 
+import java.awt.Graphics2D;
+import java.awt.RenderingHints;
+import java.awt.geom.AffineTransform;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
@@ -11,9 +13,6 @@ import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
-import net.coobird.thumbnailator.Thumbnails;
-import net.coobird.thumbnailator.util.exif.ExifFilterUtils;
-import net.coobird.thumbnailator.util.exif.Orientation;
 
 /**
  * Makes the upright JPEG files of all sizes. They are written from pixels, so no metadata stays.
@@ -25,10 +24,10 @@ final class Resizing {
   private Resizing() {}
 
   static Map<PhotoSize, byte[]> sizesOf(PictureFile file) throws IOException {
-    // Each size is made from the one before, and the turn comes late, to touch few pixels.
-    BufferedImage large =
-        upright(fitted(Backdrop.behind(Decoding.pixelsOf(file)), PhotoSize.LARGE), file.exif());
-    BufferedImage medium = fitted(large, PhotoSize.MEDIUM);
+    // Each size is made from the one before, to touch few pixels.
+    BufferedImage decoded = Backdrop.behind(Decoding.pixelsOf(file));
+    BufferedImage large = fitted(decoded, PhotoSize.LARGE, Exif.orientation(file.exif()));
+    BufferedImage medium = fitted(large, PhotoSize.MEDIUM, Exif.UPRIGHT);
     boolean isSharp = Math.min(medium.getWidth(), medium.getHeight()) >= PhotoSize.SMALL.pixels;
     return Map.of(
         PhotoSize.SMALL, jpeg(square(isSharp ? medium : large), PhotoSize.SMALL),
@@ -37,37 +36,48 @@ final class Resizing {
   }
 
   /** A small picture is not blown up. */
-  private static BufferedImage fitted(BufferedImage picture, PhotoSize size) throws IOException {
+  private static BufferedImage fitted(BufferedImage picture, PhotoSize size, int orientation) {
     double scale =
         Math.min(1, (double) size.pixels / Math.max(picture.getWidth(), picture.getHeight()));
     return scaled(
         picture,
         Math.max(1, (int) Math.round(picture.getWidth() * scale)),
-        Math.max(1, (int) Math.round(picture.getHeight() * scale)));
+        Math.max(1, (int) Math.round(picture.getHeight() * scale)),
+        orientation);
   }
 
-  private static BufferedImage square(BufferedImage picture) throws IOException {
+  private static BufferedImage square(BufferedImage picture) {
     int side = Math.min(picture.getWidth(), picture.getHeight());
     BufferedImage middle =
         picture.getSubimage(
             (picture.getWidth() - side) / 2, (picture.getHeight() - side) / 2, side, side);
-    return scaled(middle, PhotoSize.SMALL.pixels, PhotoSize.SMALL.pixels);
+    return scaled(middle, PhotoSize.SMALL.pixels, PhotoSize.SMALL.pixels, Exif.UPRIGHT);
   }
 
-  private static BufferedImage scaled(BufferedImage picture, int width, int height)
-      throws IOException {
-    return Thumbnails.of(picture)
-        .forceSize(width, height)
-        .imageType(BufferedImage.TYPE_3BYTE_BGR)
-        .asBufferedImage();
-  }
-
-  private static BufferedImage upright(BufferedImage picture, ByteBuffer exif) {
-    Orientation top = Orientation.typeOf(Exif.orientation(exif));
-    if (top == null || top == Orientation.TOP_LEFT) {
-      return picture;
-    }
-    return ExifFilterUtils.getFilterForOrientation(top).apply(picture);
+  /** Scales to this size and then turns upright, both in one pass over the pixels. */
+  private static BufferedImage scaled(
+      BufferedImage picture, int width, int height, int orientation) {
+    // Bilinear interpolation would skip pixels if it shrank a picture by more than half.
+    BufferedImage source =
+        picture.getWidth() > 2 * width || picture.getHeight() > 2 * height
+            ? scaled(
+                picture,
+                Math.min(picture.getWidth(), 2 * width),
+                Math.min(picture.getHeight(), 2 * height),
+                Exif.UPRIGHT)
+            : picture;
+    AffineTransform turn = Exif.toUpright(orientation, width, height);
+    boolean isOnSide = turn.getScaleX() == 0;
+    var result =
+        new BufferedImage(
+            isOnSide ? height : width, isOnSide ? width : height, BufferedImage.TYPE_3BYTE_BGR);
+    Graphics2D pen = result.createGraphics();
+    pen.setRenderingHint(
+        RenderingHints.KEY_INTERPOLATION, RenderingHints.VALUE_INTERPOLATION_BILINEAR);
+    pen.transform(turn);
+    pen.drawImage(source, 0, 0, width, height, null);
+    pen.dispose();
+    return result;
   }
 
   private static byte[] jpeg(BufferedImage picture, PhotoSize size) throws IOException {

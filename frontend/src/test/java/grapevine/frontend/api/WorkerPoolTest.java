@@ -3,10 +3,13 @@ package grapevine.frontend.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 class WorkerPoolTest {
@@ -27,6 +30,36 @@ class WorkerPoolTest {
     first.join();
     waiting.forEach(CompletableFuture::join);
     assertThat(done).hasSize(60).isSorted();
+  }
+
+  @Test
+  void a_thread_that_gives_way_pauses_in_proportion_to_its_work_but_only_while_others_wait() {
+    AtomicBoolean areOthersWaiting = new AtomicBoolean();
+    List<Duration> pauses = new ArrayList<>();
+    WorkerPool polite =
+        new WorkerPool(
+            "test",
+            1,
+            9,
+            nanos::get,
+            areOthersWaiting::get,
+            pause -> pauses.add(Duration.ofNanos(pause)));
+    BiConsumer<Integer, Boolean> work =
+        (millis, isBusy) ->
+            polite
+                .run(
+                    () -> {
+                      areOthersWaiting.set(isBusy);
+                      return nanos.addAndGet(Duration.ofMillis(millis).toNanos());
+                    })
+                .join();
+
+    work.accept(50, false);
+    work.accept(100, true);
+    work.accept(5_000, true);
+    work.accept(0, false);
+
+    assertThat(pauses).containsExactly(Duration.ofMillis(400), Duration.ofSeconds(1));
   }
 
   @Test

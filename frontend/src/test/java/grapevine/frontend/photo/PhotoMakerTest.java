@@ -69,6 +69,22 @@ class PhotoMakerTest {
   }
 
   @Test
+  void a_photo_that_is_turned_and_shrunk_keeps_its_edges() {
+    BufferedImage white = new BufferedImage(2017, 1001, BufferedImage.TYPE_3BYTE_BGR);
+    filled(white.getRaster(), 255, 255, 255);
+    byte[] stored = file(white, "jpeg", false);
+    for (int orientation : List.of(3, 6, 7)) {
+      byte[] blob = PhotoMaker.blobOf(withExif(stored, exif(orientation, ByteOrder.BIG_ENDIAN)));
+      for (PhotoSize size : PhotoSize.values()) {
+        BufferedImage made = Pictures.read(PackedPhoto.unpack(blob, size));
+        assertThat(
+                List.of(made.getRGB(0, 0), made.getRGB(made.getWidth() - 1, made.getHeight() - 1)))
+            .containsOnly(Color.WHITE.getRGB());
+      }
+    }
+  }
+
+  @Test
   void nothing_but_the_pixels_is_kept() {
     byte[] commented = Pictures.withSegment(JPEG, 0xfe, latin("a comment"));
     byte[] file = joined(withExif(commented, exif(1, ByteOrder.BIG_ENDIAN)), latin("a film"), JPEG);

@@ -7,6 +7,7 @@ import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.PathIds;
 import grapevine.frontend.api.WorkerPool;
 import grapevine.frontend.cluster.PhotoStore;
+import grapevine.frontend.http.Admission;
 import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -35,12 +36,12 @@ public final class PhotoApi {
   private final UploadLimits limits;
   private final WorkerPool maker;
 
-  public PhotoApi(CallHandler calls, PhotoStore store) {
+  public PhotoApi(CallHandler calls, PhotoStore store, Admission admission) {
     this.calls = calls;
     this.store = store;
     this.cache = new PhotoCache(store);
     this.limits = new UploadLimits(calls.clock()::nanos);
-    this.maker = new WorkerPool("photos", 1, WAITING_MAX, calls.clock()::nanos);
+    this.maker = WorkerPool.givingWay("photos", WAITING_MAX, calls.clock()::nanos, admission);
   }
 
   public void addTo(Router router) {

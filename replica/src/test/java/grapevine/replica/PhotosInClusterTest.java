@@ -65,7 +65,7 @@ class PhotosInClusterTest {
   }
 
   @Test
-  void a_used_photo_spreads_at_the_next_look_and_a_damaged_one_is_replaced() throws Exception {
+  void a_used_photo_spreads_at_once_and_a_damaged_one_is_replaced() throws Exception {
     VirtualTime time = new VirtualTime(Instant.now());
     start(new TestCluster(directory).stepping("photos", time), ALL);
     time.runDue();
@@ -73,7 +73,7 @@ class PhotosInClusterTest {
     FRONT_END.put(url("rm1"), SOUP);
 
     use(PIZZA);
-    time.advance(Duration.ofSeconds(1));
+    time.runDue();
     assertThat(file("rm2", PIZZA)).hasBinaryContent(PIZZA);
     assertThat(file("rm3", PIZZA)).hasBinaryContent(PIZZA);
     assertThat(file("rm3", SOUP)).doesNotExist();
@@ -82,7 +82,7 @@ class PhotosInClusterTest {
     assertThat(cluster.get("rm3", path(PIZZA)).statusCode()).isEqualTo(404);
     assertThat(metrics("rm3"))
         .contains("grapevine_photos_missing 1.0", "grapevine_photos_stored 0.0");
-    time.advance(Duration.ofSeconds(1));
+    time.runDue();
     assertThat(file("rm3", PIZZA)).hasBinaryContent(PIZZA);
     assertThat(metrics("rm3"))
         .contains("grapevine_photos_missing 0.0", "grapevine_photos_stored 1.0");

@@ -2,6 +2,7 @@ package grapevine.replica.photo;
 
 import grapevine.common.photo.PhotoBlob;
 import grapevine.common.photo.PhotoClient;
+import grapevine.common.time.Scheduler;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -19,10 +20,13 @@ import org.slf4j.LoggerFactory;
 /**
  * The job {@code photos}: fetches from the other members what the state uses and this member lacks.
  * It reads the whole state only at the start. After that it hears of each photo that an operation
- * names, so a look costs nothing while nothing changes.
+ * names, and sleeps while none is missing.
  */
 public final class PhotoFetcher {
-  public static final Duration PAUSE = Duration.ofSeconds(1);
+  /** While photos are missing. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private static final Duration IDLE = Duration.ofHours(1);
 
   /** Between batches, so that a new member's disk and its peers also serve orders. */
   private static final Duration BREATH = Duration.ofMillis(100);
@@ -37,6 +41,7 @@ public final class PhotoFetcher {
   private final Supplier<List<URI>> heardPeers;
   private final BlockingQueue<String> named = new ArrayBlockingQueue<>(NAMED_MAX);
   private final AtomicBoolean isListDue = new AtomicBoolean(true);
+  private volatile Runnable wake = () -> {};
   private List<URI> peersBefore = List.of();
   private int idleLooks;
 
@@ -46,18 +51,29 @@ public final class PhotoFetcher {
     this.heardPeers = heardPeers;
   }
 
+  void start(Scheduler scheduler) {
+    wake = scheduler.pace("photos", IDLE, this::look);
+    photos.onMissing(wake);
+    // The first look comes only now, so that no wake-up before it is lost.
+    wake.run();
+  }
+
   /** An operation that was just executed names this photo. Any thread; does not block. */
   public void named(String hash) {
     if (PhotoBlob.isHash(hash) && !named.offer(hash)) {
       isListDue.set(true);
     }
+    wake.run();
   }
 
   /** Returns the pause before the next look. */
-  public Duration look() throws InterruptedException {
+  private Duration look() throws InterruptedException {
     try {
       noteMissing();
-      return fetchBatch() ? BREATH : PAUSE;
+      if (fetchBatch()) {
+        return BREATH;
+      }
+      return photos.missingCount() == 0 ? IDLE : PAUSE;
     } catch (IOException e) {
       LOG.warn("photos cannot be stored: {}; check the disk", e.toString());
       return PAUSE.multipliedBy(ROUND_LOOKS_MIN);

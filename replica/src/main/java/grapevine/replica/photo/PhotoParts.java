@@ -6,7 +6,6 @@ import grapevine.common.tls.ClusterTls;
 import grapevine.database.ReplicaDatabase;
 import grapevine.replica.input.DiskSpace;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** Creates and connects all that a replica manager needs for photos. */
 public final class PhotoParts implements AutoCloseable {
@@ -49,7 +48,7 @@ public final class PhotoParts implements AutoCloseable {
   }
 
   public void start(Scheduler scheduler) {
-    scheduler.pace("photos", Duration.ZERO, fetcher::look);
+    fetcher.start(scheduler);
     scheduler.repeat("photo-sweep", PhotoSweep.PAUSE, PhotoSweep.PAUSE, sweep::look);
   }
 

@@ -30,6 +30,7 @@ public final class Photos {
 
   private final AtomicInteger held = new AtomicInteger();
   private final AtomicInteger handOvers = new AtomicInteger();
+  private volatile Runnable onMissing = () -> {};
 
   /** In how many sweeps in a row each was unused. Guarded by this. */
   private final Map<String, Integer> unusedSweeps = new TreeMap<>();
@@ -111,11 +112,17 @@ public final class Photos {
     return missing.size();
   }
 
+  /** Runs the listener, which must not block, whenever a photo is found missing. */
+  void onMissing(Runnable listener) {
+    onMissing = listener;
+  }
+
   /** The state has begun to use this photo. */
   synchronized void want(String hash) {
     unusedSweeps.remove(hash);
     if (!files.has(hash) && missing.add(hash)) {
       due.addFirst(hash);
+      onMissing.run();
     }
   }
 

@@ -3386,6 +3386,7 @@ paths:
       x-roles: [its-owner, OPERATOR]
       description: >-
         A link for a reset works for a day, all others for a week. It ends earlier if whoever made it loses the right to make it.
+        A reset also ends with a new password, and when the account's confirmed e-mail address changes.
         A retry with the same key gets the same link.
       security: [{session: []}, {clusterCredential: []}]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]

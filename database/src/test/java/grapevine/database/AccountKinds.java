@@ -5,6 +5,7 @@ import grapevine.ordering.Operation;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.EndResetLinks;
 import grapevine.ordering.accounts.IssueLink;
 import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.Link;
@@ -48,6 +49,7 @@ final class AccountKinds {
                 turn(some),
                 some.chance(0.5) ? some.pick(Universe.SESSIONS) : null));
     all.put(IssueLink.class, (some, call) -> new IssueLink(some.pick(Universe.LINKS), link(some)));
+    all.put(EndResetLinks.class, (some, call) -> new EndResetLinks(account(some)));
     all.put(UseLink.class, (some, call) -> useLink(some));
     all.put(
         ChangeSettings.class,

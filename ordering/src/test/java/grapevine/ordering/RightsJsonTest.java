@@ -7,6 +7,7 @@ import grapevine.common.Json;
 import grapevine.ordering.accounts.ApproveCourier;
 import grapevine.ordering.accounts.ChangePassword;
 import grapevine.ordering.accounts.CreateAccount;
+import grapevine.ordering.accounts.EndResetLinks;
 import grapevine.ordering.accounts.IssueLink;
 import grapevine.ordering.accounts.Job;
 import grapevine.ordering.accounts.Link;
@@ -62,6 +63,9 @@ class RightsJsonTest {
     assertStoredAs(
         new UseLink("l", 5, null, "a", null),
         "{'op':'use-link','linkId':'l','atMillis':5,'accountId':'a'}");
+    EndResetLinks end = new EndResetLinks("a");
+    assertThat(Json.text(end)).isEqualTo("{\"op\":\"end-reset-links\",\"accountId\":\"a\"}");
+    assertThat(end.level()).isEqualTo(7);
   }
 
   @Test

@@ -100,8 +100,10 @@ public final class AccountFacts {
 
   /**
    * @param used whether somebody has used the link
+   * @param addressTurn the {@link Link#addressTurn} when it was issued
    */
-  record LinkFact(Link link, boolean used) {}
+  record LinkFact(
+      Link link, boolean used, @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn) {}
 
   static String staffKey(String restaurantId) {
     return ForcedFacts.key("staff", restaurantId);

@@ -16,6 +16,7 @@ public final class AccountOperations {
           ChangePassword.TYPE,
           IssueLink.TYPE,
           UseLink.TYPE,
+          EndResetLinks.TYPE,
           EndSession.TYPE);
 
   private AccountOperations() {}

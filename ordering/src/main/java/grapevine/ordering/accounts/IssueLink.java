@@ -25,7 +25,8 @@ public record IssueLink(String linkId, Link link) implements ForcedOperation {
   public ForcedResult decide(ForcedState state) {
     String key = AccountFacts.linkKey(linkId);
     if (state.get(key).isEmpty()) {
-      state.keep(key, new AccountFacts.LinkFact(link, false));
+      Integer addressTurn = link.<RuntimeException>addressTurn(state::find);
+      state.keep(key, new AccountFacts.LinkFact(link, false, addressTurn));
     }
     return ForcedResult.DONE;
   }

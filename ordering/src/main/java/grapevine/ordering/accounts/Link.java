@@ -5,6 +5,7 @@ import grapevine.common.Hash128;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.cluster.SettingsFact;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -71,18 +72,28 @@ public record Link(
   /** The link, unless it is unknown, used or expired, or its reason has gone. */
   public static <E extends Exception> Optional<Link> usable(
       String id, long atMillis, AccountFacts.Source<E> facts) throws E {
-    Optional<Link> link =
-        facts
-            .find(AccountFacts.linkKey(id), AccountFacts.LinkFact.class)
-            .filter(fact -> !fact.used())
-            .map(AccountFacts.LinkFact::link)
-            .filter(found -> atMillis < found.expiresAtMillis);
-    return link.isPresent() && link.get().holds(facts) ? link : Optional.empty();
+    AccountFacts.LinkFact fact =
+        facts.find(AccountFacts.linkKey(id), AccountFacts.LinkFact.class).orElse(null);
+    if (fact == null || fact.used() || atMillis >= fact.link().expiresAtMillis) {
+      return Optional.empty();
+    }
+    Link link = fact.link();
+    boolean hasSameAddress = Objects.equals(fact.addressTurn(), link.addressTurn(facts));
+    return hasSameAddress && link.holds(facts) ? Optional.of(link) : Optional.empty();
   }
 
   /** Whether its reason is still there. */
   public <E extends Exception> boolean holds(AccountFacts.Source<E> facts) throws E {
     return isBacked(facts) && isNeeded(facts);
+  }
+
+  /** The present {@link Standing#addressTurn} of a reset's account. Null for other links. */
+  <E extends Exception> Integer addressTurn(AccountFacts.Source<E> facts) throws E {
+    return purpose != Purpose.RESET
+        ? null
+        : AccountFacts.living(facts, accountId)
+            .map(account -> account.standingOrFirst().addressTurn())
+            .orElse(null);
   }
 
   /** Whether its issuer could still make it. */

@@ -1,5 +1,6 @@
 package grapevine.ordering.accounts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,18 +11,24 @@ import java.util.TreeMap;
  * @param passwordTurn how often the password has changed. Sessions of earlier turns have ended
  * @param keptSession the session that made the last change, and goes on; null after a reset
  * @param jobs by restaurant
+ * @param addressTurn how often the e-mail address has changed since feature level 7; null, and then
+ *     not written, for 0. Reset links of earlier turns have ended
  */
 public record Standing(
-    int passwordTurn, String keptSession, Approval approval, SortedMap<String, Job> jobs) {
+    int passwordTurn,
+    String keptSession,
+    Approval approval,
+    SortedMap<String, Job> jobs,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer addressTurn) {
 
-  static final Standing FIRST = new Standing(0, null, Approval.APPROVED, new TreeMap<>());
+  static final Standing FIRST = new Standing(0, null, Approval.APPROVED, new TreeMap<>(), null);
 
   public Standing {
     jobs = Collections.unmodifiableSortedMap(new TreeMap<>(jobs));
   }
 
   Standing with(Approval decided) {
-    return new Standing(passwordTurn, keptSession, decided, jobs);
+    return new Standing(passwordTurn, keptSession, decided, jobs, addressTurn);
   }
 
   /**
@@ -30,11 +37,16 @@ public record Standing(
   Standing with(String restaurantId, Job job) {
     SortedMap<String, Job> changed = new TreeMap<>(jobs);
     changed.compute(restaurantId, (id, before) -> job);
-    return new Standing(passwordTurn, keptSession, approval, changed);
+    return new Standing(passwordTurn, keptSession, approval, changed, addressTurn);
   }
 
   Standing withNextPassword(String session) {
-    return new Standing(passwordTurn + 1, session, approval, jobs);
+    return new Standing(passwordTurn + 1, session, approval, jobs, addressTurn);
+  }
+
+  Standing withNextAddress() {
+    int next = addressTurn == null ? 1 : addressTurn + 1;
+    return new Standing(passwordTurn, keptSession, approval, jobs, next);
   }
 
   /**

@@ -52,7 +52,7 @@ public record UseLink(
     }
     ForcedResult result = use(link.get(), state);
     if (result instanceof ForcedResult.Done) {
-      state.keep(AccountFacts.linkKey(linkId), new AccountFacts.LinkFact(link.get(), true));
+      state.keep(AccountFacts.linkKey(linkId), new AccountFacts.LinkFact(link.get(), true, null));
     }
     return result;
   }

@@ -8,10 +8,11 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.accounts.EndResetLinks;
 
 /**
  * Forced: the reader of an address has said that it is this person's, and so wants mail again. For
- * an account, the front end has also checked the password.
+ * an account, the front end has also checked the password, and a new address ends its reset links.
  */
 public record ConfirmAddress(String personId, MailKeys.Hashes hashes, long atMillis)
     implements ForcedOperation {
@@ -29,9 +30,14 @@ public record ConfirmAddress(String personId, MailKeys.Hashes hashes, long atMil
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    state.keep(
-        MailFacts.confirmedKey(personId),
-        new MailFacts.Confirmed(hashes.address(), Erased.audienceOf(personId)));
+    String key = MailFacts.confirmedKey(personId);
+    MailFacts.Confirmed confirmed =
+        new MailFacts.Confirmed(hashes.address(), Erased.audienceOf(personId));
+    if (state.level() >= FeatureLevel.SEVENTH
+        && state.find(key, MailFacts.Confirmed.class).filter(confirmed::equals).isEmpty()) {
+      new EndResetLinks(personId).decide(state);
+    }
+    state.keep(key, confirmed);
     if (AccountFacts.<RuntimeException>living(state::find, personId).isPresent()) {
       MailFacts.addHolder(hashes.address(), personId, state);
     }

@@ -39,7 +39,7 @@ class PersonalKindsTest {
   private static final String WITHOUT_TESTABLE_HASH =
       """
       use-link hand-over change-password request-reset batch end-action admit-mail note-kept-back
-      drop-subscription tell
+      drop-subscription tell end-reset-links
       """;
 
   /** Ids, amounts, open data, and what businesses say of themselves. And the wish for no mail. */

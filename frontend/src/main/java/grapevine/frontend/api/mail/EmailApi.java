@@ -2,6 +2,7 @@ package grapevine.frontend.api.mail;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.FieldRefused;
+import grapevine.common.Hash128;
 import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
@@ -12,6 +13,7 @@ import grapevine.frontend.http.Reply;
 import grapevine.frontend.http.Router;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.Rfc3339;
+import grapevine.ordering.accounts.EndResetLinks;
 import grapevine.ordering.contacts.GetContacts;
 import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.mail.Addressee;
@@ -112,10 +114,24 @@ record EmailApi(CallHandler calls, MailKeys keys) {
     if (Objects.equals(old == null ? null : old.email(), email)) {
       return CompletableFuture.completedFuture(null);
     }
-    return call.update(
-        call.callIdOfStep("email"),
-        call.requestHash(email == null ? "" : keys.hashes(email)),
-        new SetEmail(person(call), email, email == null ? null : network(call), call.nowMillis()));
+    SetEmail set =
+        new SetEmail(person(call), email, email == null ? null : network(call), call.nowMillis());
+    Hash128 requestHash = call.requestHash(email == null ? "" : keys.hashes(email));
+    // The links end first, because a retry that finds the new address does nothing.
+    return endResetLinks(call, before.recipient())
+        .thenCompose(ended -> call.update(call.callIdOfStep("email"), requestHash, set));
+  }
+
+  /** Only an account's confirmed address gets such links, so other changes need no majority. */
+  private CompletableFuture<?> endResetLinks(ClusterCall call, Recipient before) {
+    if (before.accountName() == null
+        || !before.isConfirmed(keys)
+        || call.level() < FeatureLevel.SEVENTH) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return call.force(
+            call.callIdOfStep("reset-links"), call.requestHash(""), new EndResetLinks(person(call)))
+        .thenAccept(ruled -> ForcedCall.requireDone(ruled.result()));
   }
 
   private CompletableFuture<Reply> readBack(ClusterCall call) {

@@ -4,6 +4,7 @@ import static grapevine.frontend.fake.Shop.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.common.release.FeatureLevel;
 import grapevine.frontend.fake.FakeCluster;
 import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.HttpAnswer;
@@ -351,6 +352,64 @@ class MailApiTest {
   }
 
   @Test
+  void a_reset_link_ends_when_its_address_is_replaced_and_does_not_come_back_with_it() {
+    Person ann = confirmedAnn();
+    String old = resetLink();
+
+    done(ann.put(EMAIL, body("new@example.org")));
+    assertGone(old);
+    done(ann.put(EMAIL, body(ANN)));
+
+    assertGone(old);
+    done(use(resetLink()));
+  }
+
+  @Test
+  void a_reset_link_ends_when_its_address_is_removed() {
+    Person ann = confirmedAnn();
+    String old = resetLink();
+
+    done(ann.delete(EMAIL));
+
+    assertGone(old);
+  }
+
+  @Test
+  void confirming_a_new_address_ends_mailed_links_and_those_of_an_operator() {
+    Person ann = confirmedAnn();
+    String mailed = resetLink();
+    String confirming = link(ann, "new@example.org");
+    String given =
+        takeaway.operator().post("/v1/links", "{'purpose':'RESET','account':'Ann'}").text("secret");
+
+    done(confirm(confirming, FakeCluster.PASSWORD));
+
+    assertGone(mailed);
+    assertGone(given);
+    done(use(resetLink()));
+  }
+
+  @Test
+  void a_new_password_ends_older_reset_links_and_the_same_address_does_not() {
+    Person ann = confirmedAnn();
+    String first = resetLink();
+    String second = resetLink();
+    done(confirm(link(ann, ANN), FakeCluster.PASSWORD));
+
+    done(use(second));
+
+    assertGone(first);
+  }
+
+  @Test
+  void an_address_can_be_replaced_during_an_upgrade() {
+    Person ann = confirmedAnn();
+    frontEnd.cluster().hasLevel(FeatureLevel.SIXTH);
+
+    assertThat(ann.put(EMAIL, body("new@example.org")).text("email")).isEqualTo("new@example.org");
+  }
+
+  @Test
   void an_operator_gets_no_reset_by_mail() {
     Person chief = Person.withCredential(frontEnd).signUp("Chief", Role.OPERATOR);
     done(confirm(link(chief, ANN), FakeCluster.PASSWORD));
@@ -418,6 +477,31 @@ class MailApiTest {
     Person guest = Person.guest(frontEnd);
     done(guest.put(EMAIL, body(email)));
     return guest;
+  }
+
+  private Person confirmedAnn() {
+    Person ann = Person.guest(frontEnd).signUp("Ann", Role.CUSTOMER);
+    done(confirm(link(ann, ANN), FakeCluster.PASSWORD));
+    return ann;
+  }
+
+  private String resetLink() {
+    reset("Ann");
+    return secretIn(next(), "join");
+  }
+
+  private HttpAnswer lookAtLink(String secret) {
+    return Person.guest(frontEnd).ask("/v1/links/look", "{'secret':'" + secret + "'}");
+  }
+
+  private HttpAnswer use(String secret) {
+    return Person.guest(frontEnd)
+        .post("/v1/links/use", "{'secret':'" + secret + "','password':'three new words'}");
+  }
+
+  private void assertGone(String secret) {
+    assertThat(lookAtLink(secret).refusal()).isEqualTo("410 LINK_GONE");
+    assertThat(use(secret).refusal()).isEqualTo("410 LINK_GONE");
   }
 
   /** Ann's address is confirmed, and she has had the order's first mail. */

@@ -58,6 +58,8 @@ final class Customer {
         browser,
         () -> {
           browser.click(choose);
+          // At least two, so that a kitchen can shorten the line.
+          browser.click("dialog [aria-label='One more']");
           chooseAndAdd(browser);
         });
   }

@@ -196,7 +196,6 @@ class PayOnlineTest {
   /** Orders at least two of one dish, and returns the order's id when Stripe's page is open. */
   private String goToPay() {
     Customer.fillBasket(customer, home);
-    customer.click("//li[@class='dish']//button[.='Add']");
     Customer.toCheckout(customer);
     Customer.sayWhere(customer);
     customer.click("input[value=ONLINE]");

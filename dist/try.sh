@@ -20,7 +20,7 @@ main() {
   if [ ! -f "${1-}" ]; then echo "Usage: dist/try.sh [--quick] dist/target/grapevine-VERSION.tar.gz" >&2; exit 2; fi
   package=$(readlink -f "$1")
   place=$(mktemp -d)
-  trap 'chmod -R u+w "$place" && rm -rf "$place"' EXIT
+  trap clean_up EXIT
   mkdir "$place/a place" "$place/a home"
   tar -C "$place/a place" -xzf "$package"
   chmod -R a-w "$place/a place"
@@ -40,6 +40,13 @@ main() {
     "${inside[@]}"
   fi
   echo "The package works: $(basename "$package")"
+}
+
+# If this script is interrupted, the second run may not have stopped its cluster. Only that cluster has jars in this folder.
+clean_up() {
+  pgrep -f -- "-jar $place/" | xargs --no-run-if-empty kill -KILL || true
+  chmod -R u+w "$place"
+  rm -rf "$place"
 }
 
 try() {

@@ -37,6 +37,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <jackson.version>2.21.9</jackson.version>
+    <caffeine.version>3.2.2</caffeine.version>
     <jetty.version>12.1.12</jetty.version>
     <okhttp.version>5.5.1</okhttp.version>
     <opening-hours-parser.version>0.29.0</opening-hours-parser.version>
@@ -104,6 +105,10 @@
       <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-circuitbreaker</artifactId><version>${resilience4j.version}</version>
         <!-- Only its extensions for Kotlin need it, and OkHttp asks for a newer one. -->
         <exclusions><exclusion><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib-jdk8</artifactId></exclusion></exclusions></dependency>
+      <!-- It needs its annotations only to be compiled, and other libraries ask for other versions of them. -->
+      <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version>
+        <exclusions><exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
+          <exclusion><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>ch.poole</groupId><artifactId>OpeningHoursParser</artifactId><version>${opening-hours-parser.version}</version></dependency>
       <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>${sqlite.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version>

@@ -9,6 +9,7 @@ import grapevine.ordering.state.OpenWork;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RecentListings;
+import grapevine.ordering.state.RowsOnDisk;
 import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ final class OpenWorkWriter {
     return hasOrphans;
   }
 
-  /** As {@link grapevine.ordering.state.RowsOnDisk#rowsOfOrder}. Any thread. */
+  /** As {@link RowsOnDisk#rowsOfOrder}. Any thread. */
   List<OperationRow> rowsOfOrder(OperationTable from, CallId order, List<CallId> facts) {
     try {
       List<OperationRow> rows = from.orderAndEvents(order);
@@ -68,7 +69,7 @@ final class OpenWorkWriter {
     } catch (DamagedRecordException e) {
       LOG.warn("an order is listed anew when its rows are repaired: {}", e.finding());
       isIncomplete = true;
-      return List.of();
+      throw new RowsOnDisk.Damaged(e);
     }
   }
 
@@ -142,7 +143,7 @@ final class OpenWorkWriter {
     TreeMap<Long, CallId> next = operations.calls(ORDERS, 0, ROWS_AT_ONCE);
     for (; !next.isEmpty(); next = operations.calls(ORDERS, next.lastKey(), ROWS_AT_ONCE)) {
       for (CallId order : next.values()) {
-        List<OperationRow> rows = rowsOfOrder(operations, order, OpenWork.factsOf(order));
+        List<OperationRow> rows = intactRowsOf(order);
         OrderProgress.of(order, rows).ifPresent(found -> found.listings().forEach(lists::put));
         changes += rows.stream().filter(OpenWorkWriter::isEventOrClaim).count();
         if (++orders % ORDERS_A_LOG_LINE == 0) {
@@ -165,6 +166,14 @@ final class OpenWorkWriter {
       }
     }
     return claims;
+  }
+
+  private List<OperationRow> intactRowsOf(CallId order) {
+    try {
+      return rowsOfOrder(operations, order, OpenWork.factsOf(order));
+    } catch (RowsOnDisk.Damaged e) {
+      return List.of();
+    }
   }
 
   private Optional<OperationRow> intact(CallId call) {

@@ -21,7 +21,6 @@ import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What one replica manager has executed, all of it recent, and what it answers. */
@@ -41,7 +40,9 @@ class OneReplica {
           VectorTimestamp.ZERO.with(Samples.ME, 1).withForced(1), VectorTimestamp.ZERO, 1, 9);
 
   private final OrderingState value;
-  private final Supplier<RestaurantMemory> memory;
+
+  /** Null if every answer is computed from the rows. */
+  private final RestaurantMemory memory;
 
   /** A question, written once for all states. */
   record Look(String text, Payload query) {
@@ -55,13 +56,13 @@ class OneReplica {
 
   OneReplica() {
     this.value = new OrderingState(RowsOnDisk.NONE, 0, 0, row -> {});
-    this.memory = RestaurantMemory::new;
+    this.memory = null;
   }
 
   /** Answers from memory what it can, as a process does. */
   OneReplica(RestaurantMemory lasting) {
     this.value = new OrderingState(RowsOnDisk.NONE, 0, 0, lasting::executed);
-    this.memory = () -> lasting;
+    this.memory = lasting;
   }
 
   void execute(LogRecord record) {
@@ -90,13 +91,15 @@ class OneReplica {
 
   List<String> answers(List<Look> looks) {
     ReadView view = view();
+    CommittedState state = new CommittedState(WrittenRows.NONE, view);
+    RestaurantMemory used = memory == null ? new RestaurantMemory() : memory;
     QueryAnswering answering =
-        new QueryAnswering(Samples.ME, CatalogueQueries.builtIn(), memory.get(), ProviderMode.AUTO);
+        new QueryAnswering(Samples.ME, CatalogueQueries.builtIn(), used, ProviderMode.AUTO);
     List<String> answers = new ArrayList<>();
     for (Look look : looks) {
       try {
         QueryResult result =
-            answering.answer(look.query, new CommittedState(WrittenRows.NONE, view));
+            answering.answer(look.query, memory == null ? state.uncached() : state);
         answers.add(look.text + result.answer());
       } catch (CommittedState.Outdated impossible) {
         throw new AssertionError(impossible);

@@ -4,22 +4,21 @@ import static grapevine.database.Samples.CUSTOMER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Json;
+import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Query;
-import grapevine.ordering.ReadWatched;
 import grapevine.ordering.Service;
-import grapevine.ordering.accounts.AccountQuery;
-import grapevine.ordering.accounts.Role;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.RestaurantMemory;
-import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderQuery;
-import grapevine.ordering.places.PlaceQuery;
-import grapevine.ordering.restaurants.RestaurantQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.Payload;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,39 +26,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Answers from memory are those that the rows would give (R5, R7). */
 class OrderMemoryTest {
-  private static final int SEEDS = 40;
+  private static final int SEEDS = 10;
   private static final int RECORDS = 30;
-
-  /** More than are remembered. */
-  private static final int VIEWERS = 5_000;
 
   @TempDir Path directory;
   @RegisterExtension private final OrderRows rows = new OrderRows(() -> directory);
 
   /** Some of the records are variants of the same call, of which one replaces the other (R10). */
   @Test
-  void a_changed_order_is_never_answered_from_memory() {
-    requireSameAsRead(List.of(OrderQuery.GetOrder.class, ReadWatched.class));
-  }
-
-  @Test
-  void a_changed_owner_account_setting_or_postcode_is_never_answered_from_memory() {
-    requireSameAsRead(
-        List.of(
-            AccountQuery.GetOwner.class,
-            AccountQuery.GetSession.class,
-            AccountQuery.FindAccount.class,
-            RestaurantQuery.GetDrivers.class,
-            Settings.GetSettings.class,
-            PlaceQuery.GetPostcode.class));
-  }
-
-  private static void requireSameAsRead(List<Class<?>> kinds) {
-    List<OneReplica.Look> looks =
-        Looks.all().stream()
-            .filter(query -> kinds.contains(query.getClass()))
-            .map(OneReplica.Look::of)
-            .toList();
+  void every_query_gets_the_answer_that_the_rows_give() {
+    List<OneReplica.Look> looks = OneReplica.LOOKS;
     for (long seed = 1; seed <= SEEDS; seed++) {
       List<LogRecord> records = new GeneratedRecords(new SplittableRandom(seed)).some(RECORDS);
       OneReplica reading = new OneReplica();
@@ -104,17 +80,81 @@ class OrderMemoryTest {
   }
 
   @Test
-  void the_memory_forgets_the_answers_that_were_not_asked_for_longest() {
+  void a_live_order_is_read_without_the_tables() {
+    rows.reopenWritingEveryCommit();
     rows.place("a", Service.DELIVERY, 1_000);
     rows.commit();
-    Payload first = ask(Viewer.guest(CUSTOMER));
-    Payload last = first;
-    for (int i = 0; i < VIEWERS; i++) {
-      last = ask(new Viewer("a-" + i, "a-" + i, Role.OPERATOR));
+    rows.command("a", OrderCommandKind.ACCEPT, 2_000, 50_000L);
+    rows.claim("a", "a-cora");
+    rows.commit();
+
+    OrderProgress live = live("a").orElseThrow();
+    assertThat(live.status()).isEqualTo(OrderStatus.ACCEPTED);
+    assertThat(live.claim().courier()).isEqualTo("a-cora");
+    assertThat(fromRows("a")).isEqualTo(live);
+  }
+
+  @Test
+  void a_reader_sees_no_uncommitted_change_of_a_live_order() {
+    rows.place("a", Service.DELIVERY, 1_000);
+    assertThat(live("a")).isEmpty();
+    rows.commit();
+    OrderProgress placed = fromRows("a");
+
+    rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
+    assertThat(live("a")).contains(placed);
+    rows.command("a", OrderCommandKind.PREPARE, 3_000, null);
+    assertThat(order("a")).isEqualTo(placed);
+
+    rows.commit();
+    assertThat(live("a").orElseThrow().status()).isEqualTo(OrderStatus.PREPARING);
+  }
+
+  @Test
+  void after_a_restart_an_order_is_live_again_from_its_next_event() {
+    rows.reopenWritingEveryCommit();
+    rows.place("a", Service.DELIVERY, 1_000);
+    rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
+    rows.commit();
+    OrderProgress accepted = order("a");
+    rows.reopen();
+    assertThat(live("a")).isEmpty();
+    assertThat(order("a")).isEqualTo(accepted);
+
+    rows.command("a", OrderCommandKind.PREPARE, 3_000, null);
+    rows.commit();
+    assertThat(live("a")).contains(fromRows("a"));
+  }
+
+  @Test
+  void finished_orders_leave_the_memory_and_open_ones_stay() {
+    rows.place("open", Service.DELIVERY, 1_000);
+    for (int i = 0; i < 600; i++) {
+      rows.place("k" + i, Service.DELIVERY, 1_000);
+      rows.command("k" + i, OrderCommandKind.REJECT, 2_000, null);
     }
-    assertThat(ask(new Viewer("a-" + (VIEWERS - 1), "a-" + (VIEWERS - 1), Role.OPERATOR)))
-        .isSameAs(last);
-    assertThat(ask(Viewer.guest(CUSTOMER))).isEqualTo(first).isNotSameAs(first);
+    rows.commit();
+
+    assertThat(live("open")).isPresent();
+    assertThat(live("k599")).isPresent();
+    assertThat(live("k0")).isEmpty();
+    assertThat(order("k0").status()).isEqualTo(OrderStatus.REJECTED);
+  }
+
+  private Optional<OrderProgress> live(String key) {
+    return rows.reader().newest(state -> state.liveOrder(callId(key)));
+  }
+
+  private OrderProgress order(String key) {
+    return rows.reader().newest(state -> state.order(callId(key))).orElseThrow();
+  }
+
+  private OrderProgress fromRows(String key) {
+    return rows.reader().newest(state -> state.uncached().order(callId(key))).orElseThrow();
+  }
+
+  private static CallId callId(String key) {
+    return CanonicalHash.callIdOf(Samples.orderId(key)).orElseThrow();
   }
 
   private Payload ask(Viewer viewer) {

@@ -230,6 +230,7 @@ class QueryReaderTest {
     Samples.change(
         directory,
         "UPDATE operation SET row = CAST(substr(row, 1, 200) || '?' || substr(row, 202) AS BLOB)");
+    data.reopen(); // Until then the order is in memory.
     assertThatThrownBy(() -> order("a"))
         .isInstanceOfSatisfying(
             DamagedRecordException.class, e -> assertThat(e.table()).isEqualTo("operation"));

@@ -1,11 +1,11 @@
 package grapevine.frontend.api;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import grapevine.common.Caches;
 import grapevine.common.Json;
-import grapevine.common.LastUsed;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.ordering.Answer;
 import grapevine.protocol.Payload;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -21,7 +21,7 @@ public final class BodyCache<A extends Answer> {
 
   private final Function<Seen<A>, Object> shown;
 
-  private final Map<Key, byte[]> bodies = LastUsed.map(BODIES_MAX);
+  private final Cache<Key, byte[]> bodies = Caches.ofSize(BODIES_MAX);
 
   /**
    * @param shown what clients see. It must depend on nothing but the answer and its durability
@@ -43,7 +43,7 @@ public final class BodyCache<A extends Answer> {
    */
   byte[] of(Payload answer, int durability, Supplier<Seen<A>> reading) {
     Key key = new Key(answer, durability, answer.fingerprint(durability));
-    byte[] known = bodies.get(key);
+    byte[] known = bodies.getIfPresent(key);
     if (known != null) {
       return known;
     }

@@ -1,6 +1,5 @@
 package grapevine.ordering.answer;
 
-import grapevine.common.Json;
 import grapevine.ordering.Answer;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedFacts.DecisionFact;
@@ -18,7 +17,6 @@ import grapevine.ordering.cluster.Settings;
 import grapevine.ordering.cluster.SettingsFact;
 import grapevine.ordering.orders.Limits;
 import grapevine.ordering.orders.OrderFacts;
-import grapevine.ordering.orders.OrderFacts.ClaimFact;
 import grapevine.ordering.orders.OrderFacts.QuarterLimitFact;
 import grapevine.ordering.orders.OrderFacts.QuartersFact;
 import grapevine.ordering.orders.Quarter;
@@ -28,8 +26,6 @@ import grapevine.ordering.restaurants.RestaurantQuery;
 import grapevine.ordering.restaurants.StockFacts;
 import grapevine.ordering.restaurants.StockFacts.StockFact;
 import grapevine.ordering.state.CommittedState;
-import grapevine.ordering.state.Fact;
-import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.vouchers.GetVoucher;
 import grapevine.ordering.vouchers.VoucherCode;
 import grapevine.ordering.vouchers.VoucherFacts;
@@ -45,15 +41,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Reads the facts that forced updates have left, from one committed state. */
-public record FactReader(CommittedState committed, FactMemory memory, boolean isDemo) {
+public record FactReader(CommittedState committed, boolean isDemo) {
   /** The longest preparation and way that an order can have. */
   private static final long TODAY_MILLIS_MAX = TimeUnit.HOURS.toMillis(8);
 
-  /**
-   * For a performer or a cause. Nobody tells its memory of new rows, so it serves one state only.
-   */
+  /** For a performer or a cause. */
   public static FactReader once(CommittedState state, boolean isDemo) {
-    return new FactReader(state, new FactMemory(new LastRows()), isDemo);
+    return new FactReader(state, isDemo);
   }
 
   public Answer name(NameKind kind, String name) throws CommittedState.Outdated {
@@ -76,21 +70,6 @@ public record FactReader(CommittedState committed, FactMemory memory, boolean is
         : find(AccountFacts.nameKey(kind, name.alike()), NameFact.class);
   }
 
-  /**
-   * @param forced the number of the command that decided it
-   */
-  public record Claim(String courier, long forced) {}
-
-  /** Empty if nobody has the delivery. */
-  public Optional<Claim> claimOf(String orderId) throws CommittedState.Outdated {
-    String key = OrderFacts.claimKey(orderId);
-    return row(key)
-        .flatMap(
-            row ->
-                Optional.ofNullable(Json.readOwn(Fact.valueIn(row, key), ClaimFact.class).courier())
-                    .map(courier -> new Claim(courier, row.indexEntry().atMillis())));
-  }
-
   /** Empty while the restaurant belongs to nobody. */
   public Optional<String> ownerOf(String restaurantId) throws CommittedState.Outdated {
     return remembered(AccountFacts.ownerKey(restaurantId), OwnerFact.class)
@@ -109,7 +88,7 @@ public record FactReader(CommittedState committed, FactMemory memory, boolean is
 
   /** For facts that many queries need, and that hardly ever change. */
   public <T> Optional<T> remembered(String key, Class<T> type) throws CommittedState.Outdated {
-    return memory.get(key, () -> Fact.callId(key).high(), committed, () -> find(key, type));
+    return committed.cached(key, () -> find(key, type));
   }
 
   public Answer stock(String restaurantId, List<String> itemIds) throws CommittedState.Outdated {
@@ -209,11 +188,7 @@ public record FactReader(CommittedState committed, FactMemory memory, boolean is
   }
 
   public <T> Optional<T> find(String key, Class<T> type) throws CommittedState.Outdated {
-    return isAnyDecided() ? committed.fact(key, type) : Optional.empty();
-  }
-
-  private Optional<OperationRow> row(String key) throws CommittedState.Outdated {
-    return isAnyDecided() ? committed.operation(Fact.callId(key)) : Optional.empty();
+    return committed.fact(key, type);
   }
 
   /** Saves look-ups: there are no facts before the first forced update. */

@@ -1,8 +1,5 @@
 package grapevine.ordering.answer;
 
-import grapevine.common.Json;
-import grapevine.common.release.FeatureLevel;
-import grapevine.ordering.Answer;
 import grapevine.ordering.catalogue.CatalogueQueries;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.OrderReader.Safety;
@@ -29,7 +26,8 @@ public record QueryAnswering(
       return known.get();
     }
     Safety safety = safety(state.timestamps());
-    return result(read(query, state, safety), state.timestamps(), safety);
+    QueryAnswers answers = new QueryAnswers(state, safety, catalogue, restaurants, providers);
+    return result(answers.answer(query), state.timestamps(), safety);
   }
 
   /** The same result as {@link #answer} if it is remembered, and empty otherwise. Reads no row. */
@@ -51,16 +49,6 @@ public record QueryAnswering(
     return new QueryResult(answer, timestamps.value(), timestamps.lamport(), safety.durability());
   }
 
-  private Payload read(Payload query, CommittedState state, Safety safety)
-      throws CommittedState.Outdated {
-    Answer answer =
-        new QueryAnswers(state, safety, catalogue, restaurants, providers).answer(query);
-    // R26: a front end of an earlier release refuses fields that it does not know.
-    Payload readable = Payload.of(Json.bytes(answer, FeatureLevel.viewOf(state.level())));
-    restaurants.orders().keep(query, state, safety, answer, readable);
-    return readable;
-  }
-
   /** Whether {@link #readAhead} has anything to do. */
   public boolean isAnyUnread() {
     return restaurants.isAnyUnread() || restaurants.takings().ahead().isAny();
@@ -73,7 +61,7 @@ public record QueryAnswering(
    */
   public boolean readAhead(CommittedState state) throws CommittedState.Outdated {
     OrderReader orders = new OrderReader(state, new Safety(state.timestamps().settled(), 1));
-    FactReader facts = new FactReader(state, restaurants.facts(), catalogue.catalogue().isDemo());
+    FactReader facts = new FactReader(state, catalogue.catalogue().isDemo());
     return new KitchenReader(state, restaurants, catalogue.catalogue()).readAhead()
         || new TakingsReader(state, orders, facts, restaurants.takings()).readAhead();
   }

@@ -2,6 +2,7 @@ package grapevine.ordering.answer;
 
 import grapevine.common.Json;
 import grapevine.common.JsonRefused;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Answer;
 import grapevine.ordering.Query;
 import grapevine.ordering.ReadWatched;
@@ -66,14 +67,27 @@ record QueryAnswers(
     CatalogueQueries catalogue,
     RestaurantMemory memory,
     ProviderMode providers) {
-  Answer answer(Payload payload) throws CommittedState.Outdated {
+  /** The answer, ready to be sent. */
+  Payload answer(Payload payload) throws CommittedState.Outdated {
     Query<?> query;
     try {
       query = Json.readOwn(payload.bytes(), Query.class);
     } catch (JsonRefused e) {
-      return new Answer.Invalid(e.code(), e.pointer(), e.getMessage());
+      return encode(new Answer.Invalid(e.code(), e.pointer(), e.getMessage()));
     }
-    return answer(query);
+    return query instanceof OrderQuery.GetOrder get
+        ? memory.orders().read(payload, committed, safety, () -> orders().order(get), this::encode)
+        : encode(answer(query));
+  }
+
+  // R26: a front end of an earlier release refuses fields that it does not know.
+  private Payload encode(Answer answer) {
+    return Payload.of(Json.bytes(answer, FeatureLevel.viewOf(committed.level())));
+  }
+
+  private OrderAnswers orders() {
+    FactReader facts = new FactReader(committed, catalogue.catalogue().isDemo());
+    return new OrderAnswers(committed, new OrderReader(committed, safety), facts);
   }
 
   private Answer answer(Query<?> query) throws CommittedState.Outdated {
@@ -86,9 +100,9 @@ record QueryAnswers(
   }
 
   private Answer ofFeature(Query<?> query) throws CommittedState.Outdated {
-    OrderReader reader = new OrderReader(committed, safety);
-    FactReader facts = new FactReader(committed, memory.facts(), catalogue.catalogue().isDemo());
-    OrderAnswers orders = new OrderAnswers(committed, reader, facts, memory.orders());
+    OrderAnswers orders = orders();
+    OrderReader reader = orders.orders();
+    FactReader facts = orders.facts();
     WorkLists lists = new WorkLists(committed);
     KitchenReader kitchens = new KitchenReader(committed, memory, catalogue.catalogue());
     AreaAnswers areas = new AreaAnswers(lists, orders, kitchens);

@@ -38,7 +38,7 @@ public record Registers(CommittedState committed) {
     return newestRow(type, register, kind, isAsked).map(Written::value);
   }
 
-  /** A restaurant's choice that every order needs. {@link LastRows} must know its kind. */
+  /** A restaurant's choice that every order needs. */
   public static <T extends Operation> Optional<T> remembered(
       Class<T> type,
       OperationKind kind,
@@ -47,11 +47,9 @@ public record Registers(CommittedState committed) {
       FactReader facts)
       throws CommittedState.Outdated {
     return facts
-        .memory()
-        .get(
+        .committed()
+        .cached(
             kind.label() + "/" + restaurantId,
-            () -> kind.register(restaurantId),
-            facts.committed(),
             () ->
                 new Registers(facts.committed())
                     .newest(

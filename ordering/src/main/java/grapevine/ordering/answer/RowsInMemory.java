@@ -31,6 +31,7 @@ import java.util.Optional;
 public final class RowsInMemory {
   private final RecentRows rows = new RecentRows();
   private final OpenWork openWork = new OpenWork(RowsOnDisk.NONE);
+  private final RestaurantMemory memory = new RestaurantMemory();
   private long sequence;
 
   public void put(LogRecord record) {
@@ -53,6 +54,7 @@ public final class RowsInMemory {
     Optional<OperationRow> replaced = rows.newest(row.callId());
     rows.put(row);
     openWork.executed(row, replaced, rows);
+    memory.executed(row);
     sequence = Math.max(sequence, row.sequence());
   }
 
@@ -61,8 +63,7 @@ public final class RowsInMemory {
    */
   public QueryResult answer(Payload query, MemberId me, Timestamps timestamps) {
     try {
-      return new QueryAnswering(
-              me, CatalogueQueries.builtIn(), new RestaurantMemory(), ProviderMode.OFFLINE)
+      return new QueryAnswering(me, CatalogueQueries.builtIn(), memory, ProviderMode.OFFLINE)
           .answer(query, stateAt(timestamps));
     } catch (CommittedState.Outdated impossible) {
       throw new IllegalStateException("there are no tables to be outdated", impossible);

@@ -99,7 +99,7 @@ final class WatchAnswers {
   }
 
   private WatchResult order(String orderId, List<Long> known) throws CommittedState.Outdated {
-    Optional<Found> found = orders.findWatched(orderId);
+    Optional<Found> found = orders.findAny(orderId);
     if (found.isEmpty()) {
       return new WatchResult(List.of(), null, false, null, null);
     }
@@ -137,7 +137,7 @@ final class WatchAnswers {
       throws CommittedState.Outdated {
     WatchResult.Body body = bodies.get(listing.version());
     if (body == null) {
-      Optional<Found> found = orders.findWatched(listing.orderId());
+      Optional<Found> found = orders.findAny(listing.orderId());
       if (found.isEmpty()) {
         return Optional.empty();
       }
@@ -168,7 +168,7 @@ final class WatchAnswers {
   }
 
   private WatchResult.Body send(Found found) {
-    bytes += found.bytes();
+    bytes += found.progress().bytes();
     return bodies.computeIfAbsent(
         found.version(), version -> new WatchResult.Body(version, found.order(), null));
   }

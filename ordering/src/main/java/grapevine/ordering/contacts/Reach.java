@@ -1,7 +1,6 @@
 package grapevine.ordering.contacts;
 
 import grapevine.ordering.answer.CommittedStates;
-import grapevine.ordering.answer.FactReader;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
@@ -10,8 +9,6 @@ import grapevine.ordering.state.RowIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /**
  * Says whether anybody is to be told of an order that is placed now. Every order asks this, so the
@@ -25,9 +22,7 @@ public record Reach(ContactReader contacts) {
   public boolean hasCustomers() throws CommittedState.Outdated {
 
     return remembered(
-        "customers",
-        () -> ContactKeys.CUSTOMERS,
-        state -> hasRow(state, SetEmail.KIND) || hasRow(state, SetSubscription.KIND));
+        "customers", state -> hasRow(state, SetEmail.KIND) || hasRow(state, SetSubscription.KIND));
   }
 
   public boolean hasCustomer(String customerId) throws CommittedState.Outdated {
@@ -37,9 +32,7 @@ public record Reach(ContactReader contacts) {
 
   public boolean hasKitchen(String restaurantId) throws CommittedState.Outdated {
     return remembered(
-        "kitchen/" + restaurantId,
-        () -> ContactKeys.ofKitchen(restaurantId),
-        state -> !contacts.ofKitchen(restaurantId).isEmpty());
+        "kitchen/" + restaurantId, state -> !contacts.ofKitchen(restaurantId).isEmpty());
   }
 
   public boolean hasCouriers() throws CommittedState.Outdated {
@@ -63,7 +56,6 @@ public record Reach(ContactReader contacts) {
   private Areas areas() throws CommittedState.Outdated {
     return remembered(
         "couriers",
-        () -> ContactKeys.COURIERS,
         state -> {
           List<PushSubscription.Area> areas = new ArrayList<>();
           contacts.ofCouriers().forEach(each -> areas.add(each.push().area()));
@@ -72,16 +64,9 @@ public record Reach(ContactReader contacts) {
         });
   }
 
-  private <T> T remembered(String name, LongSupplier audience, CommittedStates.Reading<T> reading)
+  private <T> T remembered(String name, CommittedStates.Reading<T> reading)
       throws CommittedState.Outdated {
-    FactReader facts = contacts.facts();
-    return facts
-        .memory()
-        .get(
-            "contacts/" + name,
-            audience,
-            facts.committed(),
-            () -> Optional.of(reading.of(facts.committed())))
-        .orElseThrow();
+    CommittedState state = contacts.facts().committed();
+    return state.cached("contacts/" + name, () -> reading.of(state));
   }
 }

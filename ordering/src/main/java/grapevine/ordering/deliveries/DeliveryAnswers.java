@@ -7,6 +7,7 @@ import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderAnswers;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderPage;
+import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.orders.OrderRights;
@@ -47,7 +48,8 @@ public record DeliveryAnswers(
       return new Answer.NotFound("ORDER_UNKNOWN", "there is no order with this id");
     }
     Order order = found.get().order();
-    String claimant = facts.claimOf(order.id()).map(FactReader.Claim::courier).orElse(null);
+    OrderProgress.Claim claim = found.get().progress().claim();
+    String claimant = claim == null ? null : claim.courier();
     return new DeliveryQuery.FoundClaim(
         get.orderId(),
         order.service(),

@@ -40,7 +40,7 @@ public record MailReader(FactReader facts, ReceiptReader receipts) {
         new ReceiptReader(
             state,
             OrderAnswers.once(facts),
-            new KitchenReader(state, new RestaurantMemory(), catalogue),
+            new KitchenReader(state.uncached(), new RestaurantMemory(), catalogue),
             catalogue));
   }
 

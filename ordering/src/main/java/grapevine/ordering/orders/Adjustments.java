@@ -1,6 +1,5 @@
 package grapevine.ordering.orders;
 
-import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.answer.CommittedStates;
 import grapevine.ordering.orders.OrderReader.Found;
@@ -9,7 +8,6 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
-import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -57,10 +55,8 @@ public final class Adjustments implements AutoCloseable {
     if (found.isEmpty()) {
       return NONE;
     }
-    CallId callId = CanonicalHash.callIdOf(orderId).orElseThrow();
     Reserved has = reservation.get().reserved();
-    Reserved right =
-        OrderProgress.of(callId, state.orderAndEvents(callId)).orElseThrow().rightlyReserved();
+    Reserved right = found.get().progress().rightlyReserved();
     if (right == has) {
       return NONE;
     }

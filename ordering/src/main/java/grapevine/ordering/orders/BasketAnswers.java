@@ -89,7 +89,7 @@ public record BasketAnswers(
     Answer prepared =
         new OrderQuery.Prepared(
             existing.map(Found::order).orElse(null),
-            existing.map(Found::requestHash).orElse(null),
+            existing.map(found -> found.placed().requestHash()).orElse(null),
             // Null only if the order exists, and its key was used again for an unknown restaurant.
             quote.orElse(null),
             restaurant.map(Restaurant::name).orElse(null),

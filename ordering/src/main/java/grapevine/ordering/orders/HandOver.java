@@ -6,8 +6,6 @@ import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.Rfc3339;
 import grapevine.ordering.state.OperationKind;
-import grapevine.ordering.state.OperationRow;
-import java.util.Comparator;
 import java.util.Locale;
 
 /**
@@ -21,10 +19,6 @@ public record HandOver(String orderId, String driver, Actor by, long atMillis)
     implements OrderEvent {
   static final OperationType TYPE =
       new OperationType("hand-over", HandOver.class, OperationKind.ORDER_EVENT, OrderEvent::index);
-
-  /** The last row is the one that counts. */
-  static final Comparator<OperationRow> SEQUENCE =
-      Comparator.comparingLong(OperationRow::lamport).thenComparing(OperationRow::callId);
 
   public HandOver {
     CanonicalHash.requireOrderId(orderId);

@@ -163,10 +163,10 @@ public record Order(
         arrival);
   }
 
-  /** The same order after one more event. */
-  public Order after(OrderStatus next, Event event) {
+  /** The same order with a new status and a longer history. */
+  public Order after(OrderStatus next, List<Event> more) {
     List<Event> all = new ArrayList<>(events);
-    all.add(event);
+    all.addAll(more);
     return copy(
             next.publicName(),
             settled,
@@ -264,12 +264,12 @@ public record Order(
   }
 
   /** The same order when its food was handed over because it was shown as paid online. */
-  public Order completedAsPaid() {
+  Order completedAsPaid() {
     return with(events, paymentOrAtDoor().completed(true, null));
   }
 
   /** The same order, ready for an operator's correction: what was collected stays what it was. */
-  public Order withCollectedFixed() {
+  Order withCollectedFixed() {
     OrderPayment known = paymentOrAtDoor();
     return known.handedOverAsPaid() != null || known.collectedPence() != null
         ? this

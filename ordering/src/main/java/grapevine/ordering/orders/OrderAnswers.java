@@ -1,12 +1,10 @@
 package grapevine.ordering.orders;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.answer.LastRows;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
@@ -23,17 +21,16 @@ import java.util.function.Function;
  * Answers queries about orders for those who may see them, such as their customers, restaurants and
  * couriers.
  */
-public record OrderAnswers(
-    CommittedState committed, OrderReader orders, FactReader facts, OrderMemory memory) {
+public record OrderAnswers(CommittedState committed, OrderReader orders, FactReader facts) {
   /** The most orders that one page of a customer's list passes over. */
   private static final int LOOKED_AT_MAX = 500;
 
-  /** As {@link FactReader#once}. */
+  /** For a reader that answers no query, and so shows no durability. */
   public static OrderAnswers once(FactReader facts) {
     CommittedState state = facts.committed();
     OrderReader orders =
         new OrderReader(state, new OrderReader.Safety(state.timestamps().settled(), 1));
-    return new OrderAnswers(state, orders, facts, new OrderMemory(new LastRows()));
+    return new OrderAnswers(state, orders, facts);
   }
 
   /** An order, and the roles in which the viewer may act on it. */
@@ -51,24 +48,8 @@ public record OrderAnswers(
 
   /** The same, also for an order that only its customer sees. */
   public Optional<Found> findAny(String orderId) throws CommittedState.Outdated {
-    Optional<Found> known = memory.findWatched(orderId, committed, orders.safety());
-    return known.isPresent() ? known : read(orderId);
-  }
-
-  /** Finds any order, also an unpaid one, and remembers it. */
-  public Optional<Found> findWatched(String orderId) throws CommittedState.Outdated {
-    Optional<Found> known = memory.findWatched(orderId, committed, orders.safety());
-    if (known.isPresent()) {
-      return known;
-    }
-    Optional<Found> found = read(orderId);
-    found.ifPresent(order -> memory.keepWatched(order, committed));
-    return found;
-  }
-
-  private Optional<Found> read(String orderId) throws CommittedState.Outdated {
     Optional<Found> found = orders.find(orderId);
-    return found.isPresent() ? Optional.of(withCourier(found.get())) : found;
+    return found.isPresent() ? Optional.of(withCourierName(found.get())) : found;
   }
 
   /** Empty if there is no such order, or the viewer may not see it. */
@@ -107,7 +88,7 @@ public record OrderAnswers(
   /** Finds an order of this customer. Empty if it belongs to another customer. */
   public Optional<Found> own(String orderId, String customerId) throws CommittedState.Outdated {
     Optional<Found> found = orders.find(orderId, customerId);
-    return found.isPresent() ? Optional.of(withCourier(found.get())) : found;
+    return found.isPresent() ? Optional.of(withCourierName(found.get())) : found;
   }
 
   /**
@@ -135,7 +116,7 @@ public record OrderAnswers(
         if (shown.size() == list.limit()) {
           return new OrderQuery.FoundOrders(new OrderPage(shown, lastShown.encode()));
         }
-        shown.add(withCourier(found.get()).order());
+        shown.add(withCourierName(found.get()).order());
         lastShown = at;
       }
       if (rows.size() < atOnce) {
@@ -145,14 +126,9 @@ public record OrderAnswers(
     return new OrderQuery.FoundOrders(new OrderPage(shown, at.encode()));
   }
 
-  private Found withCourier(Found found) throws CommittedState.Outdated {
+  private Found withCourierName(Found found) throws CommittedState.Outdated {
     Order order = found.order();
-    Optional<FactReader.Claim> claim =
-        order.service() == Service.DELIVERY ? facts.claimOf(order.id()) : Optional.empty();
-    String courier =
-        order.courier() != null
-            ? order.courier()
-            : claim.map(FactReader.Claim::courier).orElse(null);
+    String courier = order.courier();
     if (courier == null) {
       return found;
     }
@@ -160,8 +136,8 @@ public record OrderAnswers(
     String name = account.map(Account::name).orElse(null);
     // Front ends keep an order until its version changes, and the courier's name with it.
     boolean isErased = account.filter(Account::hasLostName).isPresent();
-    return found.withCourier(
-        courier, name, claim.map(FactReader.Claim::forced).orElse(0L) + (isErased ? 1 : 0));
+    Order named = order.withCourier(courier, name, order.handedOver() != null);
+    return new Found(named, found.progress(), found.version() + (isErased ? 1 : 0));
   }
 
   /**

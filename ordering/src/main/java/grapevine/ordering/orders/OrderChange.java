@@ -9,46 +9,24 @@ import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * A row that changes an order: one of its events, the fact that says who has claimed it, its
- * reservation, its book, or what is announced of it.
+ * A row that changes an order, parsed: one of its events, or a fact about it. Exactly one of the
+ * last five fields is not null.
  *
- * @param target the status to join with the order's; the lowest if the row leaves it as it is
- * @param reserved null unless the row is the order's reservation
- * @param handed null unless the row is a hand-over
- * @param event null if the row is a fact
- * @param book null unless the row is the order's book
- * @param announced null unless the row says what webhooks have been told
+ * @param claim who has claimed the delivery
+ * @param reserved what the order has of its reservation
+ * @param announced what webhooks have been told
  */
 public record OrderChange(
     CallId order,
     OperationRow row,
-    OrderStatus target,
-    Cooking cooking,
-    Reserved reserved,
-    OrderProgress.Handed handed,
     Operation event,
+    OrderFacts.ClaimFact claim,
+    Reserved reserved,
     Payment book,
     WebhookFacts.Announced announced) {
-  private static final Set<OrderStatus> COOKED =
-      EnumSet.of(
-          OrderStatus.PREPARING,
-          OrderStatus.READY,
-          OrderStatus.OUT_FOR_DELIVERY,
-          OrderStatus.DELIVERY_FAILED,
-          OrderStatus.COMPLETED);
-
-  /** What an event says about the order's portions. Of two, the later constant counts. */
-  enum Cooking {
-    NOT_BEGUN,
-    BEGUN,
-    /** The kitchen began too late: another order had got the portions. */
-    STOPPED
-  }
 
   /** Empty for any other row, and for one that this release cannot read. */
   public static Optional<OrderChange> of(OperationRow row) {
@@ -58,50 +36,40 @@ public record OrderChange(
     if (row.indexEntry().kind() != OperationKind.ORDER_EVENT) {
       return Optional.empty();
     }
-    return row.as(Operation.class).flatMap(event -> ofEvent(row, event));
+    return row.as(Operation.class)
+        .flatMap(
+            event ->
+                CanonicalHash.callIdOf(event.orderId())
+                    .map(order -> new OrderChange(order, row, event, null, null, null, null)));
   }
 
   boolean isClaim() {
-    return event == null && reserved == null && book == null && announced == null;
+    return claim != null;
   }
 
   private static Optional<OrderChange> ofFact(OperationRow row, String key) {
+    Optional<String> claimed = OrderFacts.orderOfClaim(key);
     Optional<String> reserving = OrderFacts.orderOfReservation(key);
-    Reserved reserved =
-        reserving.isEmpty()
-            ? null
-            : Json.readOwn(Fact.valueIn(row, key), Reservation.class).reserved();
     Optional<String> paid = Payment.orderOf(key);
-    Payment book = paid.isEmpty() ? null : Json.readOwn(Fact.valueIn(row, key), Payment.class);
     Optional<String> told = WebhookFacts.orderOfAnnounced(key);
-    WebhookFacts.Announced announced =
-        told.isEmpty() ? null : Json.readOwn(Fact.valueIn(row, key), WebhookFacts.Announced.class);
-    return reserving
+    return claimed
+        .or(() -> reserving)
         .or(() -> paid)
         .or(() -> told)
-        .or(() -> OrderFacts.orderOfClaim(key))
         .flatMap(CanonicalHash::callIdOf)
         .map(
             order ->
                 new OrderChange(
                     order,
                     row,
-                    OrderStatus.LOWEST,
-                    Cooking.NOT_BEGUN,
-                    reserved,
                     null,
-                    null,
-                    book,
-                    announced));
+                    claimed.isEmpty() ? null : value(row, key, OrderFacts.ClaimFact.class),
+                    reserving.isEmpty() ? null : value(row, key, Reservation.class).reserved(),
+                    paid.isEmpty() ? null : value(row, key, Payment.class),
+                    told.isEmpty() ? null : value(row, key, WebhookFacts.Announced.class)));
   }
 
-  private static Optional<OrderChange> ofEvent(OperationRow row, Operation event) {
-    OrderStatus target = event instanceof OrderEvent known ? known.target() : OrderStatus.LOWEST;
-    Cooking begun = COOKED.contains(target) ? Cooking.BEGUN : Cooking.NOT_BEGUN;
-    Cooking cooking = event instanceof AdjustReservation ? Cooking.STOPPED : begun;
-    OrderProgress.Handed handed =
-        event instanceof HandOver to ? new OrderProgress.Handed(row, to.driver()) : null;
-    return CanonicalHash.callIdOf(event.orderId())
-        .map(id -> new OrderChange(id, row, target, cooking, null, handed, event, null, null));
+  private static <T> T value(OperationRow row, String key, Class<T> type) {
+    return Json.readOwn(Fact.valueIn(row, key), type);
   }
 }

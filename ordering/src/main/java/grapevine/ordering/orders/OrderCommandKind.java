@@ -23,11 +23,6 @@ public enum OrderCommandKind {
   /** The customer cancels an order that the kitchen has shortened. Clients send CANCEL. */
   DECLINE;
 
-  /** Whether the time of arrival is reckoned from this command on. */
-  public boolean isMilestone() {
-    return this == ACCEPT || this == READY || this == PICK_UP;
-  }
-
   /** The word in the path, such as {@code pick-up}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -1,11 +1,14 @@
 package grapevine.ordering.orders;
 
+import grapevine.common.Hash128;
+import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
-import grapevine.ordering.Timing;
+import grapevine.ordering.payments.Payment;
 import grapevine.ordering.places.OfferCell;
 import grapevine.ordering.places.Position;
 import grapevine.ordering.restaurants.Drivers;
+import grapevine.ordering.state.Fact;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
@@ -13,36 +16,38 @@ import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.protocol.CallId;
-import java.nio.charset.StandardCharsets;
+import grapevine.protocol.Dot;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * What decides in which lists an order stands. It follows from the order's rows, in whatever
- * sequence they are added.
+ * The state of an order. It follows from the order's rows, in whatever sequence they are added by
+ * {@link #after}. It gives the order as people see it, and its entries in the lists of open work.
  *
+ * @param events the oldest first
  * @param ofEvents the status without what the book of money says
- * @param acceptedAtMillis the time under which its first acceptance is indexed; null before that
- * @param claim the indexEntry of its claim; null while no courier has it
- * @param handed the hand-over that counts; null without one
+ * @param claim null while no courier has claimed it
  * @param reserved what it has of its reservation; null without one
  * @param rowsHash the sum of the content hashes of the order and its events
+ * @param bytes the size of these rows
  */
 public record OrderProgress(
     Placed placed,
+    List<Event> events,
     OrderStatus ofEvents,
-    Long acceptedAtMillis,
-    IndexEntry claim,
-    Handed handed,
-    OrderChange.Cooking cooking,
+    Claim claim,
     Reserved reserved,
     Paying paying,
     Announcing announcing,
-    long rowsHash) {
+    long rowsHash,
+    int bytes) {
+
   private static final long DELIVERIES = Subjects.ofDeliveries();
   private static final long UNANSWERED = Subjects.ofUnanswered();
   private static final long BOOKS_BEHIND = Subjects.ofBooksBehind();
@@ -53,32 +58,45 @@ public record OrderProgress(
   public static final Set<OrderStatus> OFFERED =
       Set.of(OrderStatus.ACCEPTED, OrderStatus.PREPARING, OrderStatus.READY);
 
-  /**
-   * What the row of the order itself says.
-   *
-   * @param delivery null for a collection
-   */
-  public record Placed(
-      CallId order, IndexEntry indexEntry, boolean isForLater, Delivery delivery) {}
+  private static final Set<OrderStatus> COOKED =
+      EnumSet.of(
+          OrderStatus.PREPARING,
+          OrderStatus.READY,
+          OrderStatus.OUT_FOR_DELIVERY,
+          OrderStatus.DELIVERY_FAILED,
+          OrderStatus.COMPLETED);
+
+  private static final Comparator<Event> BY_TIME =
+      Comparator.comparingLong((Event event) -> event.operation.atMillis())
+          .thenComparing(Event::callId);
+  private static final Comparator<Event> BY_LAMPORT =
+      Comparator.comparingLong(Event::lamport).thenComparing(Event::callId);
 
   /**
-   * @param offers the key of its restaurant's offers
+   * The order's own row.
+   *
+   * @param facts null if this release cannot read it. Then the order is listed, but not shown
    */
-  record Delivery(long offers, long cell, Position pickUp, String district, Drivers drivers) {
-    /** The keys of the lists in which couriers find it by their area. */
-    List<Long> areas() {
-      if (district == null) {
-        return List.of(cell);
-      }
-      long inDistrict = Subjects.ofOffersIn(district);
-      return pickUp == null ? List.of(inDistrict) : List.of(cell, inDistrict);
+  public record Placed(CallId order, IndexEntry indexEntry, Dot dot, PlaceOrder facts) {
+    public boolean isForLater() {
+      return facts != null && facts.timing() != null && facts.timing().dueAtMillis() != null;
+    }
+
+    boolean isDelivery() {
+      return facts != null && facts.service() == Service.DELIVERY;
     }
   }
 
   /**
-   * @param driver null if the restaurant has taken the delivery back
+   * @param indexedAtMillis as {@link IndexEntry#atMillis}
    */
-  record Handed(OperationRow row, String driver) {}
+  public record Event(
+      CallId callId, long lamport, Dot dot, long indexedAtMillis, OrderEvent operation) {}
+
+  /**
+   * @param forced the number of the command that decided it
+   */
+  public record Claim(String courier, long forced) {}
 
   /**
    * @param rows the order, its events and its facts, as far as they are there
@@ -103,56 +121,25 @@ public record OrderProgress(
     if (placed == null) {
       return Optional.empty();
     }
-    OrderProgress progress = placed(placed, placed.as(PlaceOrder.class), start);
+    OrderProgress progress = placed(placed, start);
     for (OrderChange change : changes) {
       progress = progress.after(change);
     }
     return Optional.of(progress);
   }
 
-  /**
-   * An order without events, only for its {@link #listings}. Most are offered to nobody yet, so its
-   * body is parsed only if it may be for later, accepted already, unpaid, or to be announced.
-   */
-  public static OrderProgress ofNew(OperationRow row) {
-    String body = new String(row.body().bytes(), StandardCharsets.ISO_8859_1);
-    boolean mayBeForLater = body.contains("dueAtMillis");
-    boolean isParsed =
-        mayBeForLater
-            || body.contains("announced")
-            || body.contains("byTelephone")
-            || PlaceOrder.mayPayOnline(body);
-    return placed(row, isParsed ? row.as(PlaceOrder.class) : Optional.empty(), null);
-  }
-
-  private static OrderProgress placed(
-      OperationRow row, Optional<PlaceOrder> facts, StartTelling start) {
-    boolean isForLater = facts.map(PlaceOrder::timing).map(Timing::dueAtMillis).isPresent();
-    Delivery delivery =
-        facts
-            .filter(order -> order.service() == Service.DELIVERY)
-            .map(
-                order ->
-                    new Delivery(
-                        Subjects.ofOffers(order.restaurantId()),
-                        OfferCell.of(order.pickUp()).key(),
-                        order.pickUp(),
-                        order.district(),
-                        order.privacyOrNone().drivers()))
-            .orElse(null);
-    Placed placed = new Placed(row.callId(), row.indexEntry(), isForLater, delivery);
-    OrderStatus status = facts.map(PlaceOrder::firstStatus).orElse(OrderStatus.PLACED);
+  private static OrderProgress placed(OperationRow row, StartTelling start) {
+    Optional<PlaceOrder> facts = row.as(PlaceOrder.class);
     return new OrderProgress(
-        placed,
-        status,
-        status == OrderStatus.ACCEPTED ? row.indexEntry().atMillis() : null,
+        new Placed(row.callId(), row.indexEntry(), row.dot(), facts.orElse(null)),
+        List.of(),
+        facts.map(PlaceOrder::firstStatus).orElse(OrderStatus.PLACED),
         null,
-        null,
-        OrderChange.Cooking.NOT_BEGUN,
         null,
         facts.map(Paying::of).orElse(Paying.NOT_ONLINE),
         facts.map(order -> Announcing.of(order, start)).orElse(Announcing.NOTHING),
-        row.contentHash());
+        row.contentHash(),
+        row.body().length());
   }
 
   public OrderStatus status() {
@@ -164,46 +151,113 @@ public record OrderProgress(
    * earlier events, so only {@link #of} takes it.
    */
   public OrderProgress after(OrderChange change) {
-    IndexEntry indexEntry = change.row().indexEntry();
-    if (indexEntry.kind() == OperationKind.FACT) {
-      IndexEntry newClaim = indexEntry.audience() == null ? null : indexEntry;
+    OperationRow row = change.row();
+    if (!(change.event() instanceof OrderEvent event)) {
       return new OrderProgress(
           placed,
+          events,
           ofEvents,
-          acceptedAtMillis,
-          change.isClaim() ? newClaim : claim,
-          handed,
-          cooking,
+          change.isClaim() ? claimIn(change) : claim,
           change.reserved() == null ? reserved : change.reserved(),
-          change.book() == null ? paying : paying.with(change.book(), change.row()),
+          change.book() == null ? paying : paying.with(change.book(), row),
           announcing.after(change),
-          rowsHash);
+          rowsHash,
+          bytes);
     }
-    boolean isFirstAcceptance =
-        change.target() == OrderStatus.ACCEPTED
-            && (acceptedAtMillis == null || indexEntry.atMillis() < acceptedAtMillis);
+    List<Event> all = new ArrayList<>(events);
+    all.add(new Event(row.callId(), row.lamport(), row.dot(), row.indexEntry().atMillis(), event));
+    all.sort(BY_TIME);
     return new OrderProgress(
         placed,
-        ofEvents.join(change.target()),
-        isFirstAcceptance ? Long.valueOf(indexEntry.atMillis()) : acceptedAtMillis,
+        List.copyOf(all),
+        ofEvents.join(event.target()),
         claim,
-        isNewer(change.handed()) ? change.handed() : handed,
-        Collections.max(List.of(cooking, change.cooking())),
         reserved,
-        paying.after(change.event(), change.row()),
+        paying.after(event, row),
         announcing.after(change),
-        rowsHash + change.row().contentHash());
+        rowsHash + row.contentHash(),
+        bytes + row.body().length());
   }
 
-  private boolean isNewer(Handed other) {
-    return other != null
-        && (handed == null || HandOver.SEQUENCE.compare(other.row, handed.row) > 0);
+  private static Claim claimIn(OrderChange change) {
+    String courier = change.claim().courier();
+    return courier == null ? null : new Claim(courier, change.row().indexEntry().atMillis());
+  }
+
+  /** The order as people see it, without the name of its courier. */
+  Order order(boolean isSettled, int durability) {
+    PlaceOrder facts = placed.facts;
+    Paying shown = shownPaying();
+    List<Order.Event> first = new ArrayList<>(facts.firstEvents());
+    shown.event().ifPresent(first::add);
+    Order order =
+        OrderFold.after(
+            Order.of(facts, shown, status(), isSettled, durability, first),
+            status(),
+            facts.timing(),
+            events.stream().map(Event::operation).toList());
+    Optional<String> driver = handOver().map(OrderProgress::driverOf);
+    if (driver.isPresent()) {
+      return order.withCourier(driver.get(), null, true);
+    }
+    return claim != null && placed.isDelivery()
+        ? order.withCourier(claim.courier, null, false)
+        : order;
+  }
+
+  /** The call ids of the facts that {@link #order} needs. Most orders have no book. */
+  List<CallId> shownFacts() {
+    List<CallId> facts = new ArrayList<>();
+    String orderId = CanonicalHash.orderId(Hash128.of(placed.order));
+    facts.add(Fact.callId(OrderFacts.claimKey(orderId)));
+    if (hasBook()) {
+      facts.add(Fact.callId(Payment.key(orderId)));
+    }
+    return facts;
+  }
+
+  /** Without a book that is left over from a replaced variant of the order (R10). */
+  Paying shownPaying() {
+    return hasBook() ? paying : paying.withoutBook();
+  }
+
+  private boolean hasBook() {
+    return paying.isOnline() || has(RefundOrder.class);
+  }
+
+  private boolean has(Class<? extends OrderEvent> type) {
+    return events.stream().anyMatch(event -> type.isInstance(event.operation));
+  }
+
+  /** Changes whenever people would see a change. */
+  long version() {
+    boolean isClaimed = claim != null && placed.isDelivery();
+    return rowsHash + shownPaying().bookHash() + (isClaimed ? claim.forced : 0);
+  }
+
+  /** The records of the order and its events. */
+  public List<Dot> dots() {
+    return Stream.concat(Stream.of(placed.dot), events.stream().map(Event::dot)).toList();
+  }
+
+  /** The hand-over that counts. Empty if there is none, or the restaurant has taken it back. */
+  private Optional<Event> handOver() {
+    return events.stream()
+        .filter(event -> event.operation instanceof HandOver)
+        .max(BY_LAMPORT)
+        .filter(event -> driverOf(event) != null);
+  }
+
+  private static String driverOf(Event handOver) {
+    return ((HandOver) handOver.operation).driver();
   }
 
   /** Whether it is a delivery that waits for a courier. */
   public boolean isOffered() {
-    boolean isTaken = claim != null || (handed != null && handed.driver != null);
-    return placed.delivery != null && !isTaken && OFFERED.contains(status());
+    return placed.isDelivery()
+        && claim == null
+        && OFFERED.contains(status())
+        && handOver().isEmpty();
   }
 
   /** What has yet to be announced. */
@@ -216,7 +270,11 @@ public record OrderProgress(
     if (!status().isLost()) {
       return Reserved.ALL;
     }
-    return cooking == OrderChange.Cooking.BEGUN ? Reserved.PORTIONS : Reserved.NOTHING;
+    // An adjustment is an event only if the kitchen began too late: another order had the portions.
+    boolean isCooked =
+        events.stream().anyMatch(event -> COOKED.contains(event.operation.target()))
+            && !has(AdjustReservation.class);
+    return isCooked ? Reserved.PORTIONS : Reserved.NOTHING;
   }
 
   /** An order that stands in any list stands in one of these, under the time of its own row. */
@@ -252,40 +310,64 @@ public record OrderProgress(
       long openedAtMillis = Objects.requireNonNullElse(paying.openedAtMillis(), dueAtMillis);
       listings.add(listing(UNANSWERED, Math.max(dueAtMillis, openedAtMillis), null));
     }
-    if (handed != null && handed.driver != null) {
-      listings.add(
-          listing(Subjects.ofCourier(handed.driver), handed.row.indexEntry().atMillis(), null));
+    Event handed = handOver().orElse(null);
+    if (handed != null) {
+      listings.add(listing(Subjects.ofCourier(driverOf(handed)), handed.indexedAtMillis, null));
     } else if (claim != null) {
-      listings.add(listing(claim.audience(), claim.atMillis(), null));
+      listings.add(listing(Subjects.ofCourier(claim.courier), claim.forced, null));
     } else if (isOffered()) {
-      offerToAll(placed.delivery, dueAtMillis, listings);
-      listings.add(whenDue(placed.delivery.offers, dueAtMillis, null));
+      offerToAll(placed.facts, dueAtMillis, listings);
+      listings.add(whenDue(Subjects.ofOffers(placed.facts.restaurantId()), dueAtMillis, null));
     }
     return listings;
   }
 
-  private void offerToAll(Delivery delivery, long dueAtMillis, List<Listing> listings) {
-    long offeredAtMillis = acceptedAtMillis == null ? dueAtMillis : acceptedAtMillis;
-    if (delivery.drivers == Drivers.PUBLIC) {
+  private void offerToAll(PlaceOrder order, long dueAtMillis, List<Listing> listings) {
+    long offeredAtMillis = acceptedAtMillis(dueAtMillis);
+    Drivers drivers = order.privacyOrNone().drivers();
+    if (drivers == Drivers.PUBLIC) {
       listings.add(whenDue(DELIVERIES, offeredAtMillis, null));
-      for (long area : delivery.areas()) {
-        listings.add(whenDue(area, offeredAtMillis, delivery.pickUp));
+      for (long area : areas(order)) {
+        listings.add(whenDue(area, offeredAtMillis, order.pickUp()));
       }
-    } else if (delivery.drivers == Drivers.OWN_FIRST) {
-      long atMillis = Math.max(offeredAtMillis, delivery.drivers.publicAtMillis(dueAtMillis));
+    } else if (drivers == Drivers.OWN_FIRST) {
+      long atMillis = Math.max(offeredAtMillis, drivers.publicAtMillis(dueAtMillis));
       listings.add(listing(Subjects.forLater(DELIVERIES), atMillis, null));
-      for (long area : delivery.areas()) {
-        listings.add(listing(Subjects.forLater(area), atMillis, delivery.pickUp));
+      for (long area : areas(order)) {
+        listings.add(listing(Subjects.forLater(area), atMillis, order.pickUp()));
       }
     }
   }
 
+  /** The time under which its first acceptance is indexed. A telephone order accepts itself. */
+  private long acceptedAtMillis(long dueAtMillis) {
+    long first =
+        events.stream()
+            .filter(event -> event.operation.target() == OrderStatus.ACCEPTED)
+            .mapToLong(Event::indexedAtMillis)
+            .min()
+            .orElse(dueAtMillis);
+    return placed.facts.firstStatus() == OrderStatus.ACCEPTED
+        ? Math.min(first, dueAtMillis)
+        : first;
+  }
+
+  /** The keys of the lists in which couriers find a delivery by their area. */
+  private static List<Long> areas(PlaceOrder order) {
+    long cell = OfferCell.of(order.pickUp()).key();
+    if (order.district() == null) {
+      return List.of(cell);
+    }
+    long inDistrict = Subjects.ofOffersIn(order.district());
+    return order.pickUp() == null ? List.of(inDistrict) : List.of(cell, inDistrict);
+  }
+
   private Listing whenDue(long list, long atMillis, Position pickUp) {
-    return listing(placed.isForLater ? Subjects.forLater(list) : list, atMillis, pickUp);
+    return listing(placed.isForLater() ? Subjects.forLater(list) : list, atMillis, pickUp);
   }
 
   private Listing listing(long list, long atMillis, Position pickUp) {
-    long version = rowsHash + paying.bookHash() + (claim == null ? 0 : claim.atMillis());
+    long version = rowsHash + paying.bookHash() + (claim == null ? 0 : claim.forced);
     return new Listing(list, new ListCursor(atMillis, placed.order), version, pickUp);
   }
 }

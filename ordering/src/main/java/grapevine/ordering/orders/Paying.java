@@ -40,6 +40,10 @@ public record Paying(boolean isOnline, Payment book, long bookHash, PayAtDoor at
     return new Paying(isOnline, newest, row.contentHash(), atDoor, price);
   }
 
+  Paying withoutBook() {
+    return new Paying(isOnline, null, 0, atDoor, price);
+  }
+
   Paying after(Operation event, OperationRow row) {
     if (event instanceof PayAtDoor choice
         && (atDoor == null || FIRST.compare(choice, atDoor) < 0)) {

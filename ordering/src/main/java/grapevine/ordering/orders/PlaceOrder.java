@@ -152,11 +152,6 @@ public record PlaceOrder(
     return billing != null && billing.method() == PaymentMethod.ONLINE;
   }
 
-  /** False if the row of an order shows, without being parsed, that it is not paid online. */
-  static boolean mayPayOnline(String body) {
-    return body.contains("\"ONLINE\"");
-  }
-
   /** Only for an order that is paid online. */
   Checkout checkout() {
     return new Checkout(

@@ -13,7 +13,6 @@ import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.ListRange;
 import grapevine.ordering.state.Listing;
-import grapevine.ordering.state.OperationRow;
 import grapevine.protocol.CallId;
 import grapevine.protocol.Dot;
 import grapevine.protocol.Payload;
@@ -92,8 +91,7 @@ public final class UnansweredOrders implements AutoCloseable {
         new OrderReader(state, NOT_SHOWN)
             .find(orderId)
             .filter(order -> order.exactStatus() == OrderStatus.PLACED);
-    Optional<OperationRow> row = state.operation(callId);
-    if (found.isEmpty() || row.isEmpty()) {
+    if (found.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -101,7 +99,7 @@ public final class UnansweredOrders implements AutoCloseable {
             orderId,
             found.get().customerId(),
             found.get().order().answerFromMillis(),
-            row.get().dot(),
+            found.get().progress().placed().dot(),
             state.timestamps().lamport() + 1));
   }
 

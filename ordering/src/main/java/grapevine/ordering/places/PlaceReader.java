@@ -89,13 +89,7 @@ public final class PlaceReader {
   }
 
   private Optional<PostcodeResolved> resolved(Postcode postcode) throws CommittedState.Outdated {
-    return facts
-        .memory()
-        .get(
-            "postcode/" + postcode.text(),
-            () -> ProviderFact.PostcodeResolved.KIND.register(postcode.text()),
-            committed,
-            () -> provided.postcode(postcode));
+    return committed.cached("postcode/" + postcode.text(), () -> provided.postcode(postcode));
   }
 
   /** Whether searches show restaurants from the map. These can be found only by a position. */

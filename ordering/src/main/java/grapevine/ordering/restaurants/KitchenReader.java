@@ -56,10 +56,12 @@ public final class KitchenReader {
         where,
         committed,
         () -> {
+          // Only profiles say where a restaurant delivers, so a new menu must not drop this list.
+          KitchenReader cards = new KitchenReader(committed.unrecorded(), memory, catalogue);
           List<String> nearby = new ArrayList<>();
           for (String id : memory.profiled().ids(committed)) {
             // One without a card can get it from a provider, without a new profile.
-            if (card(id).map(card -> where.mayBeReachedBy(card.restaurant())).orElse(true)) {
+            if (cards.card(id).map(card -> where.mayBeReachedBy(card.restaurant())).orElse(true)) {
               nearby.add(id);
             }
           }

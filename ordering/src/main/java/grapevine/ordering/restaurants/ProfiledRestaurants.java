@@ -32,7 +32,8 @@ public final class ProfiledRestaurants {
   }
 
   public Collection<String> ids(CommittedState committed) throws CommittedState.Outdated {
-    readOnce(committed);
+    readOnce(committed.unrecorded());
+    committed.dependOn(RestaurantKeys.profiles());
     return Collections.unmodifiableSet(ids);
   }
 

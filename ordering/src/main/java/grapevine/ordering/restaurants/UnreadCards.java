@@ -3,10 +3,8 @@ package grapevine.ordering.restaurants;
 import grapevine.ordering.state.CommittedState;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The restaurants that are new or have changed since their cards were read. A list would have to
@@ -14,24 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * threads.
  */
 public final class UnreadCards {
-  /** The restaurant of each key under which rows that change its card are indexed. */
-  private final Map<Long, String> restaurantOf = new ConcurrentHashMap<>();
-
   /** The last change of each restaurant that is unread, and the one that waits longest first. */
   private final Map<String, Long> lastChange = new LinkedHashMap<>();
-
-  /** Rows that are indexed under these keys change the card. */
-  public void watch(String restaurantId, List<Long> keys) {
-    keys.forEach(key -> restaurantOf.put(key, restaurantId));
-  }
-
-  /** A row was indexed under this key. */
-  public void changed(Long key, long sequence) {
-    String restaurantId = restaurantOf.get(key);
-    if (restaurantId != null) {
-      add(restaurantId, sequence);
-    }
-  }
 
   public synchronized void add(String restaurantId, long sequence) {
     lastChange.merge(restaurantId, sequence, Math::max);

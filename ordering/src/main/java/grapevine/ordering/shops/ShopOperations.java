@@ -4,7 +4,6 @@ import grapevine.ordering.OperationType;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.state.IndexEntry;
 import grapevine.ordering.state.OperationKind;
-import grapevine.ordering.state.OperationRow;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,18 +38,7 @@ public final class ShopOperations {
 
   private ShopOperations() {}
 
-  /** The key by which memories notice this row: one for a shop's look, one for all its dishes. */
-  public static long changedBy(OperationRow row) {
-    return row.as(SetDishPhoto.class)
-        .map(set -> photosOf(set.restaurantId()))
-        .orElse(row.indexEntry().subject());
-  }
-
   static long photoOf(String restaurantId, String itemId) {
     return Subjects.of("dish-photo/" + restaurantId + "/" + itemId);
-  }
-
-  static long photosOf(String restaurantId) {
-    return Subjects.of("dish-photos/" + restaurantId);
   }
 }

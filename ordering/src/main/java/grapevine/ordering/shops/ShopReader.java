@@ -169,21 +169,18 @@ public record ShopReader(FactReader facts, KitchenReader kitchens, ProfiledResta
   private Map<String, String> photos(String id, List<String> dishIds)
       throws CommittedState.Outdated {
     String name = "dish-photos/" + id + "/" + Subjects.of(String.join("/", dishIds));
+    ShopRegisters registers = new ShopRegisters(facts.committed());
     return facts
-        .memory()
-        .get(
+        .committed()
+        .cached(
             name,
-            () -> ShopOperations.photosOf(id),
-            facts.committed(),
             () -> {
-              ShopRegisters registers = new ShopRegisters(facts.committed());
               Map<String, String> photos = new TreeMap<>();
               for (String dish : dishIds) {
                 registers.photo(id, dish).ifPresent(hash -> photos.put(dish, Photo.path(hash)));
               }
-              return Optional.of(photos);
-            })
-        .orElseThrow();
+              return photos;
+            });
   }
 
   private Answer indexed(int page) throws CommittedState.Outdated {

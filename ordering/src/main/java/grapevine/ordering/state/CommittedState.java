@@ -2,18 +2,25 @@ package grapevine.ordering.state;
 
 import grapevine.common.Json;
 import grapevine.ordering.Subjects;
+import grapevine.ordering.orders.OrderChange;
+import grapevine.ordering.orders.OrderProgress;
+import grapevine.ordering.state.Dependencies.Read;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DurableState.Timestamps;
 import grapevine.protocol.Member;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Reads the rows of one commit: first the recent ones in memory, then the tables. If the tables are
- * newer than the view, this throws {@link Outdated}.
+ * newer than the view, this throws {@link Outdated}. For a {@link ReadCache}, it records the keys
+ * that are read. Used by one thread.
  */
 public final class CommittedState {
   /** Newest first, as {@link WrittenRows#newest} orders them. */
@@ -24,7 +31,11 @@ public final class CommittedState {
 
   private final WrittenRows table;
   private final ReadView view;
+  private final boolean isCaching;
   private boolean isChecked;
+
+  /** Null unless a value is being read for a cache. */
+  private Set<Read> reads;
 
   /** The tables are newer than the view. The caller must use a newer view. */
   public static final class Outdated extends Exception {
@@ -36,15 +47,80 @@ public final class CommittedState {
   }
 
   public CommittedState(WrittenRows table, ReadView view) {
+    this(table, view, true);
+  }
+
+  private CommittedState(WrittenRows table, ReadView view, boolean isCaching) {
     this.table = table;
     this.view = view;
+    this.isCaching = isCaching;
+  }
+
+  /** The same state, but everything is computed from the rows, and nothing is cached. */
+  public CommittedState uncached() {
+    return new CommittedState(table, view, false);
+  }
+
+  /** The same state, for reads on which the value that is being cached does not depend. */
+  public CommittedState unrecorded() {
+    return new CommittedState(table, view, isCaching);
   }
 
   public Timestamps timestamps() {
     return view.timestamps();
   }
 
+  /**
+   * A small value that many queries need, from a {@link ReadCache} that all readers share.
+   *
+   * @param name identifies the value, and so its type
+   */
+  @SuppressWarnings("unchecked") // A name always has the same type.
+  public <T> T cached(String name, ReadCache.Reading<T> reading) throws Outdated {
+    return (T) view.recent().values().get(name, this, reading::read);
+  }
+
+  /** An order's state, from memory if the order is live. Empty if there is no such order. */
+  public Optional<OrderProgress> order(CallId order) throws Outdated {
+    Optional<OrderProgress> live = liveOrder(order);
+    return live.isPresent()
+        ? live
+        : fold(order, orderAndEvents(order), progress -> OpenWork.factsOf(order));
+  }
+
+  /** Empty if the order is not in memory. Reads no row. */
+  public Optional<OrderProgress> liveOrder(CallId order) {
+    dependOn(Subjects.ofOrder(order));
+    return isCaching ? view.recent().orders().find(order, view.sequence()) : Optional.empty();
+  }
+
+  /**
+   * Computes an order's state from its rows.
+   *
+   * @param rows the order and its events
+   * @param facts the call ids of those of the order's facts that the caller needs
+   */
+  public Optional<OrderProgress> fold(
+      CallId order, List<OperationRow> rows, Function<OrderProgress, List<CallId>> facts)
+      throws Outdated {
+    // OpenWork reports the changes of an order's facts under the order's key.
+    dependOn(Subjects.ofOrder(order));
+    Optional<OrderProgress> progress = OrderProgress.of(order, rows);
+    for (CallId fact : progress.map(facts).orElse(List.of())) {
+      Optional<OrderChange> change = row(fact).flatMap(OrderChange::of);
+      if (change.isPresent()) {
+        progress = progress.map(before -> before.after(change.get()));
+      }
+    }
+    return progress;
+  }
+
   public Optional<OperationRow> operation(CallId callId) throws Outdated {
+    dependOn(callId.high());
+    return row(callId);
+  }
+
+  private Optional<OperationRow> row(CallId callId) throws Outdated {
     Optional<OperationRow> recent =
         view.recent()
             .find(callId, view.sequence())
@@ -65,6 +141,7 @@ public final class CommittedState {
 
   /** The operation of this call id, if it is there, and the events indexed under it. */
   public List<OperationRow> orderAndEvents(CallId order) throws Outdated {
+    dependOn(Subjects.ofOrder(order));
     List<OperationRow> rows = new ArrayList<>();
     view.recent().find(order, view.sequence()).ifPresent(rows::add);
     rows.addAll(recent(RowIndex.SUBJECT, Subjects.ofOrder(order), OperationKind.ORDER_EVENT));
@@ -73,6 +150,7 @@ public final class CommittedState {
   }
 
   public List<OperationRow> ofSubject(long subject, OperationKind kind) throws Outdated {
+    dependOn(subject);
     List<OperationRow> rows = new ArrayList<>(recent(RowIndex.SUBJECT, subject, kind));
     addUnreplaced(tables().ofSubject(subject, kind), rows);
     return rows;
@@ -95,11 +173,15 @@ public final class CommittedState {
     }
     addUnreplaced(written, rows);
     rows.sort(NEWEST_FIRST);
+    boolean isFull = limit > 0 && rows.size() >= limit;
+    long fromMillis = isFull ? rows.get(limit - 1).indexEntry().atMillis() : Long.MIN_VALUE;
+    record(List.of(new Read(key, fromMillis, after.atMillis())));
     return rows.subList(0, Math.min(limit, rows.size()));
   }
 
   /** Whether any row is indexed under this key, or was until another row replaced it. */
   public boolean isAny(RowIndex index, long key) throws Outdated {
+    dependOn(key);
     return view.recent().isAny(index, key, view.sequence()) || tables().isAny(index, key);
   }
 
@@ -119,6 +201,7 @@ public final class CommittedState {
 
   /** The first orders in this part of a list of open work. */
   public List<Listing> listed(ListRange range, int limit) throws Outdated {
+    requireNotRecording();
     Map<ListCursor, RecentListings.Change> changes =
         view.recent().listings().in(range, view.sequence());
     List<Listing> listed = new ArrayList<>();
@@ -141,6 +224,7 @@ public final class CommittedState {
   /** The rows of these kinds after one sequence number, up to and including another. */
   public List<OperationRow> between(long after, long upTo, List<OperationKind> kinds)
       throws Outdated {
+    requireNotRecording();
     List<OperationRow> rows = new ArrayList<>();
     addUnreplaced(tables().between(after, Math.min(upTo, view.written()), kinds), rows);
     if (upTo > view.written()) {
@@ -152,6 +236,43 @@ public final class CommittedState {
       }
     }
     return rows;
+  }
+
+  /** Records a read of all rows under a key, for a reader that has them in memory. */
+  public void dependOn(long key) {
+    record(List.of(Read.all(key)));
+  }
+
+  boolean isCaching() {
+    return isCaching;
+  }
+
+  Dependencies dependencies() {
+    return view.recent().dependencies();
+  }
+
+  /** Collects what a value reads. A value that is computed from it has read the same. */
+  <T> T recording(Set<Read> into, ReadCache.Reading<T> reading) throws Outdated {
+    Set<Read> outer = reads;
+    reads = into;
+    try {
+      return reading.read();
+    } finally {
+      reads = outer;
+      record(into);
+    }
+  }
+
+  void record(Collection<Read> more) {
+    if (reads != null) {
+      reads.addAll(more);
+    }
+  }
+
+  private void requireNotRecording() {
+    if (reads != null) {
+      throw new IllegalStateException("this read has no key, so its result cannot be cached");
+    }
   }
 
   private List<OperationRow> recent(RowIndex index, long key, OperationKind kind) {

@@ -1,6 +1,7 @@
 package grapevine.ordering.state;
 
-import grapevine.common.LastUsed;
+import com.github.benmanes.caffeine.cache.Cache;
+import grapevine.common.Caches;
 import grapevine.protocol.CallId;
 import java.util.Optional;
 
@@ -13,8 +14,8 @@ final class LastFacts {
   private static final int BYTES_MAX = 8 << 20;
   private static final int ENTRY_BYTES = 300;
 
-  private final LastUsed.Weighed<CallId, OperationRow> rows =
-      new LastUsed.Weighed<>(BYTES_MAX, row -> ENTRY_BYTES + row.body().length());
+  private final Cache<CallId, OperationRow> rows =
+      Caches.ofWeight(BYTES_MAX, row -> ENTRY_BYTES + row.body().length());
 
   /**
    * Passes over other rows than facts, unless they replace one.
@@ -22,13 +23,13 @@ final class LastFacts {
    * @param row the newest of its call id
    */
   void keep(OperationRow row) {
-    if (row.indexEntry().kind() == OperationKind.FACT || rows.get(row.callId()) != null) {
+    if (row.indexEntry().kind() == OperationKind.FACT || rows.asMap().containsKey(row.callId())) {
       rows.put(row.callId(), row);
     }
   }
 
   /** Empty if the row is not kept here, or has changed after this sequence number. */
   Optional<OperationRow> find(CallId callId, long upTo) {
-    return Optional.ofNullable(rows.get(callId)).filter(row -> row.sequence() <= upTo);
+    return Optional.ofNullable(rows.getIfPresent(callId)).filter(row -> row.sequence() <= upTo);
   }
 }

@@ -1,7 +1,6 @@
 package grapevine.ordering.state;
 
 import grapevine.common.Hash128;
-import grapevine.common.LastUsed;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.orders.OrderChange;
@@ -13,7 +12,6 @@ import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,15 +19,11 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Keeps the lists of open work as rows are executed. The lists are derived from the rows, so they
- * are no part of the digest. Used by the core's thread.
+ * Keeps the state of live orders and the lists of open work as rows are executed. Both are derived
+ * from the rows, so they are no part of the digest. Used by the core's thread.
  */
 public final class OpenWork {
-  /** A busy evening's open and unannounced orders. The others are read from their rows again. */
-  private static final int REMEMBERED = 20_000;
-
   private final RowsOnDisk disk;
-  private final Map<CallId, OrderProgress> remembered = LastUsed.map(REMEMBERED);
   private LongConsumer listener = list -> {};
   private boolean hasOrphans;
 
@@ -66,6 +60,7 @@ public final class OpenWork {
    * @param replaced the row that had its call id before
    */
   public void executed(OperationRow row, Optional<OperationRow> replaced, RecentRows recent) {
+    replaced.ifPresent(old -> recent.dependencies().changed(old, row.sequence()));
     relist(
         replaced.map(OpenWork::ownListings).orElse(List.of()),
         ownListings(row),
@@ -78,13 +73,15 @@ public final class OpenWork {
       Set<CallId> orders = new TreeSet<>();
       orderOf(replaced.get()).ifPresent(orders::add);
       orderOf(row).ifPresent(orders::add);
-      orders.forEach(order -> readAgain(order, row.sequence() - 1, row.sequence(), recent));
+      orders.forEach(order -> readAgain(order, row.sequence(), recent));
     } else if (row.indexEntry().kind() != OperationKind.ORDER) {
       OrderChange.of(row).ifPresent(change -> advance(change, recent));
     } else if (hasOrphans) {
-      readAgain(row.callId(), row.sequence() - 1, row.sequence(), recent);
+      readAgain(row.callId(), row.sequence(), recent);
     } else {
-      relist(Optional.empty(), Optional.of(OrderProgress.ofNew(row)), row.sequence(), recent);
+      Optional<OrderProgress> placed = OrderProgress.of(row.callId(), List.of(row));
+      relist(List.of(), keep(row.callId(), placed, row.sequence(), recent), row.sequence(), recent);
+      wakeRestaurant(placed);
     }
   }
 
@@ -101,11 +98,12 @@ public final class OpenWork {
           && !disk.mayBeListed(
               ListCursor.at(row), OrderProgress.listsAtDueTime(row.indexEntry()))) {
         unlisted.add(Subjects.ofOrder(row.callId()));
-        remembered.remove(row.callId());
+        recent.orders().remove(row.callId());
       }
     }
     Set<CallId> orders = new TreeSet<>();
     for (OperationRow row : rows) {
+      recent.dependencies().changed(row, sequence);
       relist(ownListings(row), List.of(), sequence, recent);
       boolean isEvent = row.indexEntry().kind() == OperationKind.ORDER_EVENT;
       if (!unlisted.contains(
@@ -115,9 +113,8 @@ public final class OpenWork {
     }
     for (CallId order : orders) {
       // Erasing changes an order's version, but not where it stands.
-      List<Listing> now =
-          read(order, sequence, recent).map(OrderProgress::listings).orElse(List.of());
-      remembered.remove(order);
+      List<Listing> now = listings(read(order, sequence, recent));
+      recent.orders().remove(order);
       relist(List.of(), now, sequence, recent);
     }
   }
@@ -138,31 +135,44 @@ public final class OpenWork {
   private void advance(OrderChange change, RecentRows recent) {
     long sequence = change.row().sequence();
     if (change.event() instanceof StartTelling) {
-      readAgain(change.order(), sequence - 1, sequence, recent);
+      readAgain(change.order(), sequence, recent);
       return;
     }
-    Optional<OrderProgress> before = takeProgress(change.order(), sequence - 1, recent);
+    Optional<OrderProgress> before = find(change.order(), sequence - 1, recent);
     Optional<OrderProgress> after = before.map(progress -> progress.after(change));
     hasOrphans |= before.isEmpty();
-    after
-        .filter(progress -> !progress.status().isFinal() || !progress.news().isEmpty())
-        .ifPresent(progress -> remembered.put(change.order(), progress));
+    List<Listing> now = keep(change.order(), after, sequence, recent);
     if (change.announced() == null) {
-      relist(before, after, sequence, recent);
+      relist(listings(before), now, sequence, recent);
+      wakeRestaurant(after);
     } else {
-      relistUnannounced(before, after, sequence, recent);
+      relistUnannounced(listings(before), now, sequence, recent);
     }
   }
 
-  private void readAgain(CallId order, long since, long sequence, RecentRows recent) {
-    Optional<OrderProgress> before = takeProgress(order, since, recent);
+  private void readAgain(CallId order, long sequence, RecentRows recent) {
+    Optional<OrderProgress> before = find(order, sequence - 1, recent);
     Optional<OrderProgress> after = read(order, sequence, recent);
     hasOrphans |= after.isEmpty();
-    relist(before, after, sequence, recent);
+    relist(listings(before), keep(order, after, sequence, recent), sequence, recent);
+    wakeRestaurant(after);
   }
 
-  private Optional<OrderProgress> takeProgress(CallId order, long upTo, RecentRows recent) {
-    return Optional.ofNullable(remembered.remove(order)).or(() -> read(order, upTo, recent));
+  /** Makes this the order's state for readers, and returns its entries in the lists. */
+  private static List<Listing> keep(
+      CallId order, Optional<OrderProgress> progress, long sequence, RecentRows recent) {
+    List<Listing> listings = listings(progress);
+    recent.dependencies().changed(Subjects.ofOrder(order), 0, sequence);
+    if (progress.isPresent()) {
+      recent.orders().put(order, progress.get(), sequence, !listings.isEmpty());
+    } else {
+      recent.orders().remove(order);
+    }
+    return listings;
+  }
+
+  private Optional<OrderProgress> find(CallId order, long upTo, RecentRows recent) {
+    return recent.orders().find(order, upTo).or(() -> read(order, upTo, recent));
   }
 
   private Optional<OrderProgress> read(CallId order, long upTo, RecentRows recent) {
@@ -172,26 +182,28 @@ public final class OpenWork {
             RowIndex.SUBJECT, Subjects.ofOrder(order), OperationKind.ORDER_EVENT, upTo);
     recent.find(order, upTo).ifPresent(rows::add);
     facts.forEach(fact -> recent.find(fact, upTo).ifPresent(rows::add));
-    for (OperationRow written : disk.rowsOfOrder(order, facts)) {
-      if (recent.find(written.callId(), upTo).isEmpty()) {
-        rows.add(written);
+    try {
+      for (OperationRow written : disk.rowsOfOrder(order, facts)) {
+        if (recent.find(written.callId(), upTo).isEmpty()) {
+          rows.add(written);
+        }
       }
+    } catch (RowsOnDisk.Damaged e) {
+      // Readers must not get a state that lacks a row. The lists are made again after the repair.
+      return Optional.empty();
     }
     return OrderProgress.of(order, rows);
   }
 
-  private void relist(
-      Optional<OrderProgress> before,
-      Optional<OrderProgress> after,
-      long sequence,
-      RecentRows recent) {
-    relist(
-        before.map(OrderProgress::listings).orElse(List.of()),
-        after.map(OrderProgress::listings).orElse(List.of()),
-        sequence,
-        recent);
-    // A finished order stands in no list of open work, but in the list of all of its restaurant.
-    after.map(progress -> progress.placed().indexEntry().audience()).ifPresent(listener::accept);
+  private static List<Listing> listings(Optional<OrderProgress> progress) {
+    return progress.map(OrderProgress::listings).orElse(List.of());
+  }
+
+  /**
+   * A finished order is in no list of open work, but its restaurant's list of all orders shows it.
+   */
+  private void wakeRestaurant(Optional<OrderProgress> progress) {
+    progress.map(order -> order.placed().indexEntry().audience()).ifPresent(listener::accept);
   }
 
   private void relist(List<Listing> before, List<Listing> now, long sequence, RecentRows recent) {
@@ -205,12 +217,8 @@ public final class OpenWork {
 
   /** People see nothing of an announcement, so their lists are neither written nor read again. */
   private void relistUnannounced(
-      Optional<OrderProgress> before,
-      Optional<OrderProgress> after,
-      long sequence,
-      RecentRows recent) {
-    List<Listing> now = after.map(OrderProgress::listings).orElse(List.of());
-    for (Listing old : before.map(OrderProgress::listings).orElse(List.of())) {
+      List<Listing> before, List<Listing> now, long sequence, RecentRows recent) {
+    for (Listing old : before) {
       if (!now.contains(old)) {
         Optional<Listing> next = now.stream().filter(old::hasPlaceOf).findFirst();
         note(new RecentListings.Change(sequence, next.orElse(old), next.isPresent()), recent);

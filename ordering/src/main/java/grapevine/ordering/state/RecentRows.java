@@ -36,39 +36,57 @@ public final class RecentRows {
   /** Rows that are listed together, the newest first; never changed. */
   private record Indexed(OperationRow row, Indexed next) {}
 
+  /** What stays in memory when the tables are written. */
+  private record Lasting(
+      LastFacts facts,
+      LiveOrders orders,
+      Dependencies dependencies,
+      ReadCache<String, Object> values) {}
+
+  private static final int VALUE_BYTES_MAX = 16 << 20;
+
   private final ConcurrentHashMap<CallId, Version> byCall;
   private final Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexed;
   private final RecentListings listings;
-  private final LastFacts facts;
+  private final Lasting lasting;
 
   /** The rows before these, while they are being written to the tables; otherwise null. */
   private final RecentRows older;
 
   public RecentRows() {
-    this(new ConcurrentHashMap<>(), newIndexes(), new RecentListings(), new LastFacts(), null);
+    this(new ConcurrentHashMap<>(), newIndexes(), new RecentListings(), newLasting(), null);
   }
 
   private RecentRows(
       ConcurrentHashMap<CallId, Version> byCall,
       Map<RowIndex, ConcurrentHashMap<Long, Indexed>> indexed,
       RecentListings listings,
-      LastFacts facts,
+      Lasting lasting,
       RecentRows older) {
     this.byCall = byCall;
     this.indexed = indexed;
     this.listings = listings;
-    this.facts = facts;
+    this.lasting = lasting;
     this.older = older;
   }
 
   /** Shows these rows too, but keeps new ones apart from them. */
   RecentRows next() {
-    return new RecentRows(new ConcurrentHashMap<>(), newIndexes(), listings.next(), facts, this);
+    return new RecentRows(new ConcurrentHashMap<>(), newIndexes(), listings.next(), lasting, this);
   }
 
   /** Only the rows that came after {@link #next}. This object stays as it is, for its readers. */
   RecentRows withoutOlder() {
-    return new RecentRows(byCall, indexed, listings.withoutOlder(), facts, null);
+    return new RecentRows(byCall, indexed, listings.withoutOlder(), lasting, null);
+  }
+
+  private static Lasting newLasting() {
+    return new Lasting(
+        new LastFacts(),
+        new LiveOrders(),
+        new Dependencies(),
+        // Most values are small, but a postcode can have 50 addresses.
+        ReadCache.of(VALUE_BYTES_MAX, value -> value.toString().length()));
   }
 
   private static Map<RowIndex, ConcurrentHashMap<Long, Indexed>> newIndexes() {
@@ -81,6 +99,7 @@ public final class RecentRows {
 
   /** Adds a row. It replaces the row with the same call id, if there is one. */
   public void put(OperationRow row) {
+    dependencies().changed(row, row.sequence());
     byCall.put(row.callId(), new Version(row, byCall.get(row.callId())));
     for (RowIndex index : RowIndex.values()) {
       Long key = index.of(row.indexEntry());
@@ -162,9 +181,20 @@ public final class RecentRows {
     return byCall.size() + (older == null ? 0 : older.size());
   }
 
-  /** They stay when the tables are written. */
   LastFacts facts() {
-    return facts;
+    return lasting.facts;
+  }
+
+  LiveOrders orders() {
+    return lasting.orders;
+  }
+
+  Dependencies dependencies() {
+    return lasting.dependencies;
+  }
+
+  ReadCache<String, Object> values() {
+    return lasting.values;
   }
 
   /** What these rows have changed in the lists of open work. */

@@ -9,9 +9,18 @@ public interface RowsOnDisk {
   /** For a state that stays in memory. */
   RowsOnDisk NONE = callId -> Optional.empty();
 
+  /** A row is damaged, so its order cannot be read until it is repaired. */
+  final class Damaged extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    public Damaged(Throwable cause) {
+      super(cause);
+    }
+  }
+
   Optional<OperationRow> find(CallId callId);
 
-  /** The rows of an order, its events and these facts. Damaged ones may be missing. */
+  /** The rows of an order, its events and these facts. May throw {@link Damaged}. */
   default List<OperationRow> rowsOfOrder(CallId order, List<CallId> facts) {
     return List.of();
   }

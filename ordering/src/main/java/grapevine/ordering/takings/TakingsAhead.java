@@ -53,10 +53,4 @@ public final class TakingsAhead {
   private static LocalDate oldest(long nowMillis) {
     return BusinessDay.at(nowMillis).plus(-DAYS).date();
   }
-
-  /** Everything has to be read again. */
-  synchronized void forget() {
-    lookedOn.clear();
-    next.clear();
-  }
 }

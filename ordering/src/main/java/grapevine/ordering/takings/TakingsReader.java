@@ -1,23 +1,17 @@
 package grapevine.ordering.takings;
 
 import grapevine.ordering.Answer;
-import grapevine.ordering.Service;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.accounts.Account;
 import grapevine.ordering.answer.FactReader;
-import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderReader;
-import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.OperationKind;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.state.RowIndex;
-import grapevine.protocol.CallId;
 import java.time.LocalDate;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,34 +20,16 @@ public record TakingsReader(
     CommittedState committed, OrderReader orders, FactReader facts, TakingsMemory memory) {
   private static final int ROWS_AT_ONCE = 500;
 
-  /** For one day, because most restaurants have few orders. */
-  private static final int FEW_ROWS = 100;
-
-  /**
-   * @param orders the call ids of all its orders
-   */
-  private record OfDay(Takings.Sum sum, List<CallId> orders) {
-    OfDay() {
-      this(new Takings.Sum(), new ArrayList<>());
-    }
-  }
+  /** The first page is short, because many days have few orders or none. */
+  private static final int FIRST_ROWS = 4;
 
   public Answer answer(GetTakings get) throws CommittedState.Outdated {
     looks(get.restaurantId(), get.atMillis());
     Takings.Sum sum = new Takings.Sum();
     BusinessDay first = new BusinessDay(LocalDate.parse(get.from()));
-    Deque<BusinessDay> unknown = new ArrayDeque<>();
     for (int i = get.days() - 1; i >= 0; i--) {
-      BusinessDay day = first.plus(i);
-      Optional<Takings> known = memory.find(get.restaurantId(), day);
-      if (known.isPresent()) {
-        read(get.restaurantId(), get.atMillis(), unknown, sum);
-        sum.add(known.get());
-      } else {
-        unknown.addLast(day);
-      }
+      sum.add(ofDay(get.restaurantId(), first.plus(i), get.atMillis()));
     }
-    read(get.restaurantId(), get.atMillis(), unknown, sum);
     return new GetTakings.FoundTakings(withNames(sum.takings()));
   }
 
@@ -77,80 +53,37 @@ public record TakingsReader(
   public boolean readAhead() throws CommittedState.Outdated {
     Optional<TakingsAhead.Unread> next = memory.isFull() ? Optional.empty() : memory.ahead().next();
     if (next.isPresent()) {
-      TakingsAhead.Unread day = next.get();
-      if (memory.find(day.restaurantId(), day.day()).isEmpty()) {
-        Deque<BusinessDay> only = new ArrayDeque<>(List.of(day.day()));
-        read(day.restaurantId(), day.nowMillis(), only, new Takings.Sum());
-      }
+      ofDay(next.get().restaurantId(), next.get().day(), next.get().nowMillis());
     }
     return next.isPresent();
   }
 
-  /**
-   * Reads some days in a row in one pass, so that no row is read twice, and adds them to the sum.
-   *
-   * @param days the last one first; empty afterwards
-   */
-  private void read(String restaurantId, long nowMillis, Deque<BusinessDay> days, Takings.Sum sum)
+  private Takings ofDay(String restaurantId, BusinessDay day, long nowMillis)
       throws CommittedState.Outdated {
-    if (days.isEmpty()) {
-      return;
-    }
-    long forgotten = memory.forgotten();
-    ListCursor at = ListCursor.endOf(days.getFirst().endMillis() - 1);
-    OfDay ofDay = new OfDay();
-    boolean hasMore = true;
-    int limit = days.size() == 1 ? FEW_ROWS : ROWS_AT_ONCE;
-    while (hasMore) {
+    return memory.get(restaurantId, day, nowMillis, committed, () -> read(restaurantId, day));
+  }
+
+  private Takings read(String restaurantId, BusinessDay day) throws CommittedState.Outdated {
+    Takings.Sum sum = new Takings.Sum();
+    ListCursor at = ListCursor.endOf(day.endMillis() - 1);
+    for (int limit = FIRST_ROWS; ; limit = Math.min(2 * limit, ROWS_AT_ONCE)) {
       List<OperationRow> rows = rows(restaurantId, at, limit);
       for (OperationRow row : rows) {
-        while (row.indexEntry().atMillis() < days.getFirst().startMillis()) {
-          sum.add(keep(restaurantId, days.removeFirst(), ofDay, nowMillis, forgotten));
-          ofDay = new OfDay();
-          if (days.isEmpty()) {
-            return;
-          }
+        if (row.indexEntry().atMillis() < day.startMillis()) {
+          return sum.takings();
         }
-        add(restaurantId, row, ofDay);
+        orders
+            .of(row, Optional.empty())
+            // Two restaurants can have the same fingerprint.
+            .filter(found -> found.order().restaurantId().equals(restaurantId))
+            .filter(found -> !found.paying().isHidden())
+            .ifPresent(found -> sum.add(found.order(), found.exactStatus()));
         at = ListCursor.at(row);
       }
-      hasMore = rows.size() == limit;
-      limit = ROWS_AT_ONCE;
-    }
-    // There are no older orders.
-    while (!days.isEmpty()) {
-      sum.add(keep(restaurantId, days.removeFirst(), ofDay, nowMillis, forgotten));
-      ofDay = new OfDay();
-    }
-  }
-
-  private Takings keep(
-      String restaurantId, BusinessDay day, OfDay ofDay, long nowMillis, long forgotten) {
-    Takings takings = ofDay.sum.takings();
-    memory.keep(restaurantId, day, takings, ofDay.orders, nowMillis, forgotten, committed);
-    return takings;
-  }
-
-  private void add(String restaurantId, OperationRow row, OfDay ofDay)
-      throws CommittedState.Outdated {
-    Optional<Found> order = orders.of(row, Optional.empty());
-    // Two restaurants can have the same fingerprint.
-    if (order.isPresent() && order.get().order().restaurantId().equals(restaurantId)) {
-      ofDay.orders.add(row.callId());
-      if (!order.get().paying().isHidden()) {
-        ofDay.sum.add(withCourier(order.get().order()), order.get().exactStatus());
+      if (rows.size() < limit) {
+        return sum.takings();
       }
     }
-  }
-
-  private Order withCourier(Order order) throws CommittedState.Outdated {
-    boolean hasCollected = order.service() == Service.DELIVERY && order.collectedPence() > 0;
-    return hasCollected && order.courier() == null
-        ? facts
-            .claimOf(order.id())
-            .map(claim -> order.withCourier(claim.courier(), null, false))
-            .orElse(order)
-        : order;
   }
 
   private List<OperationRow> rows(String restaurantId, ListCursor after, int limit)

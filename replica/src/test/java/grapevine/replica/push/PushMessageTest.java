@@ -15,6 +15,7 @@ import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.telling.Occasion;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,7 +34,8 @@ class PushMessageTest {
   void no_message_has_what_the_customer_wrote_or_is_too_long(Occasion occasion) {
     Order order =
         order("\u0001".repeat(Bounds.NAME_CHARS))
-            .after(OrderStatus.REJECTED, event(occasion, "\u0001".repeat(Bounds.NOTE_CHARS)));
+            .after(
+                OrderStatus.REJECTED, List.of(event(occasion, "\u0001".repeat(Bounds.NOTE_CHARS))));
     PushMessage message = PushMessage.of(occasion, order, NOW);
 
     assertThat(Json.text(message)).doesNotContain("Ada", "North", "0191", "DH1", "onions");
@@ -42,7 +44,8 @@ class PushMessageTest {
 
   @Test
   void a_refusal_gives_its_reason_and_opens_the_order() {
-    Order order = order("Roma").after(OrderStatus.REJECTED, event(Occasion.REJECTED, "No gas"));
+    Order order =
+        order("Roma").after(OrderStatus.REJECTED, List.of(event(Occasion.REJECTED, "No gas")));
 
     assertThat(PushMessage.of(Occasion.REJECTED, order, NOW))
         .extracting(PushMessage::title, PushMessage::body, PushMessage::path)
@@ -52,7 +55,8 @@ class PushMessageTest {
 
   @Test
   void a_refusal_names_the_one_that_has_won() {
-    Order order = order("Roma").after(OrderStatus.REJECTED, event(Occasion.REJECTED, "No gas"));
+    Order order =
+        order("Roma").after(OrderStatus.REJECTED, List.of(event(Occasion.REJECTED, "No gas")));
 
     assertThat(PushMessage.of(Occasion.EXPIRED, order, NOW))
         .isEqualTo(PushMessage.of(Occasion.REJECTED, order, NOW));

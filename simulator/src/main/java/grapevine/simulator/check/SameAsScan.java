@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 /**
  * Invariant 30: the lists of open work are what a plain scan of the executed operations gives, and
  * an order's version stands for its rows and its claim. The lists are compared after every start,
- * and after every commit that changes a row or writes the tables.
+ * and after every commit that changes a row or writes the tables. So are the {@link FoldedOrders}.
  */
 public final class SameAsScan implements Probe {
   static final String NAME = "same-as-scan";
@@ -55,6 +55,7 @@ public final class SameAsScan implements Probe {
   private final Map<Long, Long> versions = new LinkedHashMap<>();
   private final Set<Long> usedVersions = new LinkedHashSet<>();
   private final ScannedBooks books = new ScannedBooks();
+  private final FoldedOrders folded = new FoldedOrders();
   private int comparisons;
 
   private static final class Replica {
@@ -184,6 +185,7 @@ public final class SameAsScan implements Probe {
         record.update().operation(),
         body -> {
           Operation operation = Json.readOwn(body.bytes(), Operation.class);
+          folded.add(operation);
           lists.addAll(ScannedOrder.listsOf(operation));
           return Optional.of(operation).filter(ExecutedOrders::isOfAnOrder);
         });
@@ -195,6 +197,7 @@ public final class SameAsScan implements Probe {
     comparisons++;
     replica.shown.read(
         state -> {
+          folded.requireSame(member, state);
           books.read(state, replica.orders);
           if (comparisons % BOOKS_EVERY == 0) {
             books.requireListed(member, state, replica.orders);

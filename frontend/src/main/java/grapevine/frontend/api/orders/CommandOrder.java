@@ -24,6 +24,7 @@ import grapevine.ordering.orders.CommandRuling;
 import grapevine.ordering.orders.Order;
 import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderMove.Verdict;
 import grapevine.ordering.orders.OrderQuery;
@@ -158,7 +159,8 @@ record CommandOrder(CallHandler calls) {
     return send(call, command.kind.word(), command.body.body(), facts, isCorrection)
         .thenCompose(
             durability -> {
-              Order shown = OrderView.of(call.viewer(), found.actors()).show(after(found, facts));
+              Order shown =
+                  OrderView.of(call.viewer(), found.actors()).show(OrderFold.after(found, facts));
               Reply reply = Reply.json(200, ShownOrder.changed(shown, durability));
               return facts.target().isLost()
                   ? ReservationRelease.of(call, command.orderId).thenApply(done -> reply)
@@ -213,25 +215,5 @@ record CommandOrder(CallHandler calls) {
   private static Long dueAt(OrderCommandKind kind, Order order, long nowMillis) {
     Timing timing = Timing.placed(order.arrival(), order.wantedAt(), nowMillis);
     return kind == OrderCommandKind.ACCEPT && timing != null ? timing.dueAtMillis() : null;
-  }
-
-  private static Order after(OrderQuery.FoundOrder found, OrderCommand facts) {
-    OrderStatus status = found.exactStatus().join(facts.target());
-    Order before =
-        found.exactStatus() == OrderStatus.COMPLETED
-            ? found.order().withCollectedFixed()
-            : found.order();
-    Order after =
-        (facts.paidOnline() == null ? before : before.completedAsPaid())
-            .after(status, facts.event());
-    Timing timing = Timing.placed(before.arrival(), before.wantedAt(), facts.atMillis());
-    boolean isMoved =
-        status.isFinal() || facts.kind().isMilestone() || facts.readyAtMillis() != null;
-    if (timing != null && isMoved) {
-      after = after.withArrival(timing.arrival(status, facts.atMillis(), facts.readyAtMillis()));
-    }
-    return facts.readyAtMillis() == null
-        ? after
-        : after.withReadyAt(Rfc3339.ofMillis(facts.readyAtMillis()));
   }
 }

@@ -11,6 +11,7 @@ import grapevine.ordering.Bounds;
 import grapevine.ordering.answer.ShownOrder;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderFold;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.ShortenOrder;
@@ -66,7 +67,7 @@ final class OrderShortening {
       throw CommandOrder.refusal(ProblemCode.NOT_ALLOWED, order);
     }
     requireLines(body, order);
-    Order after = (isCorrection ? order.withCollectedFixed() : order).withLeft(body.left());
+    Order after = order.withLeft(body.left());
     if (after.lines().equals(order.lines())) {
       return CompletableFuture.completedFuture(
           Reply.json(200, ShownOrder.of(order, seen.durability())));
@@ -87,10 +88,7 @@ final class OrderShortening {
     return CommandOrder.send(call, "shorten", body, facts, isCorrection)
         .thenApply(
             durability ->
-                Reply.json(
-                    200,
-                    ShownOrder.changed(
-                        after.after(found.exactStatus(), facts.event()), durability)));
+                Reply.json(200, ShownOrder.changed(OrderFold.after(found, facts), durability)));
   }
 
   private static void requireLines(Body body, Order order) {

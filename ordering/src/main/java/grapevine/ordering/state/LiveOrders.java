@@ -1,0 +1,67 @@
+package grapevine.ordering.state;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import grapevine.common.Caches;
+import grapevine.ordering.orders.OrderProgress;
+import grapevine.protocol.CallId;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The state of the orders that have changed lately: all open ones that fit, and the last that have
+ * finished. Only {@link OpenWork} writes here, and it replaces or removes an order with each row
+ * that changes it. Any thread reads.
+ */
+final class LiveOrders {
+  /** About 15,000 orders. */
+  private static final int BYTES_MAX = 48 << 20;
+
+  /**
+   * A finished order stays for a moment, because streams and notifications are about to read it.
+   */
+  static final int FINISHED_MAX = 512;
+
+  /**
+   * @param sequence of the row from which on this is the order's state
+   * @param previous for readers whose view lacks that row; may be null
+   */
+  private record Version(long sequence, OrderProgress progress, Version previous) {
+    /** Parsed rows take about three times the room of their JSON. */
+    int bytes() {
+      return 500 + 3 * progress.bytes();
+    }
+  }
+
+  private final Cache<CallId, Version> orders = Caches.ofWeight(BYTES_MAX, Version::bytes);
+  private final Set<CallId> finished = new LinkedHashSet<>();
+
+  /**
+   * The order in the view that ends at this sequence number. Empty if it must be read from rows.
+   */
+  Optional<OrderProgress> find(CallId order, long upTo) {
+    Version version = orders.getIfPresent(order);
+    while (version != null && version.sequence > upTo) {
+      version = version.previous;
+    }
+    return Optional.ofNullable(version).map(Version::progress);
+  }
+
+  /**
+   * @param isOpen whether the order is in any list of open work
+   */
+  void put(CallId order, OrderProgress progress, long sequence, boolean isOpen) {
+    Version last = orders.policy().getIfPresentQuietly(order);
+    Version previous = last == null ? null : new Version(last.sequence, last.progress, null);
+    orders.put(order, new Version(sequence, progress, previous));
+    finished.remove(order);
+    if (!isOpen && finished.add(order) && finished.size() > FINISHED_MAX) {
+      remove(finished.iterator().next());
+    }
+  }
+
+  void remove(CallId order) {
+    finished.remove(order);
+    orders.invalidate(order);
+  }
+}

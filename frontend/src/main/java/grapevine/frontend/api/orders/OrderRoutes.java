@@ -16,8 +16,9 @@ public final class OrderRoutes {
       OperatorRights operators,
       OpenDataQueries openData,
       GuestSigner guests) {
-    new QuoteApi(calls, openData).addTo(router);
-    PlaceOrderApi placing = new PlaceOrderApi(calls, openData);
+    QuoteCache quotes = new QuoteCache(calls);
+    new QuoteApi(calls, openData, quotes).addTo(router);
+    PlaceOrderApi placing = new PlaceOrderApi(calls, openData, quotes);
     router.post("/v1/orders", calls.firstWrite(placing::answer));
     new OrderApi(calls).addTo(router);
     new TelephoneOrderApi(calls, placing, openData, guests).addTo(router);

@@ -5,7 +5,6 @@ import grapevine.frontend.api.CallHandler;
 import grapevine.frontend.api.ClusterCall;
 import grapevine.frontend.api.ClusterCall.Seen;
 import grapevine.frontend.api.ForcedCall;
-import grapevine.frontend.api.orders.QuoteCache.Priced;
 import grapevine.frontend.api.places.OpenDataQueries;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
@@ -21,8 +20,6 @@ import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.Quote;
 import grapevine.ordering.orders.QuoteIssue.Code;
 import grapevine.ordering.payments.PaymentMethod;
-import grapevine.protocol.Token;
-import grapevine.protocol.VectorTimestamp;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -39,11 +36,12 @@ public final class PlaceOrderApi {
 
   private final CallHandler calls;
   private final OpenDataQueries openData;
-  private final QuoteCache quotes = new QuoteCache();
+  private final QuoteCache quotes;
 
-  PlaceOrderApi(CallHandler calls, OpenDataQueries openData) {
+  PlaceOrderApi(CallHandler calls, OpenDataQueries openData, QuoteCache quotes) {
     this.calls = calls;
     this.openData = openData;
+    this.quotes = quotes;
   }
 
   CompletableFuture<Reply> answer(ClusterCall call) {
@@ -67,13 +65,12 @@ public final class PlaceOrderApi {
 
   private CompletableFuture<Reply> place(ClusterCall call, OrderRequest request) {
     Placement placement = Placement.of(call, request, calls.nowMillis());
-    Token token = call.token().orElse(Token.EMPTY);
-    Optional<Priced> known =
+    Optional<OrderQuery.Prepared> known =
         quotes
-            .find(placement.basket(), token, calls.forcedSeen(), placement.atMillis())
-            .filter(priced -> isAsAsked(placement, priced.prepared()));
+            .find(call, placement.basket(), placement.atMillis())
+            .filter(prepared -> isAsAsked(placement, prepared));
     if (known.isPresent()) {
-      return update(call, placement, known.get().prepared());
+      return update(call, placement, known.get());
     }
     return openData
         .ask(call, placement.toQuery(false))
@@ -83,10 +80,7 @@ public final class PlaceOrderApi {
   private CompletableFuture<Reply> checkPrice(
       ClusterCall call, Placement placement, Seen<OrderQuery.Prepared> seen) {
     OrderQuery.Prepared prepared = seen.answer();
-    if (prepared.quote() != null && prepared.existing() == null && !prepared.mustBeForced()) {
-      VectorTimestamp shown = call.token().orElse(Token.EMPTY).vector();
-      quotes.put(placement.basket(), new Priced(prepared, shown, placement.atMillis()));
-    }
+    quotes.put(call, placement.basket(), prepared, placement.atMillis());
     boolean isNew = prepared.existing() == null && prepared.quote().orderable();
     if (isNew && !isAsAsked(placement, prepared)) {
       // An earlier try may have placed the order as it was asked for: look for it first.

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code POST /v1/quotes}: prices a basket. If it cannot be ordered, the quote lists why. */
-record QuoteApi(CallHandler calls, OpenDataQueries openData) {
+record QuoteApi(CallHandler calls, OpenDataQueries openData, QuoteCache quotes) {
+  /** No order has this id, so none is looked up. */
+  private static final String NO_ORDER = "";
+
   void addTo(Router router) {
     router.post("/v1/quotes", calls.endpoint(this::quote));
   }
@@ -23,8 +26,8 @@ record QuoteApi(CallHandler calls, OpenDataQueries openData) {
     QuoteRequest basket = call.body(QuoteRequest.class);
     OrderRules.requirePostcode(basket.postcode());
     return call.whenOn(basket.level())
-        .thenCompose(ready -> openData.ask(call, query(call, basket)))
-        .thenCompose(seen -> payable(call, basket, seen.answer()))
+        .thenCompose(ready -> ask(call, basket))
+        .thenCompose(quoted -> payable(call, basket, quoted))
         .thenApply(quote -> Reply.json(200, quote));
   }
 
@@ -46,9 +49,25 @@ record QuoteApi(CallHandler calls, OpenDataQueries openData) {
         : CompletableFuture.completedFuture(quote.payableBy(possible));
   }
 
-  private OrderQuery.GetQuote query(ClusterCall call, QuoteRequest basket) {
-    boolean isPersonal = basket.voucher() != null && call.level() >= FeatureLevel.SIXTH;
-    return new OrderQuery.GetQuote(
-        basket, calls.nowMillis(), isPersonal ? call.customer().id() : null, null);
+  /**
+   * Asks what an order would ask, so that an order which follows at once need not. Only a voucher
+   * can make the two prices differ.
+   */
+  private CompletableFuture<OrderQuery.Quoted> ask(ClusterCall call, QuoteRequest basket) {
+    long now = calls.nowMillis();
+    String customerId = call.customer().id();
+    if (basket.voucher() != null) {
+      String whose = call.level() >= FeatureLevel.SIXTH ? customerId : null;
+      return openData
+          .ask(call, new OrderQuery.GetQuote(basket, now, whose, null))
+          .thenApply(seen -> seen.answer());
+    }
+    return openData
+        .ask(call, new OrderQuery.PrepareOrder(NO_ORDER, customerId, basket, now, false))
+        .thenApply(
+            seen -> {
+              quotes.put(call, basket, seen.answer(), now);
+              return new OrderQuery.Quoted(seen.answer().quote(), seen.answer().payment());
+            });
   }
 }

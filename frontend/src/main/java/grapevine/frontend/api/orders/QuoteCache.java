@@ -1,12 +1,15 @@
 package grapevine.frontend.api.orders;
 
 import grapevine.common.LastUsed;
+import grapevine.frontend.api.CallHandler;
+import grapevine.frontend.api.ClusterCall;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.QuoteRequest;
 import grapevine.protocol.Token;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A cache of priced baskets that can be ordered and contain nothing with limited portions. A price
@@ -19,33 +22,49 @@ final class QuoteCache {
   static final int BASKETS_MAX = 1_024;
 
   /**
+   * @param customerId null if the entry is for all customers
+   */
+  private record Key(QuoteRequest basket, String customerId) {}
+
+  /**
    * @param shown the timestamp of the state that gave the price
    */
-  record Priced(OrderQuery.Prepared prepared, VectorTimestamp shown, long atMillis) {
-    private boolean isFresh(long nowMillis) {
+  private record Priced(OrderQuery.Prepared prepared, VectorTimestamp shown, long atMillis) {
+    boolean isFresh(long nowMillis) {
       return nowMillis >= atMillis && nowMillis - atMillis < AGE_MILLIS_MAX;
     }
   }
 
-  private final Map<QuoteRequest, Priced> priced = LastUsed.map(BASKETS_MAX);
+  private final CallHandler calls;
 
-  /**
-   * @param forcedSeen the highest F seen here. A price older than that is not used, because a
-   *     forced update may have limited a dish since
-   */
-  Optional<Priced> find(QuoteRequest basket, Token token, long forcedSeen, long nowMillis) {
-    Priced known = priced.get(basket);
-    return known != null
-            && known.isFresh(nowMillis)
-            && known.shown().forced() >= forcedSeen
-            && token.isCoveredBy(known.shown())
-        ? Optional.of(known)
-        : Optional.empty();
+  /** Most entries are used once, right after they are made, so the newest must stay. */
+  private final Map<Key, Priced> priced = LastUsed.map(BASKETS_MAX);
+
+  QuoteCache(CallHandler calls) {
+    this.calls = calls;
   }
 
-  void put(QuoteRequest basket, Priced found) {
-    if (found.prepared().quote().orderable() && found.prepared().personal() == null) {
-      priced.put(basket, found);
+  Optional<OrderQuery.Prepared> find(ClusterCall call, QuoteRequest basket, long nowMillis) {
+    Token token = call.token().orElse(Token.EMPTY);
+    return Stream.of(new Key(basket, call.customer().id()), new Key(basket, null))
+        .map(priced::get)
+        .filter(known -> known != null && known.isFresh(nowMillis))
+        // Any forced update that this front end has seen since may have limited a dish.
+        .filter(
+            known -> known.shown.forced() >= calls.forcedSeen() && token.isCoveredBy(known.shown))
+        .map(Priced::prepared)
+        .findFirst();
+  }
+
+  /**
+   * @param call the one that has just got this answer
+   * @param atMillis the time for which the basket was priced
+   */
+  void put(ClusterCall call, QuoteRequest basket, OrderQuery.Prepared prepared, long atMillis) {
+    if (prepared.existing() == null && !prepared.mustBeForced() && prepared.quote().orderable()) {
+      priced.put(
+          new Key(basket, prepared.personal() == null ? null : call.customer().id()),
+          new Priced(prepared, call.token().orElse(Token.EMPTY).vector(), atMillis));
     }
   }
 }

@@ -152,6 +152,15 @@ class PlaceOrderTest {
   }
 
   @Test
+  void an_order_right_after_its_quote_needs_no_query() {
+    assertThat(frontEnd.post("/v1/quotes", Basket.quote("chana", "2")).status()).isEqualTo(200);
+    frontEnd.cluster().refuseQueries();
+
+    HttpAnswer placed = place("k1", Basket.order("\"expectedTotalPence\":2035"));
+    assertThat(placed.status()).isEqualTo(201);
+  }
+
+  @Test
   void a_retry_is_the_same_order_even_if_the_price_has_changed() {
     String body = Basket.order("\"expectedTotalPence\":2035");
     HttpAnswer placed = place("k1", body);

@@ -174,6 +174,16 @@ class KitchenApiTest {
   }
 
   @Test
+  void a_quote_from_before_an_edit_prices_no_order_whose_token_has_seen_the_edit() {
+    assertThat(frontEnd.post("/v1/quotes", Basket.quote("chana", "2")).status()).isEqualTo(200);
+    String seen = put(ITEM, "{\"pricePence\":900}").header("Causal-Token");
+
+    HttpAnswer placed =
+        frontEnd.post("/v1/orders", Basket.order(), "Idempotency-Key", "o1", "Causal-Token", seen);
+    assertThat(placed.json().path("totalPence").asInt()).isEqualTo(2140);
+  }
+
+  @Test
   void an_order_at_the_price_before_the_edit_is_refused_and_one_that_was_placed_keeps_it() {
     HttpAnswer placed = post("/v1/orders", "o1", Basket.order("\"expectedTotalPence\":2035"));
     assertThat(placed.status()).isEqualTo(201);

@@ -38,8 +38,12 @@ public record Hash128(long high, long low) implements Comparable<Hash128> {
 
   public String base32() {
     StringBuilder text = new StringBuilder(BASE32_CHARS);
+    long first = high;
+    long rest = low;
     for (int i = 0; i < BASE32_CHARS; i++) {
-      text.append(ALPHABET.charAt(fiveBitsAt(i * 5)));
+      text.append(ALPHABET.charAt((int) (first >>> (Long.SIZE - 5))));
+      first = (first << 5) | (rest >>> (Long.SIZE - 5));
+      rest <<= 5;
     }
     return text.toString();
   }
@@ -74,21 +78,6 @@ public record Hash128(long high, long low) implements Comparable<Hash128> {
   @Override
   public String toString() {
     return hex();
-  }
-
-  private int fiveBitsAt(int firstBit) {
-    int five = 0;
-    for (int bit = firstBit; bit < firstBit + 5; bit++) {
-      five = (five << 1) | bitAt(bit);
-    }
-    return five;
-  }
-
-  private int bitAt(int bit) {
-    if (bit >= 128) {
-      return 0;
-    }
-    return (int) ((bit < 64 ? high >>> (63 - bit) : low >>> (127 - bit)) & 1);
   }
 
   /** The same bits as the protocol's type. */

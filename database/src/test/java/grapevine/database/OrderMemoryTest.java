@@ -54,6 +54,7 @@ class OrderMemoryTest {
   void an_unchanged_order_is_answered_from_memory() {
     rows.place("a", Service.DELIVERY, 1_000);
     rows.commit();
+    ask(Viewer.guest(CUSTOMER));
     Payload first = ask(Viewer.guest(CUSTOMER));
     rows.place("b", Service.DELIVERY, 1_000);
     rows.commit();
@@ -72,6 +73,8 @@ class OrderMemoryTest {
     assertThat(rows.reader().recall(query)).as("never read").isEmpty();
 
     var read = rows.reader().answer(query);
+    assertThat(rows.reader().recall(query)).as("read once").isEmpty();
+    rows.reader().answer(query);
     assertThat(rows.reader().recall(query)).contains(read);
 
     rows.command("a", OrderCommandKind.ACCEPT, 2_000, 50_000L);

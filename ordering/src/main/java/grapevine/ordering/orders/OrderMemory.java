@@ -39,6 +39,12 @@ public final class OrderMemory {
           known -> known.answer.length() + known.queryBytes,
           known -> known.isSettled != null);
 
+  /**
+   * The hashes of recent queries. Many orders are read only once, and caching an answer costs a
+   * good part of reading it. So it is cached when its query comes again. A lost write does no harm.
+   */
+  private final int[] asked = new int[1 << 14];
+
   /** The answer as this state would give it. Empty if it must be read. */
   public Optional<Payload> find(Payload query, CommittedState state, Safety safety) {
     return answers
@@ -47,7 +53,7 @@ public final class OrderMemory {
         .map(Known::answer);
   }
 
-  /** Reads the answer to a {@link OrderQuery.GetOrder}, and caches it. */
+  /** Reads the answer to a {@link OrderQuery.GetOrder}, and may cache it. */
   public Payload read(
       Payload query,
       CommittedState state,
@@ -55,6 +61,12 @@ public final class OrderMemory {
       ReadCache.Reading<Answer> reading,
       Function<Answer, Payload> encoding)
       throws CommittedState.Outdated {
+    int hash = query.hashCode();
+    int slot = Math.floorMod(hash, asked.length);
+    if (asked[slot] != hash) {
+      asked[slot] = hash;
+      return encoding.apply(reading.read());
+    }
     ReadCache.Reading<Known> known =
         () -> {
           Answer answer = reading.read();

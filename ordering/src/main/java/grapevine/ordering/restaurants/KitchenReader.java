@@ -102,8 +102,8 @@ public final class KitchenReader {
    * report a new position for the postcode.
    */
   private boolean isPlaced(String restaurantId) {
-    return catalogue.restaurant(restaurantId).isEmpty()
-        && !CanonicalHash.isOwnRestaurant(restaurantId)
+    return !CanonicalHash.isOwnRestaurant(restaurantId)
+        && catalogue.restaurant(restaurantId).isEmpty()
         && !RestaurantFound.isId(restaurantId);
   }
 

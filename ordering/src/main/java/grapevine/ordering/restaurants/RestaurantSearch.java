@@ -13,6 +13,7 @@ import grapevine.ordering.places.ProviderFact.RestaurantFound;
 import grapevine.ordering.reviews.Rating;
 import grapevine.ordering.text.IndexedWords.Sought;
 import grapevine.ordering.text.SearchWords;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,7 +41,7 @@ public record RestaurantSearch(Catalogue catalogue) {
     SearchCursor cursor = SearchCursor.of(query);
     Wanted wanted = wanted(query);
     // A city has thousands, of which one page is shown: only those are put in order.
-    Queue<Found> inOrder = new PriorityQueue<>(comparator(query.sort()));
+    Queue<Found> inOrder = new PriorityQueue<>(bySort(query.sort()));
     boolean isServed = false;
     for (RestaurantCard card : candidates) {
       Restaurant restaurant = card.restaurant();
@@ -57,14 +58,14 @@ public record RestaurantSearch(Catalogue catalogue) {
             new Found(
                 card,
                 metres,
-                restaurant.isOpenAt(cursor.atMillis()),
                 query.sort() == RestaurantSort.RATING ? ratings.of(card.id()) : Rating.NONE));
       }
     }
-    if (!cursor.isStart() && !skipTo(cursor, inOrder)) {
+    OpenFirst rest = new OpenFirst(inOrder, new ArrayDeque<>(), cursor.atMillis());
+    if (!cursor.isStart() && !skipTo(cursor, rest)) {
       return lost(cursor);
     }
-    RestaurantPage page = page(query, cursor, inOrder, ratings, shown);
+    RestaurantPage page = page(query, cursor, rest, ratings, shown);
     return new RestaurantQuery.FoundRestaurants(
         isServed ? page : page.leadingTo(elsewhere(query.postcode())));
   }
@@ -83,9 +84,23 @@ public record RestaurantSearch(Catalogue catalogue) {
    * @param metres null if it is not known
    * @param rating only read if it decides the order
    */
-  private record Found(RestaurantCard card, Integer metres, boolean isOpen, Rating rating) {
+  private record Found(RestaurantCard card, Integer metres, Rating rating) {
     String id() {
       return card.id();
+    }
+  }
+
+  /** Opening hours are slow to evaluate, so only those up to the end of the page are looked at. */
+  private record OpenFirst(Queue<Found> sorted, Queue<Found> closed, long atMillis) {
+    /** Null after the last one. */
+    Found poll() {
+      for (Found next = sorted.poll(); next != null; next = sorted.poll()) {
+        if (next.card.restaurant().isOpenAt(atMillis)) {
+          return next;
+        }
+        closed.add(next);
+      }
+      return closed.poll();
     }
   }
 
@@ -122,7 +137,7 @@ public record RestaurantSearch(Catalogue catalogue) {
   private <E extends Exception> RestaurantPage page(
       RestaurantQuery.FindRestaurants query,
       SearchCursor cursor,
-      Queue<Found> rest,
+      OpenFirst rest,
       Rating.Reader<E> ratings,
       Shown shown)
       throws E {
@@ -182,10 +197,6 @@ public record RestaurantSearch(Catalogue catalogue) {
     }
   }
 
-  private static Comparator<Found> comparator(RestaurantSort sort) {
-    return Comparator.comparing(Found::isOpen).reversed().thenComparing(bySort(sort));
-  }
-
   /** When sorted by rating, restaurants without reviews come last. So do unknown distances. */
   private static Comparator<Found> bySort(RestaurantSort sort) {
     Comparator<Found> byDistance =
@@ -219,7 +230,7 @@ public record RestaurantSearch(Catalogue catalogue) {
   }
 
   /** Removes all up to the cursor's restaurant. Returns false if that is not in the list. */
-  private static boolean skipTo(SearchCursor cursor, Queue<Found> inOrder) {
+  private static boolean skipTo(SearchCursor cursor, OpenFirst inOrder) {
     for (Found found = inOrder.poll(); found != null; found = inOrder.poll()) {
       if (cursor.isAfter(found.id())) {
         return true;

@@ -1,0 +1,66 @@
+package grapevine.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Service;
+import grapevine.ordering.Timing;
+import grapevine.ordering.cluster.RaiseLevel;
+import grapevine.ordering.orders.Actor;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderCommandKind;
+import grapevine.ordering.orders.OrderEvent;
+import grapevine.ordering.orders.OrderFold;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.ShortenOrder;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A front end's answer to a command is the order that a replica manager shows afterwards. */
+class OrderFoldTest {
+  private static final String ORDER = Samples.orderId("a");
+  private static final long MINUTE_MILLIS = 60_000;
+
+  @TempDir Path directory;
+  @RegisterExtension private final OrderRows rows = new OrderRows(() -> directory);
+
+  @Test
+  void one_step_gives_what_all_events_give() {
+    rows.force("level", new RaiseLevel(FeatureLevel.SIXTH));
+    rows.make("a", Samples.order("a", Service.DELIVERY, 0, 900, new Timing(20, 10, null)));
+    rows.commit();
+
+    step(command(Actor.RESTAURANT, OrderCommandKind.DELAY, 1, 45 * MINUTE_MILLIS));
+    step(command(Actor.RESTAURANT, OrderCommandKind.ACCEPT, 7, null));
+    step(command(Actor.RESTAURANT, OrderCommandKind.PREPARE, 14, null));
+    step(command(Actor.RESTAURANT, OrderCommandKind.READY, 30, null));
+    step(command(Actor.RESTAURANT, OrderCommandKind.DELAY, 41, 70 * MINUTE_MILLIS));
+    step(command(Actor.COURIER, OrderCommandKind.PICK_UP, 50, null));
+    step(command(Actor.COURIER, OrderCommandKind.DELIVER, 60, null));
+    step(
+        new ShortenOrder(
+            ORDER, List.of(new ShortenOrder.Left(0, 0)), "cold", 70 * MINUTE_MILLIS, true));
+    step(command(Actor.OPERATOR, OrderCommandKind.CANCEL, 80, null));
+
+    assertThat(read().order().collectedPence()).isEqualTo(900);
+  }
+
+  private void step(OrderEvent event) {
+    Order answered = OrderFold.after(read(), event);
+    rows.make("event-" + event.atMillis(), event);
+    rows.commit();
+    assertThat(answered).as("after %s", event).isEqualTo(read().order());
+  }
+
+  private OrderQuery.FoundOrder read() {
+    return rows.found(new OrderQuery.GetOrder(ORDER, Samples.CUSTOMER));
+  }
+
+  private static OrderCommand command(Actor by, OrderCommandKind kind, int minute, Long readyAt) {
+    return new OrderCommand(ORDER, null, by, kind, null, minute * MINUTE_MILLIS, readyAt, null);
+  }
+}

@@ -14,6 +14,7 @@ import grapevine.protocol.CallId;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,7 @@ final class OpenWorkWriter {
   private volatile boolean isIncomplete;
   private volatile boolean isRebuildDue;
   private boolean isRebuildUncommitted;
+  private final AtomicBoolean isRepaired = new AtomicBoolean();
 
   OpenWorkWriter(OperationTable operations) {
     this.operations = operations;
@@ -80,9 +82,15 @@ final class OpenWorkWriter {
 
   /** A row of an operation was repaired. */
   void repaired() {
+    isRepaired.set(true);
     if (isIncomplete) {
       isRebuildDue = true;
     }
+  }
+
+  /** Whether a row was repaired since the last call. */
+  boolean takeRepaired() {
+    return isRepaired.getAndSet(false);
   }
 
   /** Whether the tables should be written soon, so that the lists are made again. Any thread. */

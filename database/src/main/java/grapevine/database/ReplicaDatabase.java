@@ -190,6 +190,9 @@ public final class ReplicaDatabase implements Journal, AutoCloseable {
       writer.commit(new DiskWriter.Commit(members, timestamps, appended, rewriting));
       rewriting = null;
       appended.clear();
+      if (table.openWork().takeRepaired()) {
+        value.recent().forgetComputed();
+      }
       publish();
       changed.committed(timestamps.value());
       writer.afterCommit();

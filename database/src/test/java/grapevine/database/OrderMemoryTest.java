@@ -144,6 +144,28 @@ class OrderMemoryTest {
     assertThat(order("k0").status()).isEqualTo(OrderStatus.REJECTED);
   }
 
+  @Test
+  void an_event_that_a_damaged_index_has_hidden_shows_after_its_repair() throws Exception {
+    rows.reopenWritingEveryCommit();
+    rows.place("a", Service.DELIVERY, 1_000);
+    rows.command("a", OrderCommandKind.ACCEPT, 2_000, null);
+    rows.commit();
+    Samples.change(directory, "UPDATE operation SET subject = subject + 1 WHERE id = 2");
+    rows.reopen();
+    rows.command("a", OrderCommandKind.PREPARE, 3_000, null);
+    rows.commit();
+    ask(Viewer.guest(CUSTOMER));
+    assertThat(ask(Viewer.guest(CUSTOMER)).toString()).doesNotContain("ACCEPTED");
+
+    try (RowScrub scrub = rows.database().newScrub()) {
+      RowScrubTest.damagedBy(scrub)
+          .forEach(row -> rows.database().repair(row.repair().orElseThrow()));
+    }
+    rows.commit();
+
+    assertThat(ask(Viewer.guest(CUSTOMER)).toString()).contains("ACCEPTED");
+  }
+
   private Optional<OrderProgress> live(String key) {
     return rows.reader().newest(state -> state.liveOrder(callId(key)));
   }

@@ -159,7 +159,7 @@ class RowScrubTest {
     return damaged.get(0);
   }
 
-  private static List<DamagedOperation> damagedBy(RowScrub scrub) {
+  static List<DamagedOperation> damagedBy(RowScrub scrub) {
     List<DamagedOperation> damaged = new ArrayList<>();
     round(scrub, damaged);
     return damaged;

@@ -136,6 +136,15 @@ final class Dependencies {
     readersOf(change).forEach(entry -> entry.changedAt(sequence));
   }
 
+  synchronized void invalidateAll() {
+    for (Long key : List.copyOf(firstLinks.keySet())) {
+      while (firstLinks.containsKey(key)) {
+        Entry<?> entry = firstLinks.get(key).entry;
+        entry.changedAt(entry.sequence);
+      }
+    }
+  }
+
   /** How many keys the valid entries have read. */
   synchronized int keys() {
     return firstLinks.size();

@@ -60,6 +60,11 @@ final class LiveOrders {
     }
   }
 
+  void clear() {
+    finished.clear();
+    orders.invalidateAll();
+  }
+
   void remove(CallId order) {
     finished.remove(order);
     orders.invalidate(order);

@@ -181,6 +181,12 @@ public final class RecentRows {
     return byCall.size() + (older == null ? 0 : older.size());
   }
 
+  /** Call this after a repair: what was computed before may lack a row that could not be found. */
+  public void forgetComputed() {
+    orders().clear();
+    dependencies().invalidateAll();
+  }
+
   LastFacts facts() {
     return lasting.facts;
   }

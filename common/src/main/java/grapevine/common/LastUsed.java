@@ -1,12 +1,13 @@
 package grapevine.common;
 
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.ToIntFunction;
 
-/** Makes maps of limited size that drop the entry that was not used for longest. */
+/**
+ * Makes maps of limited size that drop the entry that was not used for longest. Unlike {@link
+ * Caches}, they never drop a new entry, so a flood of other keys cannot easily reset a limit.
+ */
 public final class LastUsed {
   private LastUsed() {}
 
@@ -21,31 +22,5 @@ public final class LastUsed {
             return size() > max;
           }
         });
-  }
-
-  /** Drops the entries that were not used for longest, while all together weigh too much. */
-  public static final class Weighed<K, V> {
-    private final Map<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
-    private final long weightMax;
-    private final ToIntFunction<V> weigher;
-    private long weight;
-
-    public Weighed(long weightMax, ToIntFunction<V> weigher) {
-      this.weightMax = weightMax;
-      this.weigher = weigher;
-    }
-
-    /** Null if there is none. */
-    public synchronized V get(K key) {
-      return entries.get(key);
-    }
-
-    public synchronized void put(K key, V value) {
-      V replaced = entries.put(key, value);
-      weight += weigher.applyAsInt(value) - (replaced == null ? 0 : weigher.applyAsInt(replaced));
-      for (Iterator<V> eldest = entries.values().iterator(); weight > weightMax; eldest.remove()) {
-        weight -= weigher.applyAsInt(eldest.next());
-      }
-    }
   }
 }

@@ -1,9 +1,9 @@
 package grapevine.replica.push;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.interaso.webpush.WebPush;
-import grapevine.common.LastUsed;
+import grapevine.common.Caches;
 import java.time.Duration;
-import java.util.Map;
 
 /**
  * Keeps the token for each push service (RFC 8292), because Apple wants a new one at most once an
@@ -19,11 +19,11 @@ final class VapidTokens {
 
   private record Token(String text, String contact, long madeAtMillis) {}
 
-  private final Map<String, Token> tokens = LastUsed.map(SERVICES_MAX);
+  private final Cache<String, Token> tokens = Caches.ofSize(SERVICES_MAX);
 
   String of(WebPush sender, String endpoint, long nowMillis) {
     String service = sender.getAudience(endpoint);
-    Token token = tokens.get(service);
+    Token token = tokens.getIfPresent(service);
     if (token == null
         || !token.contact.equals(sender.getSubject())
         || Math.abs(nowMillis - token.madeAtMillis) > KEPT.toMillis()) {

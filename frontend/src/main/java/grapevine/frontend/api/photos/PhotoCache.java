@@ -1,6 +1,7 @@
 package grapevine.frontend.api.photos;
 
-import grapevine.common.LastUsed;
+import com.github.benmanes.caffeine.cache.Cache;
+import grapevine.common.Caches;
 import grapevine.common.photo.PhotoBlob;
 import grapevine.frontend.cluster.PhotoStore;
 import grapevine.frontend.http.ProblemCode;
@@ -14,7 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps the files of the photos that were shown last. It fetches a missing photo once for all who
+ * Keeps the files of the photos that are shown most. It fetches a missing photo once for all who
  * wait for it, and only a few at a time, because each fetch holds a whole blob. Thread-safe.
  */
 final class PhotoCache {
@@ -29,10 +30,8 @@ final class PhotoCache {
   private static final int OTHER_BYTES_MAX = 10 << 20;
 
   private final PhotoStore store;
-  private final LastUsed.Weighed<Key, byte[]> small =
-      new LastUsed.Weighed<>(SMALL_BYTES_MAX, file -> file.length);
-  private final LastUsed.Weighed<Key, byte[]> others =
-      new LastUsed.Weighed<>(OTHER_BYTES_MAX, file -> file.length);
+  private final Cache<Key, byte[]> small = Caches.ofWeight(SMALL_BYTES_MAX, file -> file.length);
+  private final Cache<Key, byte[]> others = Caches.ofWeight(OTHER_BYTES_MAX, file -> file.length);
 
   /** The files that are being fetched, or wait for their turn. */
   private final Map<Key, CompletableFuture<Optional<byte[]>>> wanted = new HashMap<>();
@@ -53,7 +52,7 @@ final class PhotoCache {
     Key key = new Key(hash, size);
     CompletableFuture<Optional<byte[]>> file = new CompletableFuture<>();
     synchronized (this) {
-      byte[] kept = shelfOf(size).get(key);
+      byte[] kept = shelfOf(size).getIfPresent(key);
       if (kept != null) {
         return CompletableFuture.completedFuture(Optional.of(kept));
       }
@@ -104,7 +103,7 @@ final class PhotoCache {
     }
   }
 
-  private LastUsed.Weighed<Key, byte[]> shelfOf(PhotoSize size) {
+  private Cache<Key, byte[]> shelfOf(PhotoSize size) {
     return size == PhotoSize.SMALL ? small : others;
   }
 }

@@ -1,8 +1,9 @@
 package grapevine.frontend.api.shops;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
-import grapevine.common.LastUsed;
+import grapevine.common.Caches;
 import grapevine.frontend.api.WebFile;
 import grapevine.frontend.api.WebPages;
 import java.io.Reader;
@@ -25,8 +26,7 @@ final class ShopTemplate {
   private final Template missing = compile("shops/missing");
   private final WebFile plain =
       WebFile.html(page.execute(new Model(ShopManifest.Links.PLAIN, null, null, null)));
-  private final LastUsed.Weighed<String, Made> made =
-      new LastUsed.Weighed<>(BYTES_MAX, it -> 3 * it.file.length());
+  private final Cache<String, Made> made = Caches.ofWeight(BYTES_MAX, it -> 3 * it.file.length());
 
   /** All but the first are null on the page that shows no shop. */
   private record Model(ShopManifest.Links app, ShopHead head, MenuView menu, String searchData) {
@@ -45,7 +45,7 @@ final class ShopTemplate {
 
   WebFile of(ShopContent content) {
     String id = content.shop().restaurantId();
-    Made known = made.get(id);
+    Made known = made.getIfPresent(id);
     if (known != null && known.content.equals(content)) {
       return known.file;
     }

@@ -145,6 +145,19 @@ class OrderMemoryTest {
   }
 
   @Test
+  void in_a_flood_an_order_is_live_from_its_first_event() {
+    for (int i = 0; i <= 8_000; i++) {
+      rows.place("k" + i, Service.DELIVERY, 1_000);
+    }
+    rows.commit();
+    assertThat(live("k8000")).isEmpty();
+
+    rows.command("k8000", OrderCommandKind.ACCEPT, 2_000, null);
+    rows.commit();
+    assertThat(live("k8000")).contains(fromRows("k8000"));
+  }
+
+  @Test
   void an_event_that_a_damaged_index_has_hidden_shows_after_its_repair() throws Exception {
     rows.reopenWritingEveryCommit();
     rows.place("a", Service.DELIVERY, 1_000);

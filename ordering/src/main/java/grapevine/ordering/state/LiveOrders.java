@@ -17,6 +17,9 @@ final class LiveOrders {
   /** About 15,000 orders. */
   private static final int BYTES_MAX = 48 << 20;
 
+  /** With so many in memory, an order is kept only from its first event on. */
+  private static final int CROWDED = 8_000;
+
   /**
    * A finished order stays for a moment, because streams and notifications are about to read it.
    */
@@ -45,6 +48,13 @@ final class LiveOrders {
       version = version.previous;
     }
     return Optional.ofNullable(version).map(Version::progress);
+  }
+
+  /** A flood of orders that nobody answers must not slow down the writer, or displace others. */
+  void putNew(CallId order, OrderProgress progress, long sequence) {
+    if (orders.estimatedSize() < CROWDED) {
+      put(order, progress, sequence, true);
+    }
   }
 
   /**

@@ -80,7 +80,8 @@ public final class OpenWork {
       readAgain(row.callId(), row.sequence(), recent);
     } else {
       Optional<OrderProgress> placed = OrderProgress.of(row.callId(), List.of(row));
-      relist(List.of(), keep(row.callId(), placed, row.sequence(), recent), row.sequence(), recent);
+      placed.ifPresent(order -> recent.orders().putNew(row.callId(), order, row.sequence()));
+      relist(List.of(), listings(placed), row.sequence(), recent);
       wakeRestaurant(placed);
     }
   }

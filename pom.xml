@@ -58,7 +58,6 @@
     <gson.version>2.11.0</gson.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <jmustache.version>1.16</jmustache.version>
-    <thumbnailator.version>0.4.21</thumbnailator.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <zxing.version>3.5.4</zxing.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -138,7 +137,6 @@
         <exclusions><exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version></dependency>
       <dependency><groupId>com.samskivert</groupId><artifactId>jmustache</artifactId><version>${jmustache.version}</version></dependency>
-      <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId><version>${thumbnailator.version}</version></dependency>
       <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-jpeg</artifactId><version>${twelvemonkeys.version}</version></dependency>
       <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-webp</artifactId><version>${twelvemonkeys.version}</version></dependency>
       <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><version>${zxing.version}</version></dependency>

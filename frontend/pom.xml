@@ -21,7 +21,6 @@
     <dependency><groupId>de.mkammerer</groupId><artifactId>argon2-jvm</artifactId></dependency>
     <dependency><groupId>com.nulab-inc</groupId><artifactId>zxcvbn</artifactId></dependency>
     <dependency><groupId>com.samskivert</groupId><artifactId>jmustache</artifactId></dependency>
-    <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId></dependency>
     <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-jpeg</artifactId></dependency>
     <dependency><groupId>com.twelvemonkeys.imageio</groupId><artifactId>imageio-webp</artifactId></dependency>
     <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId></dependency>

@@ -462,7 +462,7 @@ final class ReplicaParts {
     }
     scheduler.repeat("status", StatusBroadcast.PAUSE, StatusBroadcast.PAUSE, status::tick);
     scheduler.repeat("scrub", Scrubber.PAUSE, Scrubber.PAUSE, scrubber::look);
-    scheduler.repeat("reservations", Duration.ZERO, Adjuster.PAUSE, adjuster::look);
+    adjuster.start(scheduler, wakeups);
     outbox.start(scheduler, wakeups);
     erasure.start(scheduler, wakeups);
     scheduler.pace("purge", Duration.ZERO, purge::look);

@@ -44,6 +44,12 @@ public final class Adjustments implements AutoCloseable {
         .toList();
   }
 
+  /** Whether any order is listed, even if it has to settle first. */
+  public boolean isAny() {
+    ListRange all = new ListRange(Subjects.ofAdjustments(), FIRST, Long.MAX_VALUE, false);
+    return !states.newest(state -> state.listed(all, 1)).isEmpty();
+  }
+
   public static OrderQuery.FoundAdjustment find(String orderId, CommittedState state)
       throws CommittedState.Outdated {
     Optional<Reservation> reservation =

@@ -1,10 +1,13 @@
 package grapevine.replica.reservation;
 
+import grapevine.common.time.Scheduler;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.orders.AdjustReservation;
 import grapevine.ordering.orders.Adjustments;
 import grapevine.replica.input.CoreView;
 import grapevine.replica.input.InputQueue;
 import grapevine.replica.input.OwnUpdates;
+import grapevine.replica.input.Wakeups;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +18,11 @@ import org.slf4j.LoggerFactory;
  * manager tries, because the same update counts once.
  */
 public final class Adjuster {
-  public static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Duration PAUSE = Duration.ofMillis(250);
+
+  /** The pause while no order is listed. A change of the list ends it. */
+  private static final Duration IDLE_PAUSE = Duration.ofSeconds(10);
+
   private static final Logger LOG = LoggerFactory.getLogger(Adjuster.class);
 
   private final CoreView view;
@@ -28,11 +35,22 @@ public final class Adjuster {
     this.adjustments = adjustments;
   }
 
-  /** An order stays listed until it is adjusted, so a later look repeats what was refused. */
-  public void look() throws InterruptedException {
-    if (!CoreView.isActive(view.report())) {
-      return;
+  public void start(Scheduler scheduler, Wakeups wakeups) {
+    wakeups.on(Subjects.ofAdjustments(), scheduler.pace("reservations", Duration.ZERO, this::look));
+  }
+
+  private Duration look() throws InterruptedException {
+    if (!adjustments.isAny()) {
+      return IDLE_PAUSE;
     }
+    if (CoreView.isActive(view.report())) {
+      adjust();
+    }
+    return PAUSE;
+  }
+
+  /** An order stays listed until it is adjusted, so a later look repeats what was refused. */
+  private void adjust() throws InterruptedException {
     try {
       for (AdjustReservation adjustment : adjustments.next()) {
         if (updates.force(adjustment.toUpdate()).isEmpty()) {

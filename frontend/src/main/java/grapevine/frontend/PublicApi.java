@@ -93,6 +93,7 @@ final class PublicApi {
             new SessionChecks(nowMillis),
             tokens,
             admission,
+            streams.orders(),
             access.isPlayground());
     OperatorRights operators = new OperatorRights(key);
     Router router = new Router(requests);

@@ -1,6 +1,8 @@
 package grapevine.ordering;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonView;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.accounts.Permission;
 import grapevine.ordering.accounts.Viewer;
 import grapevine.ordering.orders.Order;
@@ -57,7 +59,14 @@ public record WatchResult(
    * @param offer null unless it stands in the list of a cell or a district
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Body(long version, Order order, Offer offer) {}
+  public record Body(
+      long version,
+      Order order,
+      Offer offer,
+      @JsonView(FeatureLevel.Seventh.class) Customer customer) {}
+
+  /** The customer of an order, as in {@link OrderRights}. */
+  public record Customer(String id, boolean byAccount) {}
 
   /** Where an offer is picked up (null if that is not known), and since when it is offered. */
   public record Offer(Position pickUp, long atMillis) {}

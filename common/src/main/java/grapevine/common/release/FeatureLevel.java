@@ -56,10 +56,16 @@ public final class FeatureLevel {
   /** Marks the fields of an answer that processes of level 5 would refuse. */
   public interface Sixth extends Fifth {}
 
+  /** Marks the fields of an answer that processes of level 6 would refuse. */
+  public interface Seventh extends Sixth {}
+
   /** The fields that processes of this level read. Every higher level reads more. */
   public static Class<?> viewOf(int level) {
 
-    return level <= FIRST ? First.class : level <= FIFTH ? Fifth.class : Sixth.class;
+    if (level <= FIFTH) {
+      return level <= FIRST ? First.class : Fifth.class;
+    }
+    return level == SIXTH ? Sixth.class : Seventh.class;
   }
 
   /**

@@ -9,6 +9,7 @@ import grapevine.frontend.http.Endpoint;
 import grapevine.frontend.http.Failures;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
+import grapevine.frontend.watch.WatchedOrders;
 import grapevine.ordering.accounts.Session;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ public final class CallHandler {
   private final SessionChecks sessions;
   private final CausalTokens tokens;
   private final Admission admission;
+  private final WatchedOrders watched;
   private final boolean isPlayground;
   private final LongAccumulator forcedSeen = new LongAccumulator(Math::max, 0);
 
@@ -36,12 +38,14 @@ public final class CallHandler {
       SessionChecks sessions,
       CausalTokens tokens,
       Admission admission,
+      WatchedOrders watched,
       boolean isPlayground) {
     this.loop = loop;
     this.authenticator = authenticator;
     this.sessions = sessions;
     this.tokens = tokens;
     this.admission = admission;
+    this.watched = watched;
     this.isPlayground = isPlayground;
   }
 
@@ -148,7 +152,8 @@ public final class CallHandler {
         Optional.empty(),
         Optional.empty(),
         loop,
-        forcedSeen);
+        forcedSeen,
+        watched);
   }
 
   /** Adds the sender's guest id to a reply, as a header and as a cookie. */
@@ -179,7 +184,7 @@ public final class CallHandler {
   private CompletableFuture<Reply> run(
       ApiRequest request, Customer customer, Optional<IdempotencyKey> key, Work work) {
     ClusterCall call =
-        new ClusterCall(request, customer, key, tokens.of(request), loop, forcedSeen);
+        new ClusterCall(request, customer, key, tokens.of(request), loop, forcedSeen, watched);
     if (!admission.enterCustomer(customer.id())) {
       throw ProblemCode.TOO_MANY_REQUESTS.refused();
     }

@@ -11,12 +11,14 @@ import grapevine.frontend.http.ApiRequest;
 import grapevine.frontend.http.Problem;
 import grapevine.frontend.http.ProblemCode;
 import grapevine.frontend.http.Reply;
+import grapevine.frontend.watch.WatchedOrders;
 import grapevine.ordering.Answer;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.Query;
 import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.OrderQuery;
 import grapevine.protocol.FrontEndEffect.Acknowledged;
 import grapevine.protocol.FrontEndEffect.Answered;
 import grapevine.protocol.FrontEndEffect.Completion;
@@ -32,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The queries and updates that the cluster executes for one API request, and who sent it. Each step
@@ -47,6 +50,7 @@ public final class ClusterCall {
   private final Optional<IdempotencyKey> key;
   private final FrontEndLoop loop;
   private final LongAccumulator forcedSeen;
+  private final WatchedOrders watched;
   private final CallTraces traces = new CallTraces();
   private Optional<Token> token;
   private Viewer viewer;
@@ -61,7 +65,9 @@ public final class ClusterCall {
       Optional<IdempotencyKey> key,
       Optional<Token> token,
       FrontEndLoop loop,
-      LongAccumulator forcedSeen) {
+      LongAccumulator forcedSeen,
+      WatchedOrders watched) {
+    this.watched = watched;
     this.forcedSeen = forcedSeen;
     this.request = request;
     this.customer = customer;
@@ -88,7 +94,7 @@ public final class ClusterCall {
 
   /** A separate call for the same sender. Neither call depends on the other. */
   public ClusterCall aside() {
-    return new ClusterCall(request, customer, key, Optional.empty(), loop, forcedSeen)
+    return new ClusterCall(request, customer, key, Optional.empty(), loop, forcedSeen, watched)
         .admit(viewer);
   }
 
@@ -183,6 +189,21 @@ public final class ClusterCall {
     return askOpen(query).thenApply(seen -> understood(query, seen));
   }
 
+  /**
+   * Answers {@link OrderQuery.GetOrder} without a query, if a kitchen watches the order here.
+   *
+   * @param isEnough whether the caller can use this answer. A refusal needs the cluster's word
+   */
+  public Optional<Seen<OrderQuery.FoundOrder>> watchedOrder(
+      String orderId, Predicate<OrderQuery.FoundOrder> isEnough) {
+    Token seen = token.orElse(Token.EMPTY);
+    Optional<WatchedOrders.Found> found =
+        watched.find(orderId, viewer, seen).filter(it -> isEnough.test(it.answer()));
+    found.ifPresent(
+        it -> learn(seen.afterQuery(seen, it.readAt().vector(), it.readAt().lamport())));
+    return found.map(it -> new Seen<>(it.answer(), it.durability()));
+  }
+
   /** Like {@link #ask}, but gives the body that clients get. */
   public <A extends Answer> CompletableFuture<byte[]> ask(Query<A> query, BodyCache<A> bodies) {
     return loop.query(token, Payload.of(Json.bytes(query)))
@@ -243,7 +264,7 @@ public final class ClusterCall {
             token.orElse(Token.EMPTY),
             requestHash.low(),
             Payload.of(Json.bytes(operation)))
-        .thenApply(this::acknowledged);
+        .thenApply(completion -> written(operation, acknowledged(completion)));
   }
 
   /** Like {@link #ask}, but empty if nothing is found. */
@@ -278,7 +299,7 @@ public final class ClusterCall {
             token.orElse(Token.EMPTY),
             requestHash.low(),
             Payload.of(Json.bytes(SpecialRights.recorded(this, callId, operation))))
-        .thenApply(this::ruled);
+        .thenApply(completion -> written(operation, ruled(completion)));
   }
 
   /** The feature level that the cluster has agreed on, as far as this front end knows. */
@@ -391,6 +412,13 @@ public final class ClusterCall {
     learn(decided.token());
     ForcedResult result = Json.readOwn(decided.result().bytes(), ForcedResult.class);
     return new Ruled(result, decided.known(), decided.durability());
+  }
+
+  private <T> T written(Operation operation, T result) {
+    if (operation.orderId() != null) {
+      watched.written(operation.orderId(), token.orElseThrow());
+    }
+    return result;
   }
 
   private void learn(Token newer) {

@@ -92,6 +92,10 @@ public final class LiveStreams implements ChangeObserver, AutoCloseable {
         });
   }
 
+  public WatchedOrders orders() {
+    return rounds.orders();
+  }
+
   @Override
   public int count() {
     return open.size();

@@ -168,7 +168,7 @@ final class Reads {
     Map<Long, WatchResult.Body> bodies = new LinkedHashMap<>();
     for (Order order : page.items()) {
       long version = Payload.of(Json.bytes(order)).fingerprint(0);
-      bodies.put(version, new WatchResult.Body(version, order, null));
+      bodies.put(version, new WatchResult.Body(version, order, null, null));
     }
     WatchResult sight =
         new WatchResult(List.copyOf(bodies.keySet()), page.nextCursor(), false, parties, null);

@@ -38,6 +38,7 @@ final class Rounds {
   private final Subscriptions subscriptions;
   private final Reads reads;
   private final Renderer renderer;
+  private final WatchedOrders orders = new WatchedOrders();
   private final Set<LiveStream> couriers = new LinkedHashSet<>();
   private long apartUntilNanos;
 
@@ -62,6 +63,10 @@ final class Rounds {
     this.renderer = renderer;
     this.apartUntilNanos = nowNanos;
     this.othersNanos = nowNanos;
+  }
+
+  WatchedOrders orders() {
+    return orders;
   }
 
   /** Empty if nothing is to be read now. */
@@ -176,6 +181,9 @@ final class Rounds {
                 new Rendered(version, shown.equals(body.order()) ? OrderView.ALL : view),
                 it -> renderer.render(shown, seen.durability()));
         item = new Item(body, seen.durability(), json);
+        if (subscription.isOpenBoard()) {
+          orders.read(body, seen.durability(), subscription);
+        }
       }
       items.add(item);
     }

@@ -39,6 +39,15 @@ final class Subscription {
   private long checkedNanos;
   private boolean isCheckDue;
 
+  private volatile Current current;
+
+  /** A read after which no change was announced. */
+  record Current(Snapshot snapshot, Token readAt) {
+    boolean has(long version) {
+      return snapshot.items().stream().anyMatch(item -> item.version() == version);
+    }
+  }
+
   Subscription(Watched thing, long nowNanos) {
     this.thing = thing;
     this.pausedUntilNanos = nowNanos;
@@ -72,6 +81,16 @@ final class Subscription {
     return readAt;
   }
 
+  /** Null while the snapshot may be out of date. Any thread. */
+  Current current() {
+    return current;
+  }
+
+  /** Nobody watches it any more, so it hears of no changes. */
+  void end() {
+    current = null;
+  }
+
   boolean covers(Token seen) {
     return snapshot != null && seen.isCoveredBy(readAt.vector());
   }
@@ -83,7 +102,10 @@ final class Subscription {
   /** Returns false if the snapshot has this change already. */
   boolean announce(VectorTimestamp change) {
     boolean isNews = snapshot == null || !readAt.vector().covers(change);
-    wanted = isNews ? wanted.merge(change) : wanted;
+    if (isNews) {
+      wanted = wanted.merge(change);
+      current = null;
+    }
     return isNews;
   }
 
@@ -153,7 +175,9 @@ final class Subscription {
     // All with the same pace pause until the same moment, so that they are read together.
     long pace = paceNanos();
     pausedUntilNanos = nowNanos - Math.floorMod(nowNanos, pace) + pace;
-    return !token.vector().covers(wanted);
+    boolean isCurrent = token.vector().covers(wanted);
+    current = isCurrent ? new Current(snapshot, token) : null;
+    return !isCurrent;
   }
 
   /** Keeps only the versions of orders that every watcher has, because there can be very many. */
@@ -163,6 +187,10 @@ final class Subscription {
         && watchers.stream().allMatch(watcher -> watcher.hasSent(snapshot))) {
       snapshot.forgetJson();
     }
+  }
+
+  boolean isOpenBoard() {
+    return thing instanceof Watched.Board board && board.status() != Watched.Status.ALL;
   }
 
   boolean isOffers() {

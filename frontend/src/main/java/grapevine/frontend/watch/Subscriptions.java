@@ -56,6 +56,7 @@ final class Subscriptions {
   void remove(Watcher watcher) {
     for (Subscription subscription : watcher.subscriptions()) {
       if (subscription.watchers().remove(watcher) && subscription.watchers().isEmpty()) {
+        subscription.end();
         byThing.remove(subscription.thing());
         cells.remove(subscription);
         queueOf(subscription).remove(subscription);

@@ -141,6 +141,7 @@ final class SteppedTime extends SocketFactory {
       case "pauses" -> awaited != Awaited.NOTHING;
       case "loop" ->
           awaited != Awaited.NOTHING && timer.task.getDelay(TimeUnit.NANOSECONDS) <= TICK_NANOS;
+      case "cluster-feed" -> false; // It repeats for ever.
       default -> awaited == Awaited.FIRST_EVENT;
     };
   }

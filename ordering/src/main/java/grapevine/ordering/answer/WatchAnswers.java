@@ -150,7 +150,9 @@ final class WatchAnswers {
     if (list instanceof Watched.OffersIn in) {
       WatchResult.Offer offer =
           new WatchResult.Offer(areas.pickUp(in, listing), listing.atMillis());
-      bodies.put(body.version(), new WatchResult.Body(body.version(), body.order(), offer));
+      bodies.put(
+          body.version(),
+          new WatchResult.Body(body.version(), body.order(), offer, body.customer()));
     }
     return Optional.of(body.version())
         .filter(version -> belongs(bodies.get(version).order(), list));
@@ -169,7 +171,9 @@ final class WatchAnswers {
 
   private WatchResult.Body send(Found found) {
     bytes += found.progress().bytes();
+    WatchResult.Customer customer =
+        new WatchResult.Customer(found.customerId(), found.placed().privacyOrNone().byAccount());
     return bodies.computeIfAbsent(
-        found.version(), version -> new WatchResult.Body(version, found.order(), null));
+        found.version(), version -> new WatchResult.Body(version, found.order(), null, customer));
   }
 }

@@ -55,8 +55,13 @@ record CommandOrder(CallHandler calls) {
     CommandBody body = CommandBody.of(call.request(), kind);
     Command command = new Command(PathIds.order(call.request()), kind, body);
     OrderQuery.GetOrder order = new OrderQuery.GetOrder(command.orderId, call.viewer());
-    return ReadRetry.ask(
-            call, order, found -> ruling(call, kind, found).verdict() == Verdict.TOO_EARLY)
+    return call.watchedOrder(
+            command.orderId, found -> ruling(call, kind, found).verdict() == Verdict.LEGAL)
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(
+            () ->
+                ReadRetry.ask(
+                    call, order, found -> ruling(call, kind, found).verdict() == Verdict.TOO_EARLY))
         .thenCompose(seen -> decide(call, command, seen));
   }
 

@@ -1,0 +1,72 @@
+package grapevine.frontend.watch;
+
+import grapevine.common.LastUsed;
+import grapevine.ordering.WatchResult;
+import grapevine.ordering.accounts.Viewer;
+import grapevine.ordering.orders.Order;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderRights;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.protocol.Token;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The open orders that kitchens watch at this front end, so that a command needs no query first. An
+ * order is used only if no change of its list is announced, and the list covers the client's token
+ * and this front end's last write to the order. Thread-safe.
+ */
+public final class WatchedOrders {
+  private static final int ORDERS_MAX = 2_048;
+
+  /**
+   * What {@link OrderQuery.GetOrder} would answer.
+   *
+   * @param readAt the token of the state that it shows
+   */
+  public record Found(OrderQuery.FoundOrder answer, Token readAt, int durability) {}
+
+  private record Read(WatchResult.Body body, int durability, Subscription list) {}
+
+  private final Map<String, Read> reads = LastUsed.map(ORDERS_MAX);
+  private final Map<String, Token> writes = LastUsed.map(ORDERS_MAX);
+
+  /** Replica managers name the customer only from feature level 7 on. */
+  void read(WatchResult.Body body, int durability, Subscription list) {
+    if (body.customer() != null) {
+      reads.put(body.order().id(), new Read(body, durability, list));
+    }
+  }
+
+  /** This front end has changed the order. The token names that write. */
+  public void written(String orderId, Token token) {
+    writes.put(orderId, token);
+  }
+
+  /** Empty if the cluster has to be asked, and if the viewer may not see the order. */
+  public Optional<Found> find(String orderId, Viewer viewer, Token seen) {
+    Read read = reads.get(orderId);
+    Subscription.Current list = read == null ? null : read.list.current();
+    if (list == null
+        || !list.has(read.body.version())
+        || !seen.isCoveredBy(list.readAt().vector())
+        || !writes.getOrDefault(orderId, Token.EMPTY).isCoveredBy(list.readAt().vector())) {
+      return Optional.empty();
+    }
+    Order order = read.body.order();
+    WatchResult.Customer customer = read.body.customer();
+    OrderRights rights =
+        OrderRights.of(
+            order, list.snapshot().parties().owner(), customer.id(), customer.byAccount());
+    // Clients see the exact status of an open order.
+    OrderStatus status = OrderStatus.valueOf(order.status());
+    return rights
+        .view(viewer)
+        .map(
+            view ->
+                new OrderQuery.FoundOrder(
+                    view.show(order), status, customer.id(), List.copyOf(rights.actors(viewer))))
+        .map(answer -> new Found(answer, list.readAt(), read.durability));
+  }
+}

@@ -11,8 +11,10 @@ import grapevine.ordering.contacts.SetEmail;
 import grapevine.ordering.contacts.SetSubscription;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.StartTelling;
+import grapevine.ordering.outbox.Action;
 import grapevine.ordering.places.Postcode;
 import grapevine.ordering.telling.Occasion;
+import grapevine.ordering.telling.SaveCursor;
 import grapevine.ordering.telling.Tell;
 import grapevine.ordering.telling.Telling;
 import grapevine.ordering.webhooks.Announce;
@@ -46,6 +48,7 @@ final class ContactKinds {
         StartTelling.class,
         (some, call) -> new StartTelling(some.order(), OrderStatus.PLACED, some.millis()));
     all.put(Tell.class, (some, call) -> tell(some));
+    all.put(SaveCursor.class, (some, call) -> save(tell(some)));
   }
 
   static List<Query<?>> looks() {
@@ -72,7 +75,13 @@ final class ContactKinds {
     return new SetAddress(PERSON, some.pick(IDS), some.chance(0.8) ? address : null, some.millis());
   }
 
-  private static Operation tell(Universe some) {
+  private static Operation save(Tell tell) {
+    Action mail = Action.wanted(tell.messages().get(0).task(), tell.announce().atMillis());
+    return new SaveCursor(
+        tell.announce(), tell.announcedBefore(), 0, tell.status(), List.of(mail), List.of());
+  }
+
+  private static Tell tell(Universe some) {
     String order = some.order();
     List<WebhookEvent> events = List.of(WebhookEvent.of(EventType.PLACED, "", some.millis()));
     return new Tell(

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import grapevine.ordering.orders.Quarter;
 import java.util.List;
 
-/** How a forced operation was decided. It is kept for ever, so that retries get the same result. */
+/** How a forced operation was decided. It is kept, so that retries get the same result. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "result")
 public sealed interface ForcedResult {
   ForcedResult DONE = new Done();

@@ -22,6 +22,7 @@ import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.reviews.WriteReview;
 import grapevine.ordering.shops.ShopOperations;
 import grapevine.ordering.state.OperationKind;
+import grapevine.ordering.telling.SaveCursor;
 import grapevine.ordering.telling.Tell;
 import grapevine.ordering.vouchers.EndVoucher;
 import grapevine.ordering.vouchers.IssueVoucher;
@@ -50,7 +51,7 @@ public final class OperationTypes extends TypeIdResolverBase {
               ContactOperations.TYPES,
               OrderOperations.TYPES,
               DeliveryOperations.TYPES,
-              List.of(Tell.TYPE),
+              List.of(Tell.TYPE, SaveCursor.TYPE),
               List.of(Recorded.TYPE, NoteExport.TYPE),
               MailOperations.TYPES,
               MessageOperations.TYPES,

@@ -70,6 +70,7 @@ import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Attempt;
 import grapevine.ordering.outbox.Batch;
 import grapevine.ordering.outbox.EndAction;
+import grapevine.ordering.outbox.LastBatch;
 import grapevine.ordering.outbox.TakeAction;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.payments.AskProvider;
@@ -97,6 +98,7 @@ import grapevine.ordering.restaurants.RestaurantSummary;
 import grapevine.ordering.restaurants.SetStock;
 import grapevine.ordering.reviews.AnswerReview;
 import grapevine.ordering.telling.Occasion;
+import grapevine.ordering.telling.SaveCursor;
 import grapevine.ordering.telling.Tell;
 import grapevine.ordering.telling.Telling;
 import grapevine.ordering.vouchers.EndVoucher;
@@ -105,6 +107,7 @@ import grapevine.ordering.vouchers.IssueVoucher;
 import grapevine.ordering.vouchers.VoucherUse;
 import grapevine.ordering.webhooks.AddWebhook;
 import grapevine.ordering.webhooks.Announce;
+import grapevine.ordering.webhooks.Delivered;
 import grapevine.ordering.webhooks.EventType;
 import grapevine.ordering.webhooks.ResendDelivery;
 import grapevine.ordering.webhooks.SetAddressExceptions;
@@ -466,7 +469,7 @@ class VocabularyJsonTest {
                     new AddWebhook("w", "r", "a", "https://t/", List.of(EventType.READY), "c", 5),
                     new SwitchWebhook("w", Webhook.State.OFF),
                     new TestWebhook("w", HASH, 5),
-                    new ResendDelivery("w", "d", 5),
+                    new ResendDelivery("w", "d", 5, null),
                     new Announce(order, "r", List.of(placed), 6),
                     new SetAddressExceptions(List.of("t:80")))
                 .map(operation -> Json.text(operation).replace('"', '\'').replace(order, "o")))
@@ -479,6 +482,27 @@ class VocabularyJsonTest {
             "{'op':'announce','orderId':'o','restaurantId':'r',"
                 + "'events':[{'mark':1,'type':'order.placed','atMillis':5}],'atMillis':6}",
             "{'op':'set-address-exceptions','addresses':['t:80']}");
+  }
+
+  @Test
+  void a_cursor_and_the_facts_that_it_leaves_are_written_in_a_fixed_order() {
+    String order = CanonicalHash.orderId(HASH);
+    Announce announce = new Announce(order, "r", List.of(), 6);
+
+    assertThat(
+            Stream.of(
+                    new SaveCursor(announce, 1, 2, OrderStatus.READY, List.of(), List.of()),
+                    new ResendDelivery("w", "d", 5, order),
+                    new Delivered("w", order, List.of()),
+                    new LastBatch(7, ForcedResult.DONE))
+                .map(each -> Json.text(each).replace('"', '\'').replace(order, "o")))
+        .containsExactly(
+            "{'op':'save-cursor','announce':{'op':'announce','orderId':'o','restaurantId':'r',"
+                + "'events':[],'atMillis':6},'announcedBefore':1,'erasedBefore':2,'told':'READY',"
+                + "'actions':[],'findings':[]}",
+            "{'op':'resend-delivery','webhookId':'w','deliveryId':'d','atMillis':5,'orderId':'o'}",
+            "{'audience':'w','orderId':'o','items':[]}",
+            "{'call':7,'result':{'result':'done'}}");
   }
 
   @Test

@@ -75,7 +75,8 @@ final class PaymentRestoreSimulation {
       new Releases(probes, dice.fork("releases"), false).begin(world);
       world.machineNames().forEach(world::start);
       PaymentWorkload payments =
-          new PaymentWorkload(world, new WallClock(20), call -> {}, dice.fork("people"), true);
+          new PaymentWorkload(
+              world, new WallClock(20), call -> {}, task -> {}, dice.fork("people"), true);
       payments.begin();
       world.timeline().runFor(dice.between(4000, 6000) * Timeline.MILLI);
       dice.pick(disks).backUp(backup);

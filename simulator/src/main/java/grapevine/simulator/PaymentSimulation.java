@@ -59,7 +59,13 @@ final class PaymentSimulation {
     boolean isOneDiskEnough =
         !kinds.contains(FaultKind.DISK_LOSS) && !kinds.contains(FaultKind.WRONG_RETIREMENT);
     this.payments =
-        new PaymentWorkload(world, clock, reasons::require, dice.fork("people"), isOneDiskEnough);
+        new PaymentWorkload(
+            world,
+            clock,
+            reasons::require,
+            reasons::requireEvent,
+            dice.fork("people"),
+            isOneDiskEnough);
     this.faults = new Faults(world, kinds, releases, dice.fork("faults"));
     this.loadMicros = dice.fork("length").between(4, 8) * Timeline.SECOND;
   }

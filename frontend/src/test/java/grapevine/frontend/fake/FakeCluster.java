@@ -39,6 +39,7 @@ import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderMove;
 import grapevine.ordering.orders.OrderQuery;
 import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.outbox.OutboxSettings;
 import grapevine.ordering.outbox.Performer;
 import grapevine.ordering.outbox.Performers;
 import grapevine.ordering.outbox.Task;
@@ -500,7 +501,11 @@ public final class FakeCluster implements ReplicaCluster {
 
   /** An outbox with these performers. It works only when the test runs it. */
   public FakeOutbox outbox(Map<Task.Kind, Performer> performers) {
-    return new FakeOutbox(state, new Performers(performers), nowMillis);
+    return outbox(performers, FakeOutbox.AT_ONCE);
+  }
+
+  public FakeOutbox outbox(Map<Task.Kind, Performer> performers, OutboxSettings settings) {
+    return new FakeOutbox(state, new Performers(performers), nowMillis, settings);
   }
 
   /** Connects a provider that knows only this postcode, and takes some time to tell it. */

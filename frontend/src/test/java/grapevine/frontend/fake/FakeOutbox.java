@@ -16,13 +16,18 @@ import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** The real outbox, as the only member of a fake cluster runs it. It works on the test's thread. */
 public final class FakeOutbox {
-  private static final MemberId ME = new MemberId("rm1", 1);
-  private static final int BATCHES_MAX = 10_000;
+  /** The fake cluster's timestamps are those of this member. */
+  private static final MemberId ME = SharedState.ELSEWHERE;
+
+  private static final int LOOKS_MAX = 10_000;
+
+  /** The standard ones, but all is saved at once, because the clock of a test stands still. */
+  static final OutboxSettings AT_ONCE =
+      new OutboxSettings(60_000, 2_000, 3_000, 1_000, 3_000, 0, 0, 16, 96);
 
   private final SharedState state;
   private final Performers performers;
@@ -30,31 +35,50 @@ public final class FakeOutbox {
   private final Outbox outbox;
   private final OutboxReader reader;
 
-  FakeOutbox(SharedState state, Performers performers, LongSupplier nowMillis) {
+  FakeOutbox(
+      SharedState state, Performers performers, LongSupplier nowMillis, OutboxSettings settings) {
     this.state = state;
     this.performers = performers;
     this.nowMillis = nowMillis;
-    this.outbox = new Outbox(ME, state.forced(), performers.kinds(), OutboxSettings.STANDARD);
+    this.outbox = new Outbox(ME, state.forced(), performers.kinds(), settings);
     this.reader = new OutboxReader(outbox, Causes.ALL);
   }
 
   /** Proposes and performs until nothing more is due. Returns the tries that it has made. */
   public List<OutboxInput.Performed> run() {
     List<OutboxInput.Performed> tries = new ArrayList<>();
-    for (int batches = 0; batches < BATCHES_MAX; batches++) {
-      long now = nowMillis.getAsLong();
-      Optional<Update> batch = state.newest(committed -> reader.look(committed, List.of(ME), now));
-      if (batch.isEmpty()) {
+    for (int looks = 0; looks < LOOKS_MAX; looks++) {
+      List<OutboxEffect> effects = look();
+      if (effects.isEmpty()) {
         return tries;
       }
-      ForcedResult result =
-          Json.read(state.decide(batch.get()).decision().result().bytes(), ForcedResult.class);
-      for (OutboxEffect effect :
-          outbox.step(new OutboxInput.Decided(now, batch.get().callId(), result))) {
+      tries.addAll(carryOut(effects));
+    }
+    throw new AssertionError("the outbox does not come to rest");
+  }
+
+  /** Makes one look, and does nothing of what it asks for. */
+  public List<OutboxEffect> look() {
+    return state.newest(committed -> reader.look(committed, List.of(ME), nowMillis.getAsLong()));
+  }
+
+  /** Returns the tries that it has made. */
+  public List<OutboxInput.Performed> carryOut(List<OutboxEffect> effects) {
+    List<OutboxInput.Performed> tries = new ArrayList<>();
+    for (OutboxEffect effect : effects) {
+      if (effect instanceof OutboxEffect.Propose propose) {
+        Update batch = propose.update();
+        ForcedResult result =
+            Json.read(state.decide(batch).decision().result().bytes(), ForcedResult.class);
+        tries.addAll(
+            carryOut(
+                outbox.step(
+                    new OutboxInput.Decided(nowMillis.getAsLong(), batch.callId(), result))));
+      } else {
         tries.add(perform(((OutboxEffect.Perform) effect).action()));
       }
     }
-    throw new AssertionError("the outbox does not come to rest");
+    return tries;
   }
 
   /** What performers read. */

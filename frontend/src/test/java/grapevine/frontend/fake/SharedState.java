@@ -46,7 +46,7 @@ import java.util.function.Consumer;
  */
 final class SharedState implements CommittedStates {
   /** The origin of operations that no fake replica manager has stamped. */
-  private static final MemberId ELSEWHERE = new MemberId("elsewhere", 1);
+  static final MemberId ELSEWHERE = new MemberId("elsewhere", 1);
 
   /** The number of queries before the provider has answered. */
   private static final int PATIENCE = 3;

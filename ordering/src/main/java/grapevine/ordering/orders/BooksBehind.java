@@ -8,6 +8,7 @@ import grapevine.ordering.payments.FollowOrder;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
+import grapevine.ordering.telling.SaveCursor;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -24,7 +25,8 @@ public final class BooksBehind implements Cause {
   }
 
   @Override
-  public Optional<Step> find(Listing entry, CommittedState state, long nowMillis)
+  public Optional<Step> find(
+      Listing entry, SaveCursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
     Found found =
         new OrderReader(state, new Safety(state.timestamps().settled(), 1))

@@ -55,8 +55,17 @@ public record Action(
         state
             .find(key(task.id()), Action.class)
             .map(known -> known.wantedAgain(atMillis))
-            .orElse(new Action(task, State.WANTED, 0, 0, atMillis, atMillis, null, false, null));
+            .orElse(wanted(task, atMillis));
     state.keep(key(task.id()), wanted);
+  }
+
+  /** One that nobody has tried yet. */
+  public static Action wanted(Task task, long atMillis) {
+    return new Action(task, State.WANTED, 0, 0, atMillis, atMillis, null, false, null);
+  }
+
+  boolean isDue(long nowMillis) {
+    return state == State.WANTED && dueAtMillis <= nowMillis;
   }
 
   @JsonIgnore

@@ -63,7 +63,7 @@ public record Batch(List<Operation> steps) implements ForcedOperation {
         : result instanceof ForcedResult.Done;
   }
 
-  static boolean areSteps(List<Operation> operations, CallId callId) {
+  public static boolean areSteps(List<Operation> operations, CallId callId) {
     return operations.stream()
         .allMatch(
             each ->

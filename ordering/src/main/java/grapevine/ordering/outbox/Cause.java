@@ -3,6 +3,7 @@ package grapevine.ordering.outbox;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
+import grapevine.ordering.telling.SaveCursor;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Optional;
 
@@ -11,8 +12,12 @@ public interface Cause {
   /** One of {@link grapevine.ordering.Subjects}. The decision takes the entry off it. */
   long list();
 
-  /** Empty if there is nothing to decide, or not yet. */
-  Optional<Step> find(Listing entry, CommittedState state, long nowMillis)
+  /**
+   * Empty if there is nothing to decide, or not yet.
+   *
+   * @param unsaved what this member has sent about the entry's order and not saved; null if nothing
+   */
+  Optional<Step> find(Listing entry, SaveCursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated;
 
   /**

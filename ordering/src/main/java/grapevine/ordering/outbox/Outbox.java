@@ -1,8 +1,10 @@
 package grapevine.ordering.outbox;
 
 import grapevine.common.Hash128;
+import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.state.Listing;
+import grapevine.ordering.telling.SaveCursor;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -24,9 +26,10 @@ import java.util.TreeMap;
  * One member's part in all that the cluster does outside itself. It is a pure state machine, which
  * the simulator runs too. One thread owns it.
  *
- * <p>In each look it picks the listed work whose turn is this member's, and proposes one {@link
- * Batch}: the ends of its tries, the steps of causes, and its takes. It performs an action only
- * when the decision says that it has won the take. It keeps nothing over a restart, because the
+ * <p>In each look it picks the listed work whose turn is this member's, and proposes at most one
+ * {@link Batch}: the ends of its tries, the steps of causes, its {@link Cursors}, and its takes. It
+ * performs an action that is a fact only when the decision says that it has won the take. Webhooks
+ * and messages may be sent first and saved later. It keeps nothing over a restart, because the
  * facts say what is open.
  */
 public final class Outbox {
@@ -35,19 +38,25 @@ public final class Outbox {
   private final Set<Task.Kind> kinds;
   private final OutboxSettings settings;
   private final Selection selection;
+  private final Cursors cursors;
 
   // Both by the call id of the action's row.
   private final Map<CallId, ActionEntry> running = new LinkedHashMap<>();
   private final Map<CallId, EndAction> ends = new LinkedHashMap<>();
 
   private long batches;
+  private OutboxInput.Listed listed;
+
+  /** When the last batch that was decided was made; null before the first. */
+  private Long currentAtMillis;
+
   private Proposal proposal;
   private boolean isAnswerAwaited;
 
   /**
    * @param takes by their places in the batch: the actions as they are if this member wins them
    */
-  private record Proposal(Update update, SortedMap<Integer, Action> takes) {}
+  private record Proposal(Update update, long atMillis, SortedMap<Integer, Action> takes) {}
 
   /**
    * @param run differs at each start of the member, so that it never takes the answer to a batch of
@@ -60,13 +69,15 @@ public final class Outbox {
     this.kinds = Set.copyOf(kinds);
     this.settings = settings;
     this.selection = new Selection(me, settings);
+    this.cursors = new Cursors(settings);
   }
 
   public List<OutboxEffect> step(OutboxInput input) {
-    if (input instanceof OutboxInput.Listed listed) {
-      return listed.there().contains(me) ? look(listed) : List.of();
+    if (input instanceof OutboxInput.Listed next) {
+      listed = next;
+      return listed.there().contains(me) ? look() : List.of();
     } else if (input instanceof OutboxInput.Found found) {
-      return propose(found);
+      return work(found);
     } else if (input instanceof OutboxInput.Decided decided) {
       return isProposed(decided.batch()) ? perform(decided) : List.of();
     } else if (input instanceof OutboxInput.Undecided undecided) {
@@ -82,15 +93,29 @@ public final class Outbox {
     return proposal != null;
   }
 
-  private List<OutboxEffect> look(OutboxInput.Listed listed) {
+  MemberId me() {
+    return me;
+  }
+
+  /** Whether it holds nothing that a later look has to propose. */
+  boolean isIdle() {
+    return !isProposing() && ends.isEmpty() && cursors.isEmpty();
+  }
+
+  /** As {@link Cause#find} takes it. */
+  SaveCursor unsaved(Listing entry) {
+    return cursors.of(entry.orderId());
+  }
+
+  private List<OutboxEffect> look() {
     if (isProposing()) {
       return isAnswerAwaited ? List.of() : submit();
     }
-    List<Listing> causes = selection.causes(listed);
+    List<Listing> causes = selection.causes(listed, cursors::mayRead);
     List<ActionEntry> actions =
         selection.actions(listed, this::mayTake, new Room(settings, running.values()));
     return causes.isEmpty() && actions.isEmpty()
-        ? propose(new OutboxInput.Found(listed.nowMillis(), List.of(), List.of()))
+        ? work(new OutboxInput.Found(Map.of(), List.of()))
         : List.of(new OutboxEffect.Read(causes, actions));
   }
 
@@ -100,53 +125,119 @@ public final class Outbox {
         && !ends.containsKey(entry.row());
   }
 
+  private List<OutboxEffect> work(OutboxInput.Found found) {
+    long now = listed.nowMillis();
+    List<Cause.Step> steps = new ArrayList<>();
+    found
+        .steps()
+        .forEach(
+            (entry, step) -> {
+              if (step.operation() instanceof SaveCursor save) {
+                cursors.advance(entry, save, step.after(), now);
+              } else {
+                steps.add(step);
+              }
+            });
+    // Facts get their room first, so that new events do not starve retries.
+    Room room = new Room(settings, running.values());
+    Map<CallId, Action> takes = new LinkedHashMap<>();
+    found.actions().forEach(action -> admit(action, room, takes));
+    List<OutboxEffect> effects = new ArrayList<>();
+    if (maySendFirst()) {
+      Map<CallId, Action> admitted = new LinkedHashMap<>(takes);
+      cursors
+          .take(me.name(), now, action -> admit(action, room, admitted))
+          .forEach(action -> effects.add(begin(action)));
+    } else {
+      cursors.decideFirst(now);
+    }
+    if (!steps.isEmpty() || !takes.isEmpty() || hasLingered(now)) {
+      for (Cause.Step step : cursors.ready(0, now)) {
+        steps.add(step);
+        ((SaveCursor) step.operation())
+            .actions().stream()
+                .filter(action -> action.isDue(now))
+                .forEach(action -> admit(action, room, takes));
+      }
+      effects.addAll(propose(steps, takes.values()));
+    }
+    return effects;
+  }
+
+  /**
+   * A batch that was just decided shows that a majority is there, and that this member knew all
+   * earlier decisions. One that is cut off, or is catching up, would repeat what others have sent.
+   */
+  private boolean maySendFirst() {
+    return listed.isOnTwoDisks()
+        && currentAtMillis != null
+        && Math.abs(listed.nowMillis() - currentAtMillis) < settings.sendFirstMillis();
+  }
+
+  private boolean admit(Action action, Room room, Map<CallId, Action> admitted) {
+    ActionEntry entry = ActionEntry.of(action);
+    boolean isAdmitted =
+        mayTake(entry) && !admitted.containsKey(entry.row()) && room.isFreeFor(entry);
+    if (isAdmitted) {
+      room.add(entry);
+      admitted.put(entry.row(), action);
+    }
+    return isAdmitted;
+  }
+
+  /** Whether an end or a cursor needs a batch of its own. A customer may wait for any other end. */
+  private boolean hasLingered(long nowMillis) {
+    return !cursors.ready(settings.lingerMillis(), nowMillis).isEmpty()
+        || ends.values().stream()
+            .anyMatch(
+                end ->
+                    end.attempt().ending() != Attempt.Ending.DONE
+                        || Math.abs(nowMillis - end.atMillis()) >= settings.lingerMillis());
+  }
+
   /** The takes come last, so that one batch can want an action and take it. */
-  private List<OutboxEffect> propose(OutboxInput.Found found) {
+  private List<OutboxEffect> propose(List<Cause.Step> caused, Collection<Action> wanted) {
     List<Operation> steps = new ArrayList<>(ends.values());
     VectorTimestamp after = VectorTimestamp.ZERO;
-    for (Cause.Step step : found.steps()) {
+    for (Cause.Step step : caused) {
       steps.add(step.operation());
       after = after.merge(step.after());
     }
     SortedMap<Integer, Action> takes = new TreeMap<>();
-    long untilMillis = found.nowMillis() + settings.leaseMillis();
-    for (Action action : withRoom(found.actions())) {
+    long untilMillis = listed.nowMillis() + settings.leaseMillis();
+    for (Action action : wanted) {
       takes.put(steps.size(), action.taken(me.name(), untilMillis));
       steps.add(new TakeAction(action.task().id(), action.turn(), me.name(), untilMillis));
-    }
-    if (steps.isEmpty()) {
-      return List.of();
     }
     // What does not fit is found again by a later look.
     Batch.Packed packed = Batch.pack(steps);
     List.copyOf(ends.keySet()).stream().limit(packed.steps()).forEach(ends::remove);
-    proposal = new Proposal(update(packed.payload(), after), takes.headMap(packed.steps()));
+    for (Operation step : steps.subList(0, packed.steps())) {
+      if (step instanceof SaveCursor save) {
+        cursors.proposed(save);
+      }
+    }
+    proposal =
+        new Proposal(
+            update(packed.payload(), after), listed.nowMillis(), takes.headMap(packed.steps()));
     return submit();
   }
 
-  private Collection<Action> withRoom(List<Action> actions) {
-    Room room = new Room(settings, running.values());
-    Map<CallId, Action> admitted = new LinkedHashMap<>();
-    for (Action action : actions) {
-      ActionEntry entry = ActionEntry.of(action);
-      if (mayTake(entry) && !admitted.containsKey(entry.row()) && room.isFreeFor(entry)) {
-        room.add(entry);
-        admitted.put(entry.row(), action);
-      }
-    }
-    return admitted.values();
-  }
-
   private Update update(Payload batch, VectorTimestamp after) {
-    byte[] number = ByteBuffer.allocate(2 * Long.BYTES).putLong(run).putLong(++batches).array();
+    batches = Math.max(batches, listed.lastBatch().orElse(0)) + 1;
+    byte[] number = ByteBuffer.allocate(2 * Long.BYTES).putLong(run).putLong(batches).array();
     Hash128 hash =
         Hash128.of(
             "grapevine/batch/1",
             me.toString().getBytes(StandardCharsets.UTF_8),
             number,
             batch.bytes());
+    CallId callId =
+        listed.lastBatch().isPresent()
+            ? LastBatch.callId(me, batches, hash.low())
+            : hash.toCallId();
     // R22: with this token, the batch is proposed only when two disks hold what caused it.
-    return new Update(hash.toCallId(), new Token(after, List.of(), 0), 1, hash.low(), batch);
+    return new Update(callId, new Token(after, List.of(), 0), 1, callId.low(), batch);
   }
 
   private List<OutboxEffect> submit() {
@@ -168,22 +259,31 @@ public final class Outbox {
               boolean isInTime =
                   action.dueAtMillis() - decided.nowMillis() >= settings.leaseMillis() / 2;
               if (Batch.isWon(place, decided.result()) && isInTime) {
-                ActionEntry entry = ActionEntry.of(action);
-                running.put(entry.row(), entry);
-                effects.add(new OutboxEffect.Perform(action));
+                effects.add(begin(action));
               }
             });
+    // A batch with an old number is refused at once, even by a member that is far behind.
+    boolean isOld = decided.result() instanceof ForcedResult.Overtaken;
+    currentAtMillis = isOld ? null : Long.valueOf(proposal.atMillis());
     proposal = null;
     return effects;
+  }
+
+  private OutboxEffect begin(Action action) {
+    ActionEntry entry = ActionEntry.of(action);
+    running.put(entry.row(), entry);
+    return new OutboxEffect.Perform(action);
   }
 
   private void end(OutboxInput.Performed performed) {
     Action action = performed.action();
     CallId row = ActionEntry.of(action).row();
     running.remove(row);
-    ends.put(
-        row,
-        new EndAction(
-            action.task().id(), action.turn(), performed.attempt(), performed.nowMillis()));
+    if (!cursors.end(performed)) {
+      ends.put(
+          row,
+          new EndAction(
+              action.task().id(), action.turn(), performed.attempt(), performed.nowMillis()));
+    }
   }
 }

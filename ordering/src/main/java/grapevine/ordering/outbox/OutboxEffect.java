@@ -12,6 +12,6 @@ public sealed interface OutboxEffect {
   /** Submit this forced update at this member. Only one is under way at a time. */
   record Propose(Update update) implements OutboxEffect {}
 
-  /** A majority of the disks says that this member has taken the action. So perform it. */
+  /** This member has taken the action, by a decision or in its cursor. So perform it. */
   record Perform(Action action) implements OutboxEffect {}
 }

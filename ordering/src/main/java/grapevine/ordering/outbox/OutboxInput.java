@@ -5,6 +5,8 @@ import grapevine.ordering.state.Listing;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 
 /** What an {@link Outbox} is told. Times are those of the member's clock. */
 public sealed interface OutboxInput {
@@ -12,11 +14,15 @@ public sealed interface OutboxInput {
    * Begins a look. The lists may be incomplete, and the oldest entries come first.
    *
    * @param there the active members that were heard recently, including this one
+   * @param isOnTwoDisks whether that holds for every record that this member has executed
+   * @param lastBatch the number of this member's last batch; empty below feature level 7
    * @param wanted only actions that are due
    */
   record Listed(
       long nowMillis,
       List<MemberId> there,
+      boolean isOnTwoDisks,
+      OptionalLong lastBatch,
       List<Listing> causes,
       List<ActionEntry> wanted,
       List<ActionEntry> taken)
@@ -25,10 +31,10 @@ public sealed interface OutboxInput {
   /**
    * Answers {@link OutboxEffect.Read}.
    *
+   * @param steps by the entries that have caused them
    * @param actions those that were asked for, and then those that the steps are going to want
    */
-  record Found(long nowMillis, List<Cause.Step> steps, List<Action> actions)
-      implements OutboxInput {}
+  record Found(Map<Listing, Cause.Step> steps, List<Action> actions) implements OutboxInput {}
 
   /** A batch was decided, and the member's committed state shows that. */
   record Decided(long nowMillis, CallId batch, ForcedResult result) implements OutboxInput {}
@@ -36,6 +42,6 @@ public sealed interface OutboxInput {
   /** A batch was refused, or no answer has come. The next look proposes it again. */
   record Undecided(CallId batch) implements OutboxInput {}
 
-  /** Answers {@link OutboxEffect.Perform}. The next look proposes the end. */
+  /** Answers {@link OutboxEffect.Perform}. A later look proposes the end. */
   record Performed(long nowMillis, Action action, Attempt attempt) implements OutboxInput {}
 }

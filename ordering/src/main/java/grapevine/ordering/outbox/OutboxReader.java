@@ -4,13 +4,14 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
+import grapevine.ordering.telling.SaveCursor;
 import grapevine.protocol.MemberId;
-import grapevine.protocol.Update;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,11 +19,15 @@ import org.slf4j.LoggerFactory;
 public final class OutboxReader {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxReader.class);
 
-  /** So often an idle member looks whether anything has become due, or has lost its taker. */
+  /** A clock can be set, and a very large commit does not report all lists that it changes. */
+  static final long REST_MILLIS_MAX = 5_000;
+
+  /** So often a member looks whether its turn has come, or an action has lost its taker. */
   private static final long IDLE_MILLIS = 250;
 
   private final Outbox outbox;
-  private final Map<Long, Cause> causes = new HashMap<>();
+  private final String lastBatchKey;
+  private final Map<Long, Cause> causes = new LinkedHashMap<>();
   private final List<ListScan> scans = new ArrayList<>();
   private final ListScan wanted = new ListScan(Subjects.ofWantedActions());
   private final ListScan taken = new ListScan(Subjects.ofTakenActions());
@@ -33,28 +38,52 @@ public final class OutboxReader {
 
   public OutboxReader(Outbox outbox, List<Cause> all) {
     this.outbox = outbox;
+    this.lastBatchKey = LastBatch.key(outbox.me());
     for (Cause cause : all) {
       causes.put(cause.list(), cause);
       scans.add(new ListScan(cause.list()));
     }
   }
 
+  /** The keys of the lists in which a change can give the outbox work. */
+  public List<Long> lists() {
+    return Stream.concat(
+            causes.keySet().stream(),
+            Stream.of(Subjects.ofWantedActions(), Subjects.ofTakenActions()))
+        .toList();
+  }
+
   /**
-   * Makes one look, and returns the batch to propose, if there is one. If it throws {@code
-   * Outdated}, the outbox was told nothing.
+   * Makes one look, and returns what to perform, and then the batch to propose, if there is one. If
+   * it throws {@code Outdated}, the outbox was told nothing.
    *
    * @param there as in {@link OutboxInput.Listed}
    */
-  public Optional<Update> look(CommittedState state, List<MemberId> there, long nowMillis)
+  public List<OutboxEffect> look(CommittedState state, List<MemberId> there, long nowMillis)
       throws CommittedState.Outdated {
     if (state.level() < FeatureLevel.SIXTH) {
-      return Optional.empty();
+      return List.of();
     }
     List<OutboxEffect> effects = outbox.step(listed(state, there, nowMillis));
-    if (!effects.isEmpty() && effects.get(0) instanceof OutboxEffect.Read read) {
-      effects = outbox.step(found(read, state, nowMillis));
+    return !effects.isEmpty() && effects.get(0) instanceof OutboxEffect.Read read
+        ? outbox.step(found(read, state, nowMillis))
+        : effects;
+  }
+
+  /** How long no look is needed, unless one of the {@link #lists} changes or a try ends. */
+  public long restMillis(CommittedState state, long nowMillis) throws CommittedState.Outdated {
+    // Waiting for a turn or a take-over ends without any change of a list.
+    boolean isWaiting = !outbox.isIdle() || taken.oldest(state, Long.MAX_VALUE).isPresent();
+    for (ListScan scan : scans) {
+      isWaiting = isWaiting || scan.oldest(state, Long.MAX_VALUE).isPresent();
     }
-    return effects.stream().findFirst().map(effect -> ((OutboxEffect.Propose) effect).update());
+    if (isWaiting) {
+      return IDLE_MILLIS;
+    }
+    return wanted
+        .oldest(state, nowMillis + REST_MILLIS_MAX)
+        .map(next -> Math.max(IDLE_MILLIS, next.atMillis() - nowMillis))
+        .orElse(REST_MILLIS_MAX);
   }
 
   /** For how long the oldest action that nobody has taken is due; 0 if there is none. */
@@ -65,8 +94,13 @@ public final class OutboxReader {
   private OutboxInput.Listed listed(CommittedState state, List<MemberId> there, long nowMillis)
       throws CommittedState.Outdated {
     boolean isWhole = Math.abs(nowMillis - wholeLookAtMillis) >= IDLE_MILLIS;
+    // R6a: another member's record is on its disk and on this one.
+    boolean isOnTwoDisks =
+        state.timestamps().value().get(outbox.me()) <= state.timestamps().confirmed();
+    OptionalLong lastBatch = lastBatch(state);
     if (outbox.isProposing() || (!isWhole && state.sequence() == idleSequence)) {
-      return new OutboxInput.Listed(nowMillis, there, List.of(), List.of(), List.of());
+      return new OutboxInput.Listed(
+          nowMillis, there, isOnTwoDisks, lastBatch, List.of(), List.of(), List.of());
     }
     List<Listing> ofCauses = new ArrayList<>();
     for (ListScan scan : scans) {
@@ -76,7 +110,14 @@ public final class OutboxReader {
     List<ActionEntry> leased = isWhole ? entries(taken.next(state, Long.MAX_VALUE)) : List.of();
     wholeLookAtMillis = isWhole ? nowMillis : wholeLookAtMillis;
     idleSequence = ofCauses.isEmpty() && due.isEmpty() ? state.sequence() : -1;
-    return new OutboxInput.Listed(nowMillis, there, ofCauses, due, leased);
+    return new OutboxInput.Listed(nowMillis, there, isOnTwoDisks, lastBatch, ofCauses, due, leased);
+  }
+
+  private OptionalLong lastBatch(CommittedState state) throws CommittedState.Outdated {
+    return state.level() < FeatureLevel.SEVENTH
+        ? OptionalLong.empty()
+        : OptionalLong.of(
+            state.fact(lastBatchKey, LastBatch.class).map(LastBatch::number).orElse(0L));
   }
 
   private static List<ActionEntry> entries(List<Listing> listings) {
@@ -94,25 +135,28 @@ public final class OutboxReader {
         LOG.warn("the action in row {} is not taken here: {}", entry.row(), e.toString());
       }
     }
-    List<Cause.Step> steps = new ArrayList<>();
+    Map<Listing, Cause.Step> steps = new LinkedHashMap<>();
     Rehearsal rehearsal = new Rehearsal(state);
     for (Listing entry : read.causes()) {
       try {
         causes
             .get(entry.list())
-            .find(entry, state, nowMillis)
-            .ifPresent(step -> steps.add(rehearsed(step, rehearsal)));
+            .find(entry, outbox.unsaved(entry), state, nowMillis)
+            .ifPresent(step -> steps.put(entry, rehearsed(step, rehearsal)));
       } catch (RuntimeException e) {
         LOG.error("what follows from row {} is not proposed here", entry.place().callId(), e);
       }
     }
     actions.addAll(rehearsal.wantedBy(nowMillis));
-    return new OutboxInput.Found(nowMillis, steps, actions);
+    return new OutboxInput.Found(steps, actions);
   }
 
   private static Cause.Step rehearsed(Cause.Step step, Rehearsal rehearsal) {
-    Batch.requireStep(step.operation());
-    step.operation().decide(rehearsal);
+    // A cursor names its actions itself, and is never too large.
+    if (!(step.operation() instanceof SaveCursor)) {
+      Batch.requireStep(step.operation());
+      step.operation().decide(rehearsal);
+    }
     return step;
   }
 }

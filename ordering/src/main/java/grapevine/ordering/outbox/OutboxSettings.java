@@ -8,6 +8,10 @@ package grapevine.ordering.outbox;
  * @param takeOverMillis how long a member waits for a taker that is not there
  * @param askAgainMillis how long a member waits at least before it reads the same entry of a cause
  *     again
+ * @param sendFirstMillis for how long after proposing a batch that was decided a member sends
+ *     without a decision. Later it might not know what the others have sent
+ * @param saveMillis how long a cursor collects the webhooks of its order before it is saved
+ * @param lingerMillis how long a step that nobody waits for may wait for another batch
  * @param ofReceiverMax how many actions of one receiver a member runs at once
  * @param ofKindMax how many actions of one kind a member runs at once
  */
@@ -16,8 +20,11 @@ public record OutboxSettings(
     long graceMillis,
     long takeOverMillis,
     long askAgainMillis,
+    long sendFirstMillis,
+    long saveMillis,
+    long lingerMillis,
     int ofReceiverMax,
     int ofKindMax) {
   public static final OutboxSettings STANDARD =
-      new OutboxSettings(60_000, 2_000, 3_000, 1_000, 16, 96);
+      new OutboxSettings(60_000, 2_000, 3_000, 1_000, 3_000, 5_000, 500, 16, 96);
 }

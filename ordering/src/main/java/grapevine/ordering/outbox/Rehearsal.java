@@ -31,8 +31,7 @@ final class Rehearsal implements ForcedState {
     return kept.values().stream()
         .filter(Action.class::isInstance)
         .map(Action.class::cast)
-        .filter(
-            action -> action.state() == Action.State.WANTED && action.dueAtMillis() <= nowMillis)
+        .filter(action -> action.isDue(nowMillis))
         .toList();
   }
 

@@ -3,7 +3,9 @@ package grapevine.ordering.outbox;
 import grapevine.common.Hash128;
 import grapevine.common.LastUsed;
 import grapevine.common.Turns;
+import grapevine.ordering.Subjects;
 import grapevine.ordering.state.Listing;
+import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,6 +25,8 @@ final class Selection {
 
   private static final int REMEMBERED = 8_192;
 
+  private static final long UNANNOUNCED = Subjects.ofUnannounced();
+
   private final MemberId me;
   private final OutboxSettings settings;
   private final Turns turns;
@@ -32,23 +36,36 @@ final class Selection {
 
   private final Map<Listing, Long> askedAtMillis = LastUsed.map(REMEMBERED);
 
+  /** This member's rank for each row, among {@link #ranked}. Each look needs hundreds of them. */
+  private final Map<CallId, Integer> ranks = LastUsed.map(REMEMBERED);
+
+  private List<MemberId> ranked = List.of();
+
   Selection(MemberId me, OutboxSettings settings) {
     this.me = me;
     this.settings = settings;
     this.turns = new Turns("grapevine/outbox/1", settings.graceMillis());
   }
 
-  /** It picks the newest, so that old entries with nothing to decide keep no customer waiting. */
-  List<Listing> causes(OutboxInput.Listed listed) {
+  /**
+   * It picks the newest, so that old entries with nothing to decide keep no customer waiting.
+   *
+   * @param mayAdvance whether the cursor of an unannounced order has a use for its entry
+   */
+  List<Listing> causes(OutboxInput.Listed listed, Predicate<Listing> mayAdvance) {
     long now = listed.nowMillis();
     Map<Long, Integer> ofList = new HashMap<>();
     Deque<Listing> mine = new ArrayDeque<>();
     for (int i = listed.causes().size() - 1; i >= 0; i--) {
       Listing entry = listed.causes().get(i);
       long waited = waited(entry, now);
+      // An order stays listed until its cursor is saved, so the others give its member longer.
+      boolean hasCursor = entry.list() == UNANNOUNCED;
+      long patience = hasCursor ? 2 * settings.saveMillis() : 0;
       if (ofList.getOrDefault(entry.list(), 0) < OF_CAUSE_MAX
           && !isJustAsked(entry, now, waited)
-          && hasCome(entry, listed, waited)) {
+          && hasCome(entry, listed, Math.max(0, waited - patience))
+          && (!hasCursor || mayAdvance.test(entry))) {
         ofList.merge(entry.list(), 1, Integer::sum);
         askedAtMillis.put(entry, now);
         mine.addFirst(entry);
@@ -119,7 +136,13 @@ final class Selection {
   }
 
   private boolean hasCome(Listing entry, OutboxInput.Listed listed, long waitedMillis) {
-    return turns.hasCome(
-        me, Hash128.of(entry.place().callId()).hex(), listed.there(), waitedMillis);
+    if (!listed.there().equals(ranked)) {
+      ranked = listed.there();
+      ranks.clear();
+    }
+    int rank =
+        ranks.computeIfAbsent(
+            entry.place().callId(), row -> turns.ranked(Hash128.of(row).hex(), ranked).indexOf(me));
+    return waitedMillis >= rank * settings.graceMillis();
   }
 }

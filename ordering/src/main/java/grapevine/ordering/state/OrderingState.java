@@ -8,6 +8,7 @@ import grapevine.ordering.ForcedRules;
 import grapevine.ordering.Operation;
 import grapevine.ordering.cluster.ClusterFacts;
 import grapevine.ordering.cluster.ClusterFacts.LevelFact;
+import grapevine.ordering.outbox.LastBatch;
 import grapevine.protocol.CallId;
 import grapevine.protocol.ExecutedOperations;
 import grapevine.protocol.ExecutedOperations.Execution;
@@ -123,7 +124,12 @@ public final class OrderingState implements Value, ExecutedOperations {
             ruling.result(),
             ruling.audience(),
             ruling.placedAtMillis());
-    facts.put(ForcedFacts.decisionKey(record.callId()), Json.bytes(decision));
+    if (isNumberedBatch(record.callId())) {
+      facts.keep(
+          LastBatch.key(record.callId()), new LastBatch(record.callId().low(), ruling.result()));
+    } else {
+      facts.keep(ForcedFacts.decisionKey(record.callId()), decision);
+    }
     // The order comes before its reservation, which OpenWork would otherwise take for an orphan.
     if (ruling.getsRow()) {
       putDecided(ruling.rowOf(record));
@@ -138,8 +144,18 @@ public final class OrderingState implements Value, ExecutedOperations {
 
   @Override
   public Optional<Decision> decision(CallId callId) {
+    if (isNumberedBatch(callId)) {
+      return fact(LastBatch.key(callId))
+          .map(bytes -> Json.readOwn(bytes, LastBatch.class))
+          .filter(last -> last.covers(callId))
+          .map(last -> new Decision(callId.low(), Payload.of(Json.bytes(last.resultOf(callId)))));
+    }
     return fact(ForcedFacts.decisionKey(callId))
         .map(bytes -> decision(Json.readOwn(bytes, DecisionFact.class)));
+  }
+
+  private boolean isNumberedBatch(CallId callId) {
+    return level >= FeatureLevel.SEVENTH && LastBatch.isNumbered(callId);
   }
 
   private static Decision decision(DecisionFact fact) {

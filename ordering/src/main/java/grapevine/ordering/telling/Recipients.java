@@ -34,10 +34,15 @@ record Recipients(ContactReader contacts, PlaceOrder order) {
   /** The most subscriptions whose rights are checked for one of these. */
   private static final int CHECKED_MAX = 200;
 
-  /** Empty if there is nobody to tell. */
-  Optional<Tell> tell(Announce announce, OrderProgress progress) throws CommittedState.Outdated {
-    Occasions news =
-        new Occasions(progress, announce.events(), heard(progress), announce.atMillis());
+  /**
+   * Empty if there is nobody to tell.
+   *
+   * @param unsaved as {@link SaveCursor#told}
+   */
+  Optional<Tell> tell(Announce announce, OrderProgress progress, OrderStatus unsaved)
+      throws CommittedState.Outdated {
+    OrderStatus heard = unsaved == null ? heard(progress) : heard(progress).join(unsaved);
+    Occasions news = new Occasions(progress, announce.events(), heard, announce.atMillis());
     List<String> persons = contacts.persons(order.customerId(), order.privacyOrNone().byAccount());
     Optional<SetEmail> email = contacts.emailToUse(persons);
     List<SetSubscription> devices = contacts.ofCustomer(persons);

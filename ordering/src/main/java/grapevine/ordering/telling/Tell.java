@@ -45,12 +45,7 @@ public record Tell(
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    int announced =
-        state
-            .find(WebhookFacts.announcedKey(announce.orderId()), WebhookFacts.Announced.class)
-            .orElse(WebhookFacts.Announced.NONE)
-            .marks()
-            .size();
+    int announced = WebhookFacts.in(state).announced(announce.orderId()).size();
     if (announced != announcedBefore || !(announce.decide(state) instanceof ForcedResult.Done)) {
       return ForcedResult.OVERTAKEN;
     }

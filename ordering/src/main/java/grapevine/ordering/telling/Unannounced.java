@@ -1,17 +1,22 @@
 package grapevine.ordering.telling;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.contacts.ContactReader;
+import grapevine.ordering.erasure.ErasureTurns;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.PlaceOrder;
+import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Cause;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OpenWork;
 import grapevine.ordering.state.OperationRow;
 import grapevine.ordering.webhooks.Announce;
+import grapevine.ordering.webhooks.Webhook;
 import grapevine.ordering.webhooks.WebhookEvent;
+import grapevine.ordering.webhooks.WebhookFacts;
 import grapevine.protocol.CallId;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
@@ -23,38 +28,75 @@ public final class Unannounced implements Cause {
   /** Of one step. The order stays on the list until all are announced. */
   private static final int EVENTS_MAX = 50;
 
+  private static final int DELIVERIES_MAX = 100;
+
   @Override
   public long list() {
     return Subjects.ofUnannounced();
   }
 
   @Override
-  public Optional<Step> find(Listing entry, CommittedState state, long nowMillis)
+  public Optional<Step> find(
+      Listing entry, SaveCursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
-    List<OperationRow> rows = new ArrayList<>(state.orderAndEvents(entry.order()));
-    VectorTimestamp records = VectorTimestamp.ZERO;
-    OperationRow placed = null;
-    for (OperationRow row : rows) {
-      records = records.merge(OrderReader.upTo(row.dot()));
-      placed = row.callId().equals(entry.order()) ? row : placed;
-    }
-    for (CallId fact : OpenWork.factsOf(entry.order())) {
-      state.operation(fact).ifPresent(rows::add);
-    }
-    Optional<OrderProgress> progress = OrderProgress.of(entry.order(), rows);
-    List<WebhookEvent> news = progress.map(OrderProgress::news).orElse(List.of());
-    if (placed == null || news.isEmpty()) {
+    Read read = read(entry.order(), state).orElse(null);
+    if (read == null) {
       return Optional.empty();
     }
-    PlaceOrder order = placed.as(PlaceOrder.class).orElseThrow();
-    Announce announce =
-        new Announce(
-            entry.orderId(),
-            order.restaurantId(),
-            news.subList(0, Math.min(news.size(), EVENTS_MAX)),
-            nowMillis);
+    int announced = read.progress.announcing().announced().marks().size();
+    // A cursor that another member has overtaken can no longer be saved.
+    Optional<SaveCursor> cursor =
+        Optional.ofNullable(unsaved).filter(it -> it.announcedBefore() == announced);
+    List<Long> sent = cursor.map(SaveCursor::marks).orElse(List.of());
+    List<Webhook> webhooks = WebhookFacts.in(state).reaching(read.order.restaurantId());
+    List<WebhookEvent> news =
+        read.progress.news().stream()
+            .filter(event -> !sent.contains(event.mark()))
+            .limit(Math.min(EVENTS_MAX, DELIVERIES_MAX / Math.max(1, webhooks.size())))
+            .toList();
+    if (news.isEmpty()) {
+      return Optional.empty();
+    }
+    Announce announce = new Announce(entry.orderId(), read.order.restaurantId(), news, nowMillis);
     Optional<Tell> tell =
-        new Recipients(ContactReader.of(state), order).tell(announce, progress.get());
-    return Optional.of(new Step(tell.isPresent() ? tell.get() : announce, records));
+        new Recipients(ContactReader.of(state), read.order)
+            .tell(announce, read.progress, cursor.map(SaveCursor::told).orElse(null));
+    if (state.level() < FeatureLevel.SEVENTH) {
+      return Optional.of(new Step(tell.isPresent() ? tell.get() : announce, read.records));
+    }
+    List<Action> wanted = new ArrayList<>();
+    announce.deliveries(webhooks).forEach(task -> wanted.add(Action.wanted(task, nowMillis)));
+    for (Telling message : tell.map(Tell::messages).orElse(List.of())) {
+      wanted.add(Action.wanted(message.task(), message.dueAtMillis(nowMillis)));
+    }
+    long erased = ErasureTurns.<CommittedState.Outdated>in(state::fact).toPurge();
+    SaveCursor next =
+        new SaveCursor(
+            announce, announced, erased, tell.map(Tell::status).orElse(null), wanted, List.of());
+    return Optional.of(new Step(cursor.map(it -> it.plus(next)).orElse(next), read.records));
+  }
+
+  /**
+   * @param records covers those of the order and its events
+   */
+  private record Read(PlaceOrder order, OrderProgress progress, VectorTimestamp records) {}
+
+  private static Optional<Read> read(CallId order, CommittedState state)
+      throws CommittedState.Outdated {
+    List<OperationRow> rows = new ArrayList<>(state.orderAndEvents(order));
+    VectorTimestamp records =
+        rows.stream()
+            .map(row -> OrderReader.upTo(row.dot()))
+            .reduce(VectorTimestamp.ZERO, VectorTimestamp::merge);
+    Optional<PlaceOrder> placed =
+        rows.stream()
+            .filter(row -> row.callId().equals(order))
+            .findFirst()
+            .flatMap(row -> row.as(PlaceOrder.class));
+    for (CallId fact : OpenWork.factsOf(order)) {
+      state.operation(fact).ifPresent(rows::add);
+    }
+    return OrderProgress.of(order, rows)
+        .flatMap(progress -> placed.map(found -> new Read(found, progress, records)));
   }
 }

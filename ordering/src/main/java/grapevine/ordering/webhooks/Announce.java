@@ -8,6 +8,7 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Task;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,26 +35,31 @@ public record Announce(
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    String key = WebhookFacts.announcedKey(orderId);
-    List<Long> before =
-        state.find(key, WebhookFacts.Announced.class).orElse(WebhookFacts.Announced.NONE).marks();
+    WebhookFacts<RuntimeException> facts = WebhookFacts.in(state);
+    List<Long> marks = new ArrayList<>(facts.announced(orderId));
     List<WebhookEvent> news =
-        events.stream().filter(event -> !before.contains(event.mark())).toList();
+        events.stream().filter(event -> !marks.contains(event.mark())).toList();
     if (news.isEmpty()) {
       return ForcedResult.OVERTAKEN;
     }
-    List<Webhook> webhooks = new ArrayList<>(WebhookFacts.in(state).of(restaurantId));
-    webhooks.addAll(WebhookFacts.in(state).of(null));
-    List<Long> marks = new ArrayList<>(before);
-    for (WebhookEvent event : news) {
-      marks.add(event.mark());
+    new Announce(orderId, restaurantId, news, atMillis)
+        .deliveries(facts.reaching(restaurantId))
+        .forEach(task -> Action.want(task, atMillis, state));
+    news.forEach(event -> marks.add(event.mark()));
+    state.keep(WebhookFacts.announcedKey(orderId), new WebhookFacts.Announced(marks));
+    return ForcedResult.DONE;
+  }
+
+  /** One for each event and each of these webhooks that takes it. */
+  public List<Task> deliveries(List<Webhook> webhooks) {
+    List<Task> tasks = new ArrayList<>();
+    for (WebhookEvent event : events) {
       for (Webhook webhook : webhooks) {
         if (webhook.wants(event.type())) {
-          Action.want(event.task(webhook.id(), orderId, atMillis), atMillis, state);
+          tasks.add(event.task(webhook.id(), orderId, atMillis));
         }
       }
     }
-    state.keep(key, new WebhookFacts.Announced(marks));
-    return ForcedResult.DONE;
+    return tasks;
   }
 }

@@ -1,5 +1,6 @@
 package grapevine.ordering.webhooks;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
 import grapevine.ordering.ForcedOperation;
@@ -7,37 +8,50 @@ import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.OperationType;
 import grapevine.ordering.outbox.Action;
+import java.util.Optional;
 
-/** Forced: sends a delivery again, now and with the same id, if its webhook is on. */
-public record ResendDelivery(String webhookId, String deliveryId, long atMillis)
+/**
+ * Forced: sends a delivery again, now and with the same id, if its webhook is on.
+ *
+ * @param orderId if the delivery is in a {@link Delivered}; else null, and not written
+ */
+public record ResendDelivery(
+    String webhookId,
+    String deliveryId,
+    long atMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String orderId)
     implements ForcedOperation {
   static final OperationType TYPE = new OperationType("resend-delivery", ResendDelivery.class);
 
   public ResendDelivery {
     Bounds.required("webhookId", webhookId, Bounds.ID_CHARS);
     Bounds.required("deliveryId", deliveryId, Bounds.ID_CHARS);
+    Bounds.optional("orderId", orderId, Bounds.ID_CHARS);
   }
 
   @Override
   public int level() {
-    return FeatureLevel.SIXTH;
+    return orderId == null ? FeatureLevel.SIXTH : FeatureLevel.SEVENTH;
   }
 
   @Override
   public ForcedResult decide(ForcedState state) {
-    Action action = state.find(Action.key(deliveryId), Action.class).orElse(null);
+    Action action =
+        state.find(Action.key(deliveryId), Action.class).or(() -> delivered(state)).orElse(null);
     if (action == null
         || !action.task().receiver().equals(webhookId)
         || !WebhookFacts.in(state).isOn(webhookId)) {
       return ForcedResult.OVERTAKEN;
     }
-    if (action.state() == Action.State.WANTED) {
-      // Its tries begin anew, as those of a delivery that has ended do.
+    if (action.state() == Action.State.TAKEN) {
+      Action.want(action.task(), atMillis, state);
+    } else {
+      // Its tries begin anew.
       state.keep(
           Action.key(deliveryId),
           new Action(
               action.task(),
-              action.state(),
+              Action.State.WANTED,
               action.turn(),
               0,
               atMillis,
@@ -45,9 +59,16 @@ public record ResendDelivery(String webhookId, String deliveryId, long atMillis)
               action.takenBy(),
               false,
               action.note()));
-    } else {
-      Action.want(action.task(), atMillis, state);
     }
     return ForcedResult.DONE;
+  }
+
+  private Optional<Action> delivered(ForcedState state) {
+    return Optional.ofNullable(orderId)
+        .flatMap(order -> state.find(Delivered.key(webhookId, order), Delivered.class))
+        .stream()
+        .flatMap(found -> found.actions().stream())
+        .filter(action -> action.task().id().equals(deliveryId))
+        .findFirst();
   }
 }

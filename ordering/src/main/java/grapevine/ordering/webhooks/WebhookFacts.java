@@ -24,7 +24,7 @@ public record WebhookFacts<E extends Exception>(AccountFacts.Source<E> facts) {
     static final Registered NONE = new Registered(List.of());
   }
 
-  /** The marks of the events of one order for which deliveries were wanted. */
+  /** The marks of the events of one order whose deliveries are made or wanted. */
   public record Announced(List<Long> marks) {
     public static final Announced NONE = new Announced(List.of());
 
@@ -72,6 +72,18 @@ public record WebhookFacts<E extends Exception>(AccountFacts.Source<E> facts) {
   /** The order id in the key of an {@link Announced}. Empty for any other key. */
   public static Optional<String> orderOfAnnounced(String key) {
     return ForcedFacts.orderOf("announced", key);
+  }
+
+  /** The marks of the order's events that are announced. */
+  public List<Long> announced(String orderId) throws E {
+    return facts.find(announcedKey(orderId), Announced.class).orElse(Announced.NONE).marks();
+  }
+
+  /** Those that may be told of this restaurant's orders. */
+  public List<Webhook> reaching(String restaurantId) throws E {
+    List<Webhook> webhooks = of(restaurantId);
+    webhooks.addAll(of(null));
+    return webhooks;
   }
 
   /** Every reader comes here, so none can miss a new owner. */

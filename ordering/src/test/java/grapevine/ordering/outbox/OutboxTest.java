@@ -18,6 +18,7 @@ import grapevine.ordering.payments.FollowOrder;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
+import grapevine.ordering.telling.SaveCursor;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +35,7 @@ import org.junit.jupiter.api.Test;
 /** Exact steps of outboxes, which their readers show the same facts. */
 class OutboxTest {
   private static final OutboxSettings SETTINGS =
-      new OutboxSettings(60_000, 2_000, 3_000, 1_000, 2, 20);
+      new OutboxSettings(60_000, 2_000, 3_000, 1_000, 3_000, 5_000, 0, 2, 20);
   private static final Set<Task.Kind> ALL_KINDS = Set.of(Task.Kind.values());
   private static final MemberId ONE = new MemberId("rm1", 1);
   private static final MemberId OTHER = new MemberId("rm2", 1);
@@ -62,7 +64,9 @@ class OutboxTest {
 
     Optional<Update> look() {
       try {
-        return reader.look(facts.state(), there, now);
+        return reader.look(facts.state(), there, now).stream()
+            .map(effect -> ((OutboxEffect.Propose) effect).update())
+            .findFirst();
       } catch (CommittedState.Outdated impossible) {
         throw new AssertionError(impossible);
       }
@@ -92,7 +96,8 @@ class OutboxTest {
     }
 
     @Override
-    public Optional<Step> find(Listing entry, CommittedState state, long nowMillis) {
+    public Optional<Step> find(
+        Listing entry, SaveCursor unsaved, CommittedState state, long nowMillis) {
       return Optional.of(new Step(step.get(), PLACED));
     }
   }
@@ -128,6 +133,74 @@ class OutboxTest {
     now += 1_000;
 
     assertThat(member.work()).hasSize(1);
+  }
+
+  @Test
+  void a_member_rests_until_the_next_action_is_due_but_not_while_another_may_fail()
+      throws Exception {
+    Member member = new Member(ONE);
+    assertThat(member.reader.restMillis(facts.state(), now))
+        .isEqualTo(OutboxReader.REST_MILLIS_MAX);
+
+    Action.want(Facts.task("a", "till"), now + 1_234, facts);
+    assertThat(member.reader.restMillis(facts.state(), now)).isEqualTo(1_234);
+
+    now += 1_234;
+    new Member(ONE).work();
+    assertThat(member.reader.restMillis(facts.state(), now)).isEqualTo(250);
+  }
+
+  @Test
+  void an_end_that_nobody_waits_for_rides_in_a_later_batch() {
+    Member member = new Member(ONE, ALL_KINDS, OutboxSettings.STANDARD);
+    List.of("a", "b", "c").forEach(id -> want(id, "till"));
+    member.work();
+
+    member.end(facts.action("a"), Attempt.done(null));
+    assertThat(member.look()).isEmpty();
+    member.end(facts.action("b"), Attempt.later(now + 10_000));
+    Update both = member.look().orElseThrow();
+    assertThat(steps(both)).hasSize(2);
+    member.decide(both);
+
+    member.end(facts.action("c"), Attempt.done(null));
+    now += OutboxSettings.STANDARD.lingerMillis() - 1;
+    assertThat(member.look()).isEmpty();
+    now += 1;
+    assertThat(member.look()).isPresent();
+  }
+
+  @Test
+  void a_restarted_member_numbers_its_batches_from_the_last_one_on() {
+    new RaiseLevel(FeatureLevel.SEVENTH).decide(facts);
+    LastBatch last = new LastBatch(LastBatch.callId(ONE, 41, 0).low(), ForcedResult.DONE);
+    facts.keep(LastBatch.key(ONE), last);
+    want("a", "till");
+
+    Update batch = new Member(ONE).look().orElseThrow();
+
+    assertThat(LastBatch.key(batch.callId())).isEqualTo(LastBatch.key(ONE));
+    assertThat(new LastBatch(batch.callId().low(), ForcedResult.DONE).number()).isEqualTo(42);
+  }
+
+  @Test
+  void the_second_member_leaves_an_unannounced_order_to_the_cursor_of_the_first() {
+    there = List.of(ONE, OTHER);
+    List<Listing> order =
+        List.of(new Listing(Subjects.ofUnannounced(), ListCursor.endOf(0), 0, null));
+    List<Outbox> outboxes = List.of(new Member(ONE).outbox, new Member(OTHER).outbox);
+    Supplier<OutboxInput> listed =
+        () ->
+            new OutboxInput.Listed(
+                now, there, true, OptionalLong.of(0), order, List.of(), List.of());
+    List<Outbox> second = outboxes.stream().filter(it -> it.step(listed.get()).isEmpty()).toList();
+    assertThat(second).hasSize(1);
+
+    now += 2 * SETTINGS.saveMillis() + SETTINGS.graceMillis() - 1;
+    assertThat(second.get(0).step(listed.get())).isEmpty();
+    now += 1;
+    assertThat(second.get(0).step(listed.get()))
+        .containsExactly(new OutboxEffect.Read(order, List.of()));
   }
 
   @Test
@@ -342,7 +415,9 @@ class OutboxTest {
     for (int i = 0; i <= Selection.OF_CAUSE_MAX; i++) {
       entries.add(new Listing(2, ListCursor.endOf(i), 0, null));
     }
-    var listed = new OutboxInput.Listed(now, there, List.copyOf(entries), List.of(), List.of());
+    var listed =
+        new OutboxInput.Listed(
+            now, there, true, OptionalLong.empty(), List.copyOf(entries), List.of(), List.of());
 
     entries.remove(1);
 

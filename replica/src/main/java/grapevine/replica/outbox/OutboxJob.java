@@ -20,13 +20,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** The job that owns this replica manager's {@link Outbox}, and does what it asks for. */
 public final class OutboxJob {
-  /** A customer waits for two looks. A shorter pause would make more and smaller batches. */
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  /** Under load, looks are this far apart. More of them would make more and smaller batches. */
+  private static final long GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** After a quiet time, so many looks may come sooner. A lone customer then waits for no gap. */
+  private static final int BURST = 8;
+
+  private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
   private static final Duration PAUSE_WITHOUT_MAJORITY = Duration.ofMillis(250);
   private static final long MEASURE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -39,6 +44,13 @@ public final class OutboxJob {
   private final Outbox outbox;
   private final OutboxReader reader;
   private long measuredAtNanos;
+  private long nextLookNanos;
+  private boolean hasJustLooked;
+
+  // Other threads use these too.
+  private final AtomicBoolean hasNews = new AtomicBoolean();
+  private volatile boolean isResting;
+  private volatile Runnable alarm = () -> {};
 
   /**
    * @param there as in {@link OutboxInput.Listed}; without this member while it must not act
@@ -61,30 +73,64 @@ public final class OutboxJob {
         new Outbox(me, new SecureRandom().nextLong(), performers.kinds(), OutboxSettings.STANDARD);
     this.reader = new OutboxReader(outbox, Causes.ALL);
     this.measuredAtNanos = clock.nanos();
+    this.nextLookNanos = clock.nanos();
   }
 
   public void start(Scheduler scheduler, Wakeups wakeups) {
-    scheduler.pace("outbox", Duration.ZERO, this::look);
+    reader.lists().forEach(list -> wakeups.on(list, this::wake));
+    alarm = scheduler.pace("outbox", Duration.ZERO, this::run);
   }
 
-  /** Makes one look, and waits until its batch is decided. Returns the pause before the next. */
-  public Duration look() throws InterruptedException {
+  /** It ends a rest, but not the pause after a look. */
+  private void wake() {
+    hasNews.set(true);
+    if (isResting) {
+      alarm.run();
+    }
+  }
+
+  /** Each look is followed by a pause, and then by a rest, unless there is news. */
+  private Duration run() throws InterruptedException {
+    isResting = false;
+    if (!hasNews.getAndSet(false) && hasJustLooked) {
+      hasJustLooked = false;
+      long restMillis = states.newest(state -> reader.restMillis(state, clock.millis()));
+      isResting = true;
+      return hasNews.get() ? Duration.ZERO : Duration.ofMillis(restMillis);
+    }
+    long beganNanos = clock.nanos();
+    look();
+    hasJustLooked = !outbox.isProposing();
+    nextLookNanos =
+        beganNanos + Math.max(nextLookNanos - beganNanos, -BURST * GAP_NANOS) + GAP_NANOS;
+    return outbox.isProposing()
+        ? PAUSE_WITHOUT_MAJORITY
+        : Duration.ofNanos(Math.max(PAUSE_NANOS_MIN, nextLookNanos - clock.nanos()));
+  }
+
+  /** Makes one look, and waits until its batch is decided. */
+  private void look() throws InterruptedException {
     for (OutboxInput.Performed ended = performers.poll();
         ended != null;
         ended = performers.poll()) {
       metrics.count(ended);
-      step(ended);
+      carryOut(outbox.step(ended));
     }
     if (clock.nanos() - measuredAtNanos >= MEASURE_NANOS) {
       measuredAtNanos = clock.nanos();
       metrics.overdue(states.newest(state -> reader.overdueMillis(state, clock.millis())));
     }
-    Optional<Update> batch =
-        states.newest(state -> reader.look(state, there.get(), clock.millis()));
-    if (batch.isPresent()) {
-      step(propose(batch.get()));
+    carryOut(states.newest(state -> reader.look(state, there.get(), clock.millis())));
+  }
+
+  private void carryOut(List<OutboxEffect> effects) throws InterruptedException {
+    for (OutboxEffect effect : effects) {
+      if (effect instanceof OutboxEffect.Propose propose) {
+        carryOut(outbox.step(propose(propose.update())));
+      } else {
+        performers.begin(((OutboxEffect.Perform) effect).action(), this::wake);
+      }
     }
-    return outbox.isProposing() ? PAUSE_WITHOUT_MAJORITY : PAUSE;
   }
 
   private OutboxInput propose(Update batch) throws InterruptedException {
@@ -92,11 +138,5 @@ public final class OutboxJob {
     return result.isEmpty()
         ? new OutboxInput.Undecided(batch.callId())
         : new OutboxInput.Decided(clock.millis(), batch.callId(), result.get());
-  }
-
-  private void step(OutboxInput input) {
-    for (OutboxEffect effect : outbox.step(input)) {
-      performers.begin(((OutboxEffect.Perform) effect).action());
-    }
   }
 }

@@ -62,8 +62,11 @@ public final class PerformerThreads implements AutoCloseable {
     return performers.kinds();
   }
 
-  void begin(Action action) {
-    threads.execute(() -> perform(action));
+  /**
+   * @param whenEnded is called when {@link #poll} has the try
+   */
+  void begin(Action action, Runnable whenEnded) {
+    threads.execute(() -> perform(action, whenEnded));
   }
 
   /** The next try that has ended; null if there is none. */
@@ -71,7 +74,7 @@ public final class PerformerThreads implements AutoCloseable {
     return performed.poll();
   }
 
-  private void perform(Action action) {
+  private void perform(Action action, Runnable whenEnded) {
     CommittedStates states = action.task().kind() == Task.Kind.PAYMENT ? ofPayments : ofOthers;
     // It reports even after an Error. Otherwise the action would keep its place for ever.
     Attempt attempt = Performers.broken(action, clock.millis());
@@ -79,6 +82,7 @@ public final class PerformerThreads implements AutoCloseable {
       attempt = performers.perform(action, states, clock.millis());
     } finally {
       performed.add(new OutboxInput.Performed(clock.millis(), action, attempt));
+      whenEnded.run();
     }
   }
 

@@ -4,10 +4,14 @@ import grapevine.common.Json;
 import grapevine.ordering.Operation;
 import grapevine.ordering.orders.Actor;
 import grapevine.ordering.orders.OrderCommand;
+import grapevine.ordering.orders.OrderEvent;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.PayAtDoor;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.orders.ShortenOrder;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.telling.Telling;
+import grapevine.ordering.webhooks.WebhookEvent;
 import grapevine.protocol.CallId;
 import grapevine.protocol.LogRecord;
 import grapevine.protocol.MemberId;
@@ -22,11 +26,16 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Invariant 35: each call that changes something at the provider has a reason in a record of the
- * order, and two disks held that record before. It reads the records, and never the book.
+ * Invariant 35: each call that changes something at the provider, and each webhook or message, has
+ * a reason in a record of the order, and two disks held that record before. It reads the records,
+ * and never the book.
  */
 public final class ReasonsOnTwoDisks implements Probe {
   private static final String NAME = "reason-on-two-disks";
+
+  /** These events follow from the order's own record, or from forced updates. */
+  private static final Set<String> WITHOUT_RECORD =
+      Set.of("PLACED", "RESUMED", "REFUND", "REFUND_FAILED", "PAYMENT_RELEASED");
 
   private final TrueDurability disks = new TrueDurability();
   private final LongSupplier latestMillis;
@@ -61,6 +70,26 @@ public final class ReasonsOnTwoDisks implements Probe {
     }
   }
 
+  /** A try of this task begins now. */
+  public void requireEvent(Task task) {
+    String event =
+        switch (task.kind()) {
+          case WEBHOOK -> WebhookEvent.in(task).type().name();
+          case MAIL, PUSH -> Telling.in(task).occasion().name();
+          case PAYMENT, RECONCILIATION -> null;
+        };
+    if (event == null) {
+      return;
+    }
+    Predicate<Operation> isReason =
+        WITHOUT_RECORD.contains(event)
+            ? PlaceOrder.class::isInstance
+            : operation -> operation instanceof OrderEvent it && it.event().status().equals(event);
+    if (!isSafe(task.subject(), isReason)) {
+      throw new InvariantViolated(NAME, "no record on two disks is a reason to send " + task);
+    }
+  }
+
   @Override
   public void joined(MemberId donor, MemberId replica) {
     disks.joined(donor, replica);
@@ -88,7 +117,11 @@ public final class ReasonsOnTwoDisks implements Probe {
   }
 
   private boolean isSafe(ProviderCall call, Predicate<Operation> isReason) {
-    return reasons.getOrDefault(call.checkout().orderId(), List.of()).stream()
+    return isSafe(call.checkout().orderId(), isReason);
+  }
+
+  private boolean isSafe(String orderId, Predicate<Operation> isReason) {
+    return reasons.getOrDefault(orderId, List.of()).stream()
         .anyMatch(
             reason -> isReason.test(reason.operation) && disks.holders(reason.callId).size() >= 2);
   }

@@ -62,6 +62,10 @@ final class PayingCustomer {
     this.habit = dice.chance(0.35) ? Habit.PAYS : dice.pick(List.of(Habit.values()));
   }
 
+  SequentialClient client() {
+    return client;
+  }
+
   Purchase purchase() {
     return purchase;
   }

@@ -62,17 +62,20 @@ public final class PaymentWorkload extends Workload {
   // By order id.
   private final Map<String, PayingCustomer> customers = new LinkedHashMap<>();
   private final Till till = new Till(this);
+  private final Inboxes inboxes = new Inboxes(this);
   private final Set<Purchase> cooked = new LinkedHashSet<>();
   private int clients;
   private boolean isClosed;
 
   /**
    * @param calls gets each call of the provider as it leaves a replica manager
+   * @param tries gets the task of each try as it begins
    */
   public PaymentWorkload(
       World world,
       WallClock clock,
       Consumer<ProviderCall> calls,
+      Consumer<Task> tries,
       Dice dice,
       boolean isOneDiskEnough) {
     this(
@@ -80,6 +83,7 @@ public final class PaymentWorkload extends Workload {
         clock,
         new SimulatedProvider(clock, dice.fork("provider")),
         calls,
+        tries,
         dice,
         isOneDiskEnough);
   }
@@ -89,12 +93,14 @@ public final class PaymentWorkload extends Workload {
       WallClock clock,
       SimulatedProvider provider,
       Consumer<ProviderCall> calls,
+      Consumer<Task> tries,
       Dice dice,
       boolean isOneDiskEnough) {
     super(world, dice, isOneDiskEnough);
     this.clock = clock;
     this.provider = provider;
-    this.outboxes = new Outboxes(world, clock, provider, this::performers, calls, this::reached);
+    this.outboxes =
+        new Outboxes(world, clock, provider, this::performers, calls, tries, this::reached);
   }
 
   private Map<Task.Kind, Performer> performers(PaymentProvider called) {
@@ -104,7 +110,11 @@ public final class PaymentWorkload extends Workload {
         Task.Kind.RECONCILIATION,
         new Reconciler(called),
         Task.Kind.WEBHOOK,
-        till);
+        till,
+        Task.Kind.MAIL,
+        inboxes,
+        Task.Kind.PUSH,
+        inboxes);
   }
 
   @Override
@@ -123,7 +133,8 @@ public final class PaymentWorkload extends Workload {
    */
   public PaymentWorkload restoredIn(World next) {
     PaymentWorkload again =
-        new PaymentWorkload(next, clock, provider, call -> {}, dice.fork("restored"), true);
+        new PaymentWorkload(
+            next, clock, provider, call -> {}, task -> {}, dice.fork("restored"), true);
     again.customers.putAll(customers);
     clock.follow(next.timeline());
     if (dice.chance(0.5)) {
@@ -172,6 +183,7 @@ public final class PaymentWorkload extends Workload {
         countEnding(purchase, found);
         if (customer.isAnnounced()) {
           till.requireHeard(found.order());
+          inboxes.requireHeard(purchase.customerId(), found);
         }
       } else if (!provider.model().statementsOf(purchase.orderId()).isEmpty()) {
         throw new InvariantViolated(
@@ -296,8 +308,9 @@ public final class PaymentWorkload extends Workload {
                 world.replica(replica).read(CommittedState::level).orElse(0)
                     >= FeatureLevel.SIXTH)) {
       // Each event is one more action, which costs time.
-      if (dice.chance(0.2)) {
+      if (dice.chance(0.3)) {
         till.register();
+        inboxes.switchMailOn();
       }
       letCustomerIn();
     } else if (!isOver) {
@@ -312,7 +325,7 @@ public final class PaymentWorkload extends Workload {
     PayingCustomer customer =
         new PayingCustomer("payer " + customers.size(), this, till.isRegistered());
     customers.put(customer.purchase().orderId(), customer);
-    customer.place();
+    inboxes.open(customer.client(), customer::place);
     world.timeline().after(dice.around(ORDER_MICROS), this::letCustomerIn);
   }
 

@@ -23,7 +23,8 @@ import java.util.TreeMap;
 
 /**
  * A program that has registered a webhook, and is sometimes down. It must hear of every event of an
- * order at least once, and of no unpaid order. It stands in for the performer that sends by HTTP.
+ * order at least once, under one id, and of no unpaid order. It stands in for the performer that
+ * sends by HTTP.
  */
 final class Till implements Performer {
   private static final long RETRY_MILLIS = 10_000;
@@ -95,6 +96,10 @@ final class Till implements Performer {
         throw new InvariantViolated(
             "event-lost", "the till has not heard " + type + " of " + order);
       }
+    }
+    if (left.stream().anyMatch(type -> type != EventType.REFUND && due.contains(type))) {
+      throw new InvariantViolated(
+          "event-with-two-ids", "the till has also heard " + left + " of " + order);
     }
   }
 }

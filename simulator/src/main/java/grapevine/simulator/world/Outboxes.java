@@ -21,6 +21,7 @@ import grapevine.simulator.check.InvariantViolated;
 import grapevine.simulator.check.Mark;
 import grapevine.simulator.check.ProviderCall;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,7 @@ public final class Outboxes {
   private final SimulatedProvider provider;
   private final Function<PaymentProvider, Map<Task.Kind, Performer>> performers;
   private final Consumer<ProviderCall> calls;
+  private final Consumer<Task> tries;
   private final Consumer<Mark> reached;
   private final Map<String, Job> jobs = new TreeMap<>();
   // Each as the id of an action and a turn.
@@ -54,6 +56,7 @@ public final class Outboxes {
   /**
    * @param performers makes the performers that call this provider
    * @param calls gets each call of the provider as it leaves a replica manager
+   * @param tries gets the task of each try as it begins
    */
   public Outboxes(
       World world,
@@ -61,12 +64,14 @@ public final class Outboxes {
       SimulatedProvider provider,
       Function<PaymentProvider, Map<Task.Kind, Performer>> performers,
       Consumer<ProviderCall> calls,
+      Consumer<Task> tries,
       Consumer<Mark> reached) {
     this.world = world;
     this.clock = clock;
     this.provider = provider;
     this.performers = performers;
     this.calls = calls;
+    this.tries = tries;
     this.reached = reached;
   }
 
@@ -89,6 +94,21 @@ public final class Outboxes {
     isStopped = true;
   }
 
+  /** The clock runs so fast that, by the standard times, nothing would ever be sent first. */
+  private OutboxSettings settings() {
+    OutboxSettings standard = OutboxSettings.STANDARD;
+    return new OutboxSettings(
+        standard.leaseMillis(),
+        standard.graceMillis(),
+        standard.takeOverMillis(),
+        standard.askAgainMillis(),
+        clock.millisOf(3 * Timeline.SECOND),
+        clock.millisOf(4 * LOOK_MICROS),
+        clock.millisOf(LOOK_MICROS),
+        standard.ofReceiverMax(),
+        standard.ofKindMax());
+  }
+
   /** The outbox of one process. */
   private final class Job implements CommittedStates {
     private final ReplicaMachine machine;
@@ -101,10 +121,7 @@ public final class Outboxes {
       this.epoch = machine.epoch();
       this.outbox =
           new Outbox(
-              machine.member(),
-              ++runs,
-              performers.apply(provider.model()).keySet(),
-              OutboxSettings.STANDARD);
+              machine.member(), ++runs, performers.apply(provider.model()).keySet(), settings());
       this.reader = new OutboxReader(outbox, Causes.ALL);
     }
 
@@ -121,10 +138,16 @@ public final class Outboxes {
     }
 
     private void look() {
-      newest(state -> reader.look(state, machine.heard(), nowMillis()))
-          .ifPresentOrElse(
-              batch -> machine.force(batch, reply -> after(0, () -> answered(batch, reply))),
-              () -> after(LOOK_MICROS, this::look));
+      for (OutboxEffect effect :
+          newest(state -> reader.look(state, machine.heard(), nowMillis()))) {
+        if (effect instanceof OutboxEffect.Propose propose) {
+          Update batch = propose.update();
+          machine.force(batch, reply -> after(0, () -> answered(batch, reply)));
+          return;
+        }
+        performFirst(((OutboxEffect.Perform) effect).action());
+      }
+      after(LOOK_MICROS, this::look);
     }
 
     private void answered(Update batch, ReplicaReply reply) {
@@ -138,16 +161,30 @@ public final class Outboxes {
     }
 
     private void step(OutboxInput input) {
-      outbox.step(input).forEach(effect -> perform(((OutboxEffect.Perform) effect).action()));
+      outbox.step(input).forEach(effect -> performTaken(((OutboxEffect.Perform) effect).action()));
+    }
+
+    /** Two members may do this for the same action. */
+    private void performFirst(Action action) {
+      if (EnumSet.of(Task.Kind.PAYMENT, Task.Kind.RECONCILIATION).contains(action.task().kind())) {
+        throw new InvariantViolated("one-taker", machine.name + " has not taken " + action);
+      }
+      reached.accept(Mark.SENT_FIRST);
+      perform(action);
+    }
+
+    private void performTaken(Action action) {
+      if (!begun.add(action.task().id() + " " + action.turn())) {
+        throw new InvariantViolated(
+            "one-taker", machine.name + " is the second to perform " + action);
+      }
+      perform(action);
     }
 
     private void perform(Action action) {
       machine.note("performs", action);
+      tries.accept(action.task());
       String id = action.task().id();
-      if (!begun.add(id + " " + action.turn())) {
-        throw new InvariantViolated(
-            "one-taker", machine.name + " is the second to perform " + action);
-      }
       List<Job> earlier = trying.computeIfAbsent(id, any -> new ArrayList<>());
       earlier.forEach(
           job ->

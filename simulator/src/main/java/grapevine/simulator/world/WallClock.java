@@ -48,6 +48,11 @@ public final class WallClock {
     return millis * Timeline.MILLI / speed;
   }
 
+  /** The reverse of {@link #microsOf}. */
+  long millisOf(long micros) {
+    return micros * speed / Timeline.MILLI;
+  }
+
   public void jump(long millis) {
     beganAtMillis += millis;
   }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.common.Json;
+import grapevine.frontend.fake.FakeOutbox;
 import grapevine.frontend.fake.Person;
 import grapevine.frontend.fake.RunningFrontEnd;
 import grapevine.frontend.fake.Takeaway;
@@ -19,9 +20,12 @@ import grapevine.ordering.orders.OrderCommand;
 import grapevine.ordering.orders.OrderCommandKind;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.orders.Quarter;
+import grapevine.ordering.outbox.Batch;
 import grapevine.ordering.outbox.Cause;
+import grapevine.ordering.outbox.OutboxEffect;
 import grapevine.ordering.state.Listing;
 import grapevine.ordering.telling.Occasion;
+import grapevine.ordering.telling.SaveCursor;
 import grapevine.ordering.telling.Tell;
 import grapevine.ordering.telling.Telling;
 import grapevine.ordering.telling.Unannounced;
@@ -213,7 +217,7 @@ class CustomersAreToldTest {
         listeners
             .outbox()
             .states()
-            .newest(state -> new Unannounced().find(entry, state, frontEnd.nowMillis()))
+            .newest(state -> new Unannounced().find(entry, null, state, frontEnd.nowMillis()))
             .orElseThrow();
     assertThat(ofOther.after())
         .as("it waits until two disks hold the order")
@@ -224,6 +228,33 @@ class CustomersAreToldTest {
     assertThatThrownBy(() -> frontEnd.cluster().force(ofOther.operation()))
         .hasMessageContaining("Overtaken");
     assertThat(listeners.heard()).isEmpty();
+  }
+
+  @Test
+  void a_message_that_was_sent_first_leaves_no_row_after_an_erasure_has_ended() {
+    String id = placeWithContacts();
+    done(owner.post("/v1/orders/" + id + "/reject", "{'reason':'Closed'}"));
+    FakeOutbox outbox = listeners.outbox();
+    assertThat(outbox.carryOut(outbox.look())).as("the mail and the push").hasSize(2);
+    SaveCursor save =
+        (SaveCursor)
+            Json.read(
+                    ((OutboxEffect.Propose) outbox.look().get(0)).update().operation().bytes(),
+                    Batch.class)
+                .steps()
+                .get(0);
+    SaveCursor older =
+        new SaveCursor(
+            save.announce(),
+            save.announcedBefore(),
+            save.erasedBefore() - 1,
+            save.told(),
+            save.actions(),
+            save.findings());
+
+    assertThatThrownBy(() -> frontEnd.cluster().force(older)).hasMessageContaining("Overtaken");
+    frontEnd.cluster().force(save);
+    assertThat(listeners.listed(Subjects.ofUnannounced())).isEmpty();
   }
 
   @Test

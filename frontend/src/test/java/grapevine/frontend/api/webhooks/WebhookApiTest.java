@@ -243,9 +243,7 @@ class WebhookApiTest {
   }
 
   private Attempt receive(Action action, CommittedStates states, long nowMillis) {
-    // The fake cluster's timestamps are those of this member.
-    Action taken = action.taken("elsewhere", nowMillis);
-    WebhookBody body = states.newest(state -> WebhookBody.of(taken, state)).orElseThrow();
+    WebhookBody body = states.newest(state -> WebhookBody.of(action, state)).orElseThrow();
     sent.add(new Sent(action.task(), Json.read(Json.bytes(body), JsonNode.class)));
     assertThat(Contract.shipped().violationsOfWebhook(sent.get(sent.size() - 1).body)).isEmpty();
     return answer;

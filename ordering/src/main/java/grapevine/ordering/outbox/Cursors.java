@@ -1,0 +1,148 @@
+package grapevine.ordering.outbox;
+
+import grapevine.ordering.state.Listing;
+import grapevine.ordering.telling.SaveCursor;
+import grapevine.ordering.webhooks.Delivered;
+import grapevine.protocol.VectorTimestamp;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The part of an {@link Outbox} that remembers what this member has sent about orders, until that
+ * is saved. If it is lost, the orders are still listed, and their events are sent again.
+ */
+final class Cursors {
+  private static final int ORDERS_MAX = 4_096;
+
+  /** A cursor with so many actions takes no more events, so that it fits into a batch. */
+  private static final int ACTIONS_MAX = 50;
+
+  /** Of one batch. They leave room for the takes of payments, which come after them. */
+  private static final int SAVES_MAX = 32;
+
+  private final OutboxSettings settings;
+
+  // By the id of the order, the oldest first.
+  private final Map<String, Cursor> cursors = new LinkedHashMap<>();
+
+  private static final class Cursor {
+    final long sinceMillis;
+    Listing readAt;
+    SaveCursor save;
+    VectorTimestamp after;
+
+    /** Whether it has something to send that needs a decision first. */
+    boolean isUrgent;
+
+    Cursor(long sinceMillis) {
+      this.sinceMillis = sinceMillis;
+    }
+  }
+
+  Cursors(OutboxSettings settings) {
+    this.settings = settings;
+  }
+
+  boolean isEmpty() {
+    return cursors.isEmpty();
+  }
+
+  /** Null if nothing about this order is unsaved. */
+  SaveCursor of(String orderId) {
+    Cursor cursor = cursors.get(orderId);
+    return cursor == null ? null : cursor.save;
+  }
+
+  /** Whether this entry of an order may have events that its cursor lacks, and has room for. */
+  boolean mayRead(Listing entry) {
+    Cursor cursor = cursors.get(entry.orderId());
+    return cursor == null
+        ? cursors.size() < ORDERS_MAX
+        : !cursor.readAt.equals(entry) && cursor.save.actions().size() < ACTIONS_MAX;
+  }
+
+  void advance(Listing entry, SaveCursor save, VectorTimestamp after, long nowMillis) {
+    Cursor cursor = cursors.computeIfAbsent(entry.orderId(), any -> new Cursor(nowMillis));
+    cursor.readAt = entry;
+    cursor.save = save;
+    cursor.after = after;
+  }
+
+  /**
+   * Takes the actions that are due, without a decision.
+   *
+   * @param admit says whether there is room for one, and counts it
+   */
+  List<Action> take(String member, long nowMillis, Predicate<Action> admit) {
+    List<Action> taken = new ArrayList<>();
+    for (Cursor cursor : cursors.values()) {
+      for (Action action : cursor.save.actions()) {
+        if (!cursor.isUrgent && isUntried(action, nowMillis) && admit.test(action)) {
+          Action mine = action.taken(member, nowMillis + settings.leaseMillis());
+          cursor.save = cursor.save.with(action, mine, List.of());
+          taken.add(mine);
+        }
+      }
+    }
+    return taken;
+  }
+
+  /** Another member may have sent these already, so only a decision can release them. */
+  void decideFirst(long nowMillis) {
+    for (Cursor cursor : cursors.values()) {
+      cursor.isUrgent |= cursor.save.actions().stream().anyMatch(it -> isUntried(it, nowMillis));
+    }
+  }
+
+  /** False if no cursor has this action, because it was saved or taken by a decision. */
+  boolean end(OutboxInput.Performed performed) {
+    Action action = performed.action();
+    Cursor cursor = cursors.get(action.task().subject());
+    if (cursor == null || !cursor.save.actions().contains(action)) {
+      return false;
+    }
+    Attempt attempt = performed.attempt();
+    cursor.save =
+        cursor.save.with(action, action.ended(attempt, performed.nowMillis()), attempt.findings());
+    return true;
+  }
+
+  /** Those that have been ready to be saved for at least this long. */
+  List<Cause.Step> ready(long forMillis, long nowMillis) {
+    return cursors.values().stream()
+        .filter(
+            cursor ->
+                cursor.isUrgent
+                    // A clock that is set back must not keep it for ever.
+                    || Math.abs(nowMillis - cursor.sinceMillis)
+                        >= keepMillis(cursor.save, nowMillis) + forMillis)
+        .limit(SAVES_MAX)
+        .map(cursor -> new Cause.Step(cursor.save, cursor.after))
+        .toList();
+  }
+
+  void proposed(SaveCursor save) {
+    cursors.remove(save.announce().orderId());
+  }
+
+  /**
+   * Only webhooks that went well wait for more events. People would mind a repeat after a crash,
+   * and a retry needs its fact. A try that is under way gets a little longer to end.
+   */
+  private long keepMillis(SaveCursor save, long nowMillis) {
+    if (save.actions().stream()
+        .anyMatch(action -> action.state() == Action.State.TAKEN || isUntried(action, nowMillis))) {
+      return settings.saveMillis() + settings.graceMillis();
+    }
+    boolean mayWait =
+        save.actions().size() < ACTIONS_MAX && save.actions().stream().allMatch(Delivered::canHold);
+    return mayWait ? settings.saveMillis() : 0;
+  }
+
+  private static boolean isUntried(Action action, long nowMillis) {
+    return action.turn() == 0 && action.isDue(nowMillis);
+  }
+}

@@ -1,0 +1,130 @@
+package grapevine.ordering.telling;
+
+import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Bounds;
+import grapevine.ordering.ForcedOperation;
+import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
+import grapevine.ordering.Operation;
+import grapevine.ordering.OperationType;
+import grapevine.ordering.erasure.ErasureTurns;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Batch;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.webhooks.Announce;
+import grapevine.ordering.webhooks.Delivered;
+import grapevine.ordering.webhooks.WebhookEvent;
+import grapevine.ordering.webhooks.WebhookFacts;
+import grapevine.protocol.CallId;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Forced: saves how far one member has got with the events of an order. The member holds it in
+ * memory first, and adds to it while it sends. It loses if anything was announced meanwhile. The
+ * events that are then still unannounced are sent again.
+ *
+ * @param announce the events that the member has read
+ * @param announcedBefore how many events of the order were announced when the member began
+ * @param erasedBefore {@link ErasureTurns#toPurge} at that time
+ * @param told the highest status that people know of; null if the order has nobody to tell
+ * @param actions the deliveries and messages that follow from the events, as far as each has got
+ * @param findings what their tries have learned
+ */
+public record SaveCursor(
+    Announce announce,
+    int announcedBefore,
+    long erasedBefore,
+    OrderStatus told,
+    List<Action> actions,
+    List<Operation> findings)
+    implements ForcedOperation {
+  public static final OperationType TYPE = new OperationType("save-cursor", SaveCursor.class);
+
+  public SaveCursor {
+    Bounds.present("announce", announce);
+    actions = List.copyOf(actions);
+    findings = List.copyOf(findings);
+  }
+
+  /** This one, followed by a cursor that has only later events and their actions. */
+  SaveCursor plus(SaveCursor later) {
+    return new SaveCursor(
+        new Announce(
+            announce.orderId(),
+            announce.restaurantId(),
+            both(announce.events(), later.announce.events()),
+            announce.atMillis()),
+        announcedBefore,
+        erasedBefore,
+        later.told == null ? told : later.told,
+        both(actions, later.actions),
+        findings);
+  }
+
+  /** With one of its actions in a later state. */
+  public SaveCursor with(Action before, Action now, List<Operation> learned) {
+    List<Action> all = actions.stream().map(each -> each.equals(before) ? now : each).toList();
+    return new SaveCursor(
+        announce, announcedBefore, erasedBefore, told, all, both(findings, learned));
+  }
+
+  List<Long> marks() {
+    return announce.events().stream().map(WebhookEvent::mark).toList();
+  }
+
+  @Override
+  public int level() {
+    return FeatureLevel.SEVENTH;
+  }
+
+  @Override
+  public boolean isPossible(CallId callId) {
+    return Batch.areSteps(findings, callId)
+        && actions.stream().allMatch(action -> action.task() != null && action.state() != null);
+  }
+
+  @Override
+  public ForcedResult decide(ForcedState state) {
+    WebhookFacts<RuntimeException> facts = WebhookFacts.in(state);
+    List<Long> before = facts.announced(announce.orderId());
+    if (before.size() != announcedBefore || mayNameTheErased(state)) {
+      return ForcedResult.OVERTAKEN;
+    }
+    state.keep(
+        WebhookFacts.announcedKey(announce.orderId()),
+        new WebhookFacts.Announced(both(before, marks())));
+    if (told != null) {
+      state.keep(Tell.Told.key(announce.orderId()), new Tell.Told(told));
+    }
+    Delivered.keep(actions.stream().filter(Delivered::canHold).toList(), state);
+    for (Action action : actions) {
+      // The office and exports show mails that have ended. Nothing shows push messages.
+      boolean isShown = action.task().kind() != Task.Kind.PUSH && !Delivered.canHold(action);
+      if (action.isOpen() || isShown) {
+        state.keep(Action.key(action.task().id()), action);
+      }
+    }
+    // The member may not have known of a webhook yet.
+    Set<String> known = actions.stream().map(it -> it.task().id()).collect(Collectors.toSet());
+    for (Task task : announce.deliveries(facts.reaching(announce.restaurantId()))) {
+      if (!known.contains(task.id())) {
+        Action.want(task, announce.atMillis(), state);
+      }
+    }
+    findings.forEach(finding -> ((ForcedOperation) finding).decide(state));
+    return ForcedResult.DONE;
+  }
+
+  /** An erasure that has erased its last row meanwhile would not find the rows of the messages. */
+  private boolean mayNameTheErased(ForcedState state) {
+    return told != null && ErasureTurns.<RuntimeException>in(state::find).toPurge() != erasedBefore;
+  }
+
+  private static <T> List<T> both(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}

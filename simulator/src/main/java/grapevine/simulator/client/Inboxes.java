@@ -1,0 +1,121 @@
+package grapevine.simulator.client;
+
+import grapevine.ordering.CanonicalHash;
+import grapevine.ordering.answer.CommittedStates;
+import grapevine.ordering.cluster.ChangeSettings;
+import grapevine.ordering.contacts.PushSubscription;
+import grapevine.ordering.contacts.SetEmail;
+import grapevine.ordering.contacts.SetSubscription;
+import grapevine.ordering.orders.OrderQuery;
+import grapevine.ordering.orders.OrderStatus;
+import grapevine.ordering.outbox.Action;
+import grapevine.ordering.outbox.Attempt;
+import grapevine.ordering.outbox.Performer;
+import grapevine.ordering.outbox.Task;
+import grapevine.ordering.telling.Occasion;
+import grapevine.ordering.telling.Telling;
+import grapevine.simulator.check.InvariantViolated;
+import grapevine.simulator.check.Mark;
+import grapevine.simulator.client.SequentialClient.Request;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The mailboxes and phones of customers, which are sometimes out of reach. Each must hear how the
+ * order has ended. They stand in for the performers of mail and push.
+ */
+final class Inboxes implements Performer {
+  private static final long RETRY_MILLIS = 10_000;
+
+  /** Whoever has heard one of these last knows that no food comes. */
+  private static final Set<Occasion> REFUSALS =
+      EnumSet.of(Occasion.REJECTED, Occasion.EXPIRED, Occasion.CANCELLED);
+
+  private final PaymentWorkload workload;
+  private final SequentialClient operator;
+  private final Set<String> reachable = new TreeSet<>();
+
+  // By customer and kind of task: the occasions, by the ids of their messages.
+  private final Map<String, Map<String, Occasion>> heard = new TreeMap<>();
+  private boolean isMailOn;
+
+  Inboxes(PaymentWorkload workload) {
+    this.workload = workload;
+    this.operator = workload.client("postmaster");
+  }
+
+  void switchMailOn() {
+    ChangeSettings on =
+        new ChangeSettings(
+            null, null, null, null, null, "https://shop.invalid", "shop@example.org", null);
+    operator.force(
+        new Request(CanonicalHash.callId(operator.name, "mail"), at -> on),
+        result -> isMailOn = result.isPresent());
+  }
+
+  /** The customer gives an address and subscribes a phone, if mail is on. */
+  void open(SequentialClient customer, Runnable then) {
+    if (!isMailOn) {
+      then.run();
+      return;
+    }
+    operator.shareToken(customer);
+    String name = customer.name;
+    PushSubscription phone = new PushSubscription("https://push.invalid/", "k", "a", null, null);
+    SetSubscription subscribe =
+        new SetSubscription(name, "phone", PushSubscription.Purpose.CUSTOMER, null, phone, 0);
+    customer.update(
+        new Request(
+            CanonicalHash.callId(name, "email"), at -> new SetEmail(name, "a@b.invalid", null, 0)),
+        hasEmail ->
+            customer.update(
+                new Request(CanonicalHash.callId(name, "phone"), at -> subscribe),
+                hasPhone -> {
+                  if (hasEmail && hasPhone) {
+                    reachable.add(name);
+                  }
+                  then.run();
+                }));
+  }
+
+  @Override
+  public Attempt perform(Action action, CommittedStates states, long nowMillis) {
+    Task task = action.task();
+    workload.checker(workload.purchase(task.subject())).checkInKitchen();
+    if (operator.dice().chance(0.1)) {
+      return Attempt.failed("The server is down.", nowMillis + RETRY_MILLIS);
+    }
+    Telling telling = Telling.in(task);
+    heard
+        .computeIfAbsent(telling.person() + " " + task.kind(), any -> new TreeMap<>())
+        .put(task.id(), telling.occasion());
+    workload.reached(Mark.PERSON_TOLD);
+    return Attempt.done(null);
+  }
+
+  /** For an order that was placed to be announced, when the cluster is at rest. */
+  void requireHeard(String customer, OrderQuery.FoundOrder found) {
+    if (!reachable.contains(customer) || found.order().isHidden()) {
+      return;
+    }
+    if (found.exactStatus() == OrderStatus.COMPLETED) {
+      requireAny(customer, Task.Kind.MAIL, EnumSet.of(Occasion.PLACED, Occasion.RESUMED));
+      requireAny(customer, Task.Kind.PUSH, EnumSet.of(Occasion.COMPLETED, Occasion.RESUMED));
+    } else if (found.order().events().stream().noneMatch(it -> it.status().equals("CANCELLED"))) {
+      // Customers are not told what they have done themselves.
+      requireAny(customer, Task.Kind.MAIL, REFUSALS);
+      requireAny(customer, Task.Kind.PUSH, REFUSALS);
+    }
+  }
+
+  private void requireAny(String customer, Task.Kind kind, Set<Occasion> wanted) {
+    Map<String, Occasion> got = heard.getOrDefault(customer + " " + kind, Map.of());
+    if (got.values().stream().noneMatch(wanted::contains)) {
+      throw new InvariantViolated(
+          "event-lost", customer + " has heard none of " + wanted + " by " + kind + ": " + got);
+    }
+  }
+}

@@ -1,5 +1,8 @@
 package grapevine.ordering;
 
+import grapevine.ordering.accounts.AccountFacts;
+import grapevine.ordering.erasure.ErasureTurns;
+
 /** What stands where personal data was. It is on disks, so it must never change. */
 public final class Erased {
   /** In place of a name, an address or a reason. */
@@ -12,6 +15,11 @@ public final class Erased {
   public static final long REQUEST_HASH = 0x455241534544L;
 
   private Erased() {}
+
+  /** Grows whenever an erasure has erased its last row. */
+  public static <E extends Exception> long lastTurn(AccountFacts.Source<E> facts) throws E {
+    return ErasureTurns.in(facts).toPurge();
+  }
 
   /** A fact that has this in its field {@code audience} is erased with the person or order. */
   public static String audienceOf(String id) {

@@ -4,11 +4,11 @@ import grapevine.ordering.Subjects;
 import grapevine.ordering.orders.OrderReader.Found;
 import grapevine.ordering.orders.OrderReader.Safety;
 import grapevine.ordering.outbox.Cause;
+import grapevine.ordering.outbox.Cursor;
 import grapevine.ordering.payments.FollowOrder;
 import grapevine.ordering.payments.Payment;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
-import grapevine.ordering.telling.SaveCursor;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -25,8 +25,7 @@ public final class BooksBehind implements Cause {
   }
 
   @Override
-  public Optional<Step> find(
-      Listing entry, SaveCursor unsaved, CommittedState state, long nowMillis)
+  public Optional<Step> find(Listing entry, Cursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
     Found found =
         new OrderReader(state, new Safety(state.timestamps().settled(), 1))

@@ -3,7 +3,6 @@ package grapevine.ordering.outbox;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
-import grapevine.ordering.telling.SaveCursor;
 import grapevine.protocol.VectorTimestamp;
 import java.util.Optional;
 
@@ -17,7 +16,7 @@ public interface Cause {
    *
    * @param unsaved what this member has sent about the entry's order and not saved; null if nothing
    */
-  Optional<Step> find(Listing entry, SaveCursor unsaved, CommittedState state, long nowMillis)
+  Optional<Step> find(Listing entry, Cursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated;
 
   /**

@@ -1,8 +1,6 @@
 package grapevine.ordering.outbox;
 
 import grapevine.ordering.state.Listing;
-import grapevine.ordering.telling.SaveCursor;
-import grapevine.ordering.webhooks.Delivered;
 import grapevine.protocol.VectorTimestamp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,18 +24,18 @@ final class Cursors {
   private final OutboxSettings settings;
 
   // By the id of the order, the oldest first.
-  private final Map<String, Cursor> cursors = new LinkedHashMap<>();
+  private final Map<String, Held> cursors = new LinkedHashMap<>();
 
-  private static final class Cursor {
+  private static final class Held {
     final long sinceMillis;
     Listing readAt;
-    SaveCursor save;
+    Cursor save;
     VectorTimestamp after;
 
     /** Whether it has something to send that needs a decision first. */
     boolean isUrgent;
 
-    Cursor(long sinceMillis) {
+    Held(long sinceMillis) {
       this.sinceMillis = sinceMillis;
     }
   }
@@ -51,21 +49,21 @@ final class Cursors {
   }
 
   /** Null if nothing about this order is unsaved. */
-  SaveCursor of(String orderId) {
-    Cursor cursor = cursors.get(orderId);
+  Cursor of(String orderId) {
+    Held cursor = cursors.get(orderId);
     return cursor == null ? null : cursor.save;
   }
 
   /** Whether this entry of an order may have events that its cursor lacks, and has room for. */
   boolean mayRead(Listing entry) {
-    Cursor cursor = cursors.get(entry.orderId());
+    Held cursor = cursors.get(entry.orderId());
     return cursor == null
         ? cursors.size() < ORDERS_MAX
         : !cursor.readAt.equals(entry) && cursor.save.actions().size() < ACTIONS_MAX;
   }
 
-  void advance(Listing entry, SaveCursor save, VectorTimestamp after, long nowMillis) {
-    Cursor cursor = cursors.computeIfAbsent(entry.orderId(), any -> new Cursor(nowMillis));
+  void advance(Listing entry, Cursor save, VectorTimestamp after, long nowMillis) {
+    Held cursor = cursors.computeIfAbsent(entry.orderId(), any -> new Held(nowMillis));
     cursor.readAt = entry;
     cursor.save = save;
     cursor.after = after;
@@ -78,7 +76,7 @@ final class Cursors {
    */
   List<Action> take(String member, long nowMillis, Predicate<Action> admit) {
     List<Action> taken = new ArrayList<>();
-    for (Cursor cursor : cursors.values()) {
+    for (Held cursor : cursors.values()) {
       for (Action action : cursor.save.actions()) {
         if (!cursor.isUrgent && isUntried(action, nowMillis) && admit.test(action)) {
           Action mine = action.taken(member, nowMillis + settings.leaseMillis());
@@ -92,7 +90,7 @@ final class Cursors {
 
   /** Another member may have sent these already, so only a decision can release them. */
   void decideFirst(long nowMillis) {
-    for (Cursor cursor : cursors.values()) {
+    for (Held cursor : cursors.values()) {
       cursor.isUrgent |= cursor.save.actions().stream().anyMatch(it -> isUntried(it, nowMillis));
     }
   }
@@ -100,7 +98,7 @@ final class Cursors {
   /** False if no cursor has this action, because it was saved or taken by a decision. */
   boolean end(OutboxInput.Performed performed) {
     Action action = performed.action();
-    Cursor cursor = cursors.get(action.task().subject());
+    Held cursor = cursors.get(action.task().subject());
     if (cursor == null || !cursor.save.actions().contains(action)) {
       return false;
     }
@@ -124,21 +122,17 @@ final class Cursors {
         .toList();
   }
 
-  void proposed(SaveCursor save) {
-    cursors.remove(save.announce().orderId());
+  void proposed(Cursor save) {
+    cursors.remove(save.orderId());
   }
 
-  /**
-   * Only webhooks that went well wait for more events. People would mind a repeat after a crash,
-   * and a retry needs its fact. A try that is under way gets a little longer to end.
-   */
-  private long keepMillis(SaveCursor save, long nowMillis) {
+  /** A try that is under way gets a little longer, so that it may need no fact of its own. */
+  private long keepMillis(Cursor save, long nowMillis) {
     if (save.actions().stream()
         .anyMatch(action -> action.state() == Action.State.TAKEN || isUntried(action, nowMillis))) {
       return settings.saveMillis() + settings.graceMillis();
     }
-    boolean mayWait =
-        save.actions().size() < ACTIONS_MAX && save.actions().stream().allMatch(Delivered::canHold);
+    boolean mayWait = save.actions().size() < ACTIONS_MAX && save.mayWait();
     return mayWait ? settings.saveMillis() : 0;
   }
 

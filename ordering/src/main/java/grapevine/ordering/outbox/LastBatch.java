@@ -1,11 +1,19 @@
 package grapevine.ordering.outbox;
 
 import grapevine.common.Hash128;
+import grapevine.common.Json;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.ForcedResult;
+import grapevine.ordering.ForcedState;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
+import grapevine.protocol.Payload;
+import grapevine.protocol.Value.Decision;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /**
  * A fact: how the last {@link Batch} of a member was decided. From feature level 7 on, it takes the
@@ -23,11 +31,30 @@ public record LastBatch(long call, ForcedResult result) {
 
   private static final int HASH_BITS = 26;
 
-  public static boolean isNumbered(CallId batch) {
-    return batch.high() >>> Integer.SIZE == PREFIX;
+  /** Whether this fact has the decision of the call id, at this feature level. */
+  public static boolean isFor(CallId call, IntSupplier level) {
+    return call.high() >>> Integer.SIZE == PREFIX && level.getAsInt() >= FeatureLevel.SEVENTH;
   }
 
-  public static String key(CallId batch) {
+  public static void keep(CallId batch, ForcedResult result, ForcedState state) {
+    state.keep(key(batch), new LastBatch(batch.low(), result));
+  }
+
+  /**
+   * Empty if the batch may still be decided. Nobody waits for the result of an earlier batch than
+   * the last, so it is shown as overtaken.
+   */
+  public static Optional<Decision> decision(
+      CallId batch, Function<String, Optional<byte[]>> facts) {
+    return facts
+        .apply(key(batch))
+        .map(bytes -> Json.readOwn(bytes, LastBatch.class))
+        .filter(last -> batch.low() >>> HASH_BITS <= last.number())
+        .map(last -> last.call == batch.low() ? last.result : ForcedResult.OVERTAKEN)
+        .map(result -> new Decision(batch.low(), Payload.of(Json.bytes(result))));
+  }
+
+  static String key(CallId batch) {
     return ForcedFacts.key("last-batch", Long.toHexString(batch.high()));
   }
 
@@ -45,15 +72,5 @@ public record LastBatch(long call, ForcedResult result) {
 
   long number() {
     return call >>> HASH_BITS;
-  }
-
-  /** Whether this batch of the same member is decided, or has come too late. */
-  public boolean covers(CallId batch) {
-    return batch.low() >>> HASH_BITS <= number();
-  }
-
-  /** The result of a batch that this covers. Nobody waits for that of an earlier one any more. */
-  public ForcedResult resultOf(CallId batch) {
-    return batch.low() == call ? result : ForcedResult.OVERTAKEN;
   }
 }

@@ -4,7 +4,6 @@ import grapevine.common.Hash128;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.Operation;
 import grapevine.ordering.state.Listing;
-import grapevine.ordering.telling.SaveCursor;
 import grapevine.protocol.CallId;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Payload;
@@ -103,7 +102,7 @@ public final class Outbox {
   }
 
   /** As {@link Cause#find} takes it. */
-  SaveCursor unsaved(Listing entry) {
+  Cursor unsaved(Listing entry) {
     return cursors.of(entry.orderId());
   }
 
@@ -132,7 +131,7 @@ public final class Outbox {
         .steps()
         .forEach(
             (entry, step) -> {
-              if (step.operation() instanceof SaveCursor save) {
+              if (step.operation() instanceof Cursor save) {
                 cursors.advance(entry, save, step.after(), now);
               } else {
                 steps.add(step);
@@ -154,7 +153,7 @@ public final class Outbox {
     if (!steps.isEmpty() || !takes.isEmpty() || hasLingered(now)) {
       for (Cause.Step step : cursors.ready(0, now)) {
         steps.add(step);
-        ((SaveCursor) step.operation())
+        ((Cursor) step.operation())
             .actions().stream()
                 .filter(action -> action.isDue(now))
                 .forEach(action -> admit(action, room, takes));
@@ -213,7 +212,7 @@ public final class Outbox {
     Batch.Packed packed = Batch.pack(steps);
     List.copyOf(ends.keySet()).stream().limit(packed.steps()).forEach(ends::remove);
     for (Operation step : steps.subList(0, packed.steps())) {
-      if (step instanceof SaveCursor save) {
+      if (step instanceof Cursor save) {
         cursors.proposed(save);
       }
     }

@@ -4,7 +4,6 @@ import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
-import grapevine.ordering.telling.SaveCursor;
 import grapevine.protocol.MemberId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -153,7 +152,7 @@ public final class OutboxReader {
 
   private static Cause.Step rehearsed(Cause.Step step, Rehearsal rehearsal) {
     // A cursor names its actions itself, and is never too large.
-    if (!(step.operation() instanceof SaveCursor)) {
+    if (!(step.operation() instanceof Cursor)) {
       Batch.requireStep(step.operation());
       step.operation().decide(rehearsal);
     }

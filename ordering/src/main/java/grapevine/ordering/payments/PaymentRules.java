@@ -1,5 +1,6 @@
 package grapevine.ordering.payments;
 
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.outbox.Action;
@@ -52,13 +53,14 @@ public record PaymentRules(ForcedState state) {
    * Gives back what we have decided to take beyond what the order is now worth. If the provider has
    * taken money that this book has released, a restore has lost that decision: a person must look.
    */
-  private static Payment refundingSurplus(Payment payment, long atMillis) {
+  private Payment refundingSurplus(Payment payment, long atMillis) {
     if (payment.decision() == null || payment.releases()) {
       return payment;
     }
     // Earlier refunds count, because a person may have refunded the very dish that is taken off
     // now.
-    long surplus = payment.refundablePence() - payment.decision().duePence();
+    long refunded = payment.refundedPence(any -> true) - refundedAtDoorPence(payment);
+    long surplus = payment.takePence() - refunded - payment.decision().duePence();
     if (surplus <= 0) {
       return payment;
     }
@@ -72,6 +74,22 @@ public record PaymentRules(ForcedState state) {
             : "Dishes were taken off the order.";
     return payment.plus(
         new Refund(Refund.AUTOMATIC + number, surplus, Refund.State.WANTED, reason, atMillis));
+  }
+
+  /**
+   * A customer whose choice of the door came after the money was taken has paid twice. All that was
+   * taken goes back by itself, and what the restaurant then refunds by hand is the other money.
+   */
+  private long refundedAtDoorPence(Payment payment) {
+    if (payment.decidedFor() != Payment.AT_DOOR || state.level() < FeatureLevel.SEVENTH) {
+      return 0;
+    }
+    return payment.refunds().stream()
+        .dropWhile(refund -> !refund.isAutomatic())
+        .filter(refund -> refund.state() == Refund.State.BY_HAND && !refund.isAutomatic())
+        .filter(refund -> !payment.statement().has(refund))
+        .mapToLong(Refund::countedPence)
+        .sum();
   }
 
   ForcedResult note(NoteStatement note) {

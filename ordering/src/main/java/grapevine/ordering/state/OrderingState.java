@@ -124,9 +124,8 @@ public final class OrderingState implements Value, ExecutedOperations {
             ruling.result(),
             ruling.audience(),
             ruling.placedAtMillis());
-    if (isNumberedBatch(record.callId())) {
-      facts.keep(
-          LastBatch.key(record.callId()), new LastBatch(record.callId().low(), ruling.result()));
+    if (LastBatch.isFor(record.callId(), this::level)) {
+      LastBatch.keep(record.callId(), ruling.result(), facts);
     } else {
       facts.keep(ForcedFacts.decisionKey(record.callId()), decision);
     }
@@ -144,18 +143,11 @@ public final class OrderingState implements Value, ExecutedOperations {
 
   @Override
   public Optional<Decision> decision(CallId callId) {
-    if (isNumberedBatch(callId)) {
-      return fact(LastBatch.key(callId))
-          .map(bytes -> Json.readOwn(bytes, LastBatch.class))
-          .filter(last -> last.covers(callId))
-          .map(last -> new Decision(callId.low(), Payload.of(Json.bytes(last.resultOf(callId)))));
+    if (LastBatch.isFor(callId, this::level)) {
+      return LastBatch.decision(callId, this::fact);
     }
     return fact(ForcedFacts.decisionKey(callId))
         .map(bytes -> decision(Json.readOwn(bytes, DecisionFact.class)));
-  }
-
-  private boolean isNumberedBatch(CallId callId) {
-    return level >= FeatureLevel.SEVENTH && LastBatch.isNumbered(callId);
   }
 
   private static Decision decision(DecisionFact fact) {

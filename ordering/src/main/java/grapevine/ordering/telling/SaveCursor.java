@@ -2,15 +2,16 @@ package grapevine.ordering.telling;
 
 import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.Bounds;
+import grapevine.ordering.Erased;
 import grapevine.ordering.ForcedOperation;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
 import grapevine.ordering.Operation;
 import grapevine.ordering.OperationType;
-import grapevine.ordering.erasure.ErasureTurns;
 import grapevine.ordering.orders.OrderStatus;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Batch;
+import grapevine.ordering.outbox.Cursor;
 import grapevine.ordering.outbox.Task;
 import grapevine.ordering.webhooks.Announce;
 import grapevine.ordering.webhooks.Delivered;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  *
  * @param announce the events that the member has read
  * @param announcedBefore how many events of the order were announced when the member began
- * @param erasedBefore {@link ErasureTurns#toPurge} at that time
+ * @param erasedBefore {@link Erased#lastTurn} at that time
  * @param told the highest status that people know of; null if the order has nobody to tell
  * @param actions the deliveries and messages that follow from the events, as far as each has got
  * @param findings what their tries have learned
@@ -41,7 +42,7 @@ public record SaveCursor(
     OrderStatus told,
     List<Action> actions,
     List<Operation> findings)
-    implements ForcedOperation {
+    implements Cursor {
   public static final OperationType TYPE = new OperationType("save-cursor", SaveCursor.class);
 
   public SaveCursor {
@@ -65,7 +66,18 @@ public record SaveCursor(
         findings);
   }
 
-  /** With one of its actions in a later state. */
+  @Override
+  public String orderId() {
+    return announce.orderId();
+  }
+
+  /** People would mind a repeat after a crash, and a retry needs its fact. */
+  @Override
+  public boolean mayWait() {
+    return actions.stream().allMatch(Delivered::canHold);
+  }
+
+  @Override
   public SaveCursor with(Action before, Action now, List<Operation> learned) {
     List<Action> all = actions.stream().map(each -> each.equals(before) ? now : each).toList();
     return new SaveCursor(
@@ -121,7 +133,7 @@ public record SaveCursor(
 
   /** An erasure that has erased its last row meanwhile would not find the rows of the messages. */
   private boolean mayNameTheErased(ForcedState state) {
-    return told != null && ErasureTurns.<RuntimeException>in(state::find).toPurge() != erasedBefore;
+    return told != null && Erased.<RuntimeException>lastTurn(state::find) != erasedBefore;
   }
 
   private static <T> List<T> both(List<T> first, List<T> second) {

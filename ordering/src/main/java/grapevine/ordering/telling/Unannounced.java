@@ -1,14 +1,15 @@
 package grapevine.ordering.telling;
 
 import grapevine.common.release.FeatureLevel;
+import grapevine.ordering.Erased;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.contacts.ContactReader;
-import grapevine.ordering.erasure.ErasureTurns;
 import grapevine.ordering.orders.OrderProgress;
 import grapevine.ordering.orders.OrderReader;
 import grapevine.ordering.orders.PlaceOrder;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.outbox.Cause;
+import grapevine.ordering.outbox.Cursor;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.Listing;
 import grapevine.ordering.state.OpenWork;
@@ -36,8 +37,7 @@ public final class Unannounced implements Cause {
   }
 
   @Override
-  public Optional<Step> find(
-      Listing entry, SaveCursor unsaved, CommittedState state, long nowMillis)
+  public Optional<Step> find(Listing entry, Cursor unsaved, CommittedState state, long nowMillis)
       throws CommittedState.Outdated {
     Read read = read(entry.order(), state).orElse(null);
     if (read == null) {
@@ -46,7 +46,7 @@ public final class Unannounced implements Cause {
     int announced = read.progress.announcing().announced().marks().size();
     // A cursor that another member has overtaken can no longer be saved.
     Optional<SaveCursor> cursor =
-        Optional.ofNullable(unsaved).filter(it -> it.announcedBefore() == announced);
+        Optional.ofNullable((SaveCursor) unsaved).filter(it -> it.announcedBefore() == announced);
     List<Long> sent = cursor.map(SaveCursor::marks).orElse(List.of());
     List<Webhook> webhooks = WebhookFacts.in(state).reaching(read.order.restaurantId());
     List<WebhookEvent> news =
@@ -69,7 +69,7 @@ public final class Unannounced implements Cause {
     for (Telling message : tell.map(Tell::messages).orElse(List.of())) {
       wanted.add(Action.wanted(message.task(), message.dueAtMillis(nowMillis)));
     }
-    long erased = ErasureTurns.<CommittedState.Outdated>in(state::fact).toPurge();
+    long erased = Erased.<CommittedState.Outdated>lastTurn(state::fact);
     SaveCursor next =
         new SaveCursor(
             announce, announced, erased, tell.map(Tell::status).orElse(null), wanted, List.of());

@@ -17,8 +17,6 @@ import java.util.stream.Collectors;
  * @param audience the webhook's id. The row is indexed under it, as the webhook's actions are
  */
 public record Delivered(String audience, String orderId, List<Item> items) {
-  static final String KIND = "delivered";
-
   /** The fields of {@link Task} and {@link Action} that differ between these deliveries. */
   record Item(String id, String detail, String note) {}
 
@@ -50,7 +48,11 @@ public record Delivered(String audience, String orderId, List<Item> items) {
   }
 
   static String key(String webhookId, String orderId) {
-    return ForcedFacts.key(KIND, webhookId, orderId);
+    return ForcedFacts.key("delivered", webhookId, orderId);
+  }
+
+  static boolean isKey(String key) {
+    return ForcedFacts.kindOf(key).equals("delivered");
   }
 
   /** The deliveries as actions that have ended. */

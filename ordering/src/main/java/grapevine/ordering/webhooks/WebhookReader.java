@@ -2,7 +2,6 @@ package grapevine.ordering.webhooks;
 
 import grapevine.common.Json;
 import grapevine.ordering.Answer;
-import grapevine.ordering.ForcedFacts;
 import grapevine.ordering.Subjects;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.state.CommittedState;
@@ -107,7 +106,7 @@ public record WebhookReader(CommittedState committed) {
   }
 
   private static boolean isDelivered(OperationRow row) {
-    return ForcedFacts.kindOf(Fact.keyIn(row)).equals(Delivered.KIND);
+    return Delivered.isKey(Fact.keyIn(row));
   }
 
   private static <T> T valueIn(OperationRow row, Class<T> type) {

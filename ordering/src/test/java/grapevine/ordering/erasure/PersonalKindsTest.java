@@ -39,7 +39,7 @@ class PersonalKindsTest {
   private static final String WITHOUT_TESTABLE_HASH =
       """
       use-link hand-over change-password request-reset batch end-action admit-mail note-kept-back
-      drop-subscription tell end-reset-links
+      drop-subscription tell end-reset-links save-cursor
       """;
 
   /** Ids, amounts, open data, and what businesses say of themselves. And the wish for no mail. */
@@ -70,6 +70,7 @@ class PersonalKindsTest {
       guest link owner owned staff claim told announced mail-stopped erasure erasure-turns
       last-erasure comparison money-cases quarters stock stocktake shop-address address-of-shop
       erasure-emptied record retention voucher vouchers vouchers-of webhook webhooks
+      delivered last-batch
       """;
 
   /** These keys are made in the same way, but name threads of messages. */

@@ -18,7 +18,6 @@ import grapevine.ordering.payments.FollowOrder;
 import grapevine.ordering.state.CommittedState;
 import grapevine.ordering.state.ListCursor;
 import grapevine.ordering.state.Listing;
-import grapevine.ordering.telling.SaveCursor;
 import grapevine.protocol.MemberId;
 import grapevine.protocol.Update;
 import grapevine.protocol.VectorTimestamp;
@@ -97,7 +96,7 @@ class OutboxTest {
 
     @Override
     public Optional<Step> find(
-        Listing entry, SaveCursor unsaved, CommittedState state, long nowMillis) {
+        Listing entry, Cursor unsaved, CommittedState state, long nowMillis) {
       return Optional.of(new Step(step.get(), PLACED));
     }
   }

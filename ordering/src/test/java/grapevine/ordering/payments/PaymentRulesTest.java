@@ -3,9 +3,11 @@ package grapevine.ordering.payments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import grapevine.common.Hash128;
+import grapevine.common.release.FeatureLevel;
 import grapevine.ordering.CanonicalHash;
 import grapevine.ordering.ForcedResult;
 import grapevine.ordering.ForcedState;
+import grapevine.ordering.cluster.RaiseLevel;
 import grapevine.ordering.outbox.Action;
 import grapevine.ordering.payments.Refund.State;
 import grapevine.ordering.payments.Statement.Refunded;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The decisions about money, one rule a test. */
 class PaymentRulesTest {
@@ -155,6 +159,22 @@ class PaymentRulesTest {
 
     assertThat(refunds())
         .containsExactly("auto-1 2000 STOPPED", "re_1 200 DONE", "auto-2 1800 WANTED");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.SIXTH, FeatureLevel.SEVENTH})
+  void from_level_seven_a_refund_of_cash_does_not_lessen_what_goes_back_to_the_card(int level) {
+    new RaiseLevel(level).decide(state);
+    take();
+    rules.follow(new FollowOrder("r", CHECKOUT, book().decidedFor(), Payment.AT_DOOR, 0L, 1));
+    rules.refund(ORDER, "r", new Refund("a", 500, State.WANTED, "Cold", 1), 2000);
+
+    tell(Stage.TAKEN, new Refunded("re_1", 200, State.DONE, 1));
+    tell(Stage.TAKEN, new Refunded("re_1", 200, State.DONE, 1));
+
+    String rest = level == FeatureLevel.SIXTH ? "auto-2 1300 WANTED" : "auto-2 1800 WANTED";
+    assertThat(refunds())
+        .containsExactly("auto-1 2000 STOPPED", "a 500 BY_HAND", "re_1 200 DONE", rest);
   }
 
   @Test

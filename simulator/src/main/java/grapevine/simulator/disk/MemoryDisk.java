@@ -8,6 +8,7 @@ import grapevine.ordering.Query;
 import grapevine.ordering.answer.QueryResult;
 import grapevine.ordering.answer.RowsInMemory;
 import grapevine.ordering.orders.UnansweredOrders.Unanswered;
+import grapevine.ordering.outbox.LastBatch;
 import grapevine.protocol.CallId;
 import grapevine.protocol.DiskFullException;
 import grapevine.protocol.DurableState;
@@ -144,6 +145,7 @@ public final class MemoryDisk implements Disk {
       return !newInLog.isEmpty()
           || !newRows.isEmpty()
           || !newDecisions.isEmpty()
+          || !newFacts.isEmpty()
           || !unsaved.equals(saved);
     }
 
@@ -196,6 +198,10 @@ public final class MemoryDisk implements Disk {
           ForcedRules.decide(record.callId(), record.update().operation(), this);
       Decision decision =
           new Decision(record.update().requestHash(), Payload.of(Json.bytes(ruling.result())));
+      if (LastBatch.isFor(record.callId(), this::level)) {
+        LastBatch.keep(record.callId(), ruling.result(), this);
+        return decision;
+      }
       newDecisions.put(record.callId(), decision);
       addToDigest(Payload.of(record.callId() + " " + decision.result()).fingerprint(0));
       if (ruling.getsRow()) {
@@ -206,6 +212,9 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public Optional<Decision> decision(CallId callId) {
+      if (LastBatch.isFor(callId, this::level)) {
+        return LastBatch.decision(callId, this::get);
+      }
       Decision decision = newDecisions.getOrDefault(callId, decisions.get(callId));
       return Optional.ofNullable(decision);
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -88,10 +89,12 @@ final class Cursors {
     return taken;
   }
 
-  /** Another member may have sent these already, so only a decision can release them. */
-  void decideFirst(long nowMillis) {
+  /** A cursor with a due action of any other kind is saved at once, and takes nothing before. */
+  void decideFirstUnless(Set<Task.Kind> sentFirst, long nowMillis) {
     for (Held cursor : cursors.values()) {
-      cursor.isUrgent |= cursor.save.actions().stream().anyMatch(it -> isUntried(it, nowMillis));
+      cursor.isUrgent |=
+          cursor.save.actions().stream()
+              .anyMatch(it -> isUntried(it, nowMillis) && !sentFirst.contains(it.task().kind()));
     }
   }
 

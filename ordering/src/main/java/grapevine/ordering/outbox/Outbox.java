@@ -141,15 +141,12 @@ public final class Outbox {
     Room room = new Room(settings, running.values());
     Map<CallId, Action> takes = new LinkedHashMap<>();
     found.actions().forEach(action -> admit(action, room, takes));
+    cursors.decideFirstUnless(maySendFirst() ? kinds : Set.of(), now);
     List<OutboxEffect> effects = new ArrayList<>();
-    if (maySendFirst()) {
-      Map<CallId, Action> admitted = new LinkedHashMap<>(takes);
-      cursors
-          .take(me.name(), now, action -> admit(action, room, admitted))
-          .forEach(action -> effects.add(begin(action)));
-    } else {
-      cursors.decideFirst(now);
-    }
+    Map<CallId, Action> admitted = new LinkedHashMap<>(takes);
+    cursors
+        .take(me.name(), now, action -> admit(action, room, admitted))
+        .forEach(action -> effects.add(begin(action)));
     if (!steps.isEmpty() || !takes.isEmpty() || hasLingered(now)) {
       for (Cause.Step step : cursors.ready(0, now)) {
         steps.add(step);

@@ -8,10 +8,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * the disk. It grows by adding a filter of twice the size, so no call id has to be read again. Call
  * ids are already hashes, so the filter uses their bits directly.
  *
+ * <p>A start must not read all call ids, so those on disk are loaded in parts, in the order of
+ * their index. The filter answers only for the range that is loaded.
+ *
  * <p>Only the writer adds call ids. It does so before it publishes a view with them, so readers of
  * that view find them all.
  */
 final class CallFilter {
+  /** About ten milliseconds of work. */
+  static final int LOADED_AT_ONCE = 20_000;
+
+  private static final long HIGHEST = -1;
   private static final int CALLS_FIRST = 1 << 17;
   private static final int BITS_PER_CALL = 16;
   private static final int PROBES = 4;
@@ -19,8 +26,20 @@ final class CallFilter {
   private final List<Part> parts = new CopyOnWriteArrayList<>();
   private Part current = new Part(CALLS_FIRST);
 
+  // The highest call id of the loaded range, unsigned.
+  private volatile long loadedUpTo;
+
   CallFilter() {
     parts.add(current);
+  }
+
+  /** Loads the next call ids. Call this before the open transaction deletes any row. */
+  void loadSome(OperationTable table) {
+    if (loadedUpTo != HIGHEST) {
+      List<Long> halves = table.firstHalvesFrom(loadedUpTo, LOADED_AT_ONCE);
+      halves.forEach(this::add);
+      loadedUpTo = halves.size() < LOADED_AT_ONCE ? HIGHEST : halves.get(halves.size() - 1);
+    }
   }
 
   /**
@@ -34,8 +53,11 @@ final class CallFilter {
     current.add(half);
   }
 
-  /** False is always right. True is wrong for one call id in several hundred. */
+  /** False is always right. True is wrong for one loaded call id in several hundred. */
   boolean mayContain(long half) {
+    if (Long.compareUnsigned(half, loadedUpTo) > 0) {
+      return true;
+    }
     for (Part part : parts) {
       if (part.mayContain(half)) {
         return true;

@@ -279,9 +279,13 @@ final class OperationTable implements WrittenRows {
     members.rolledBack();
   }
 
-  /** Adds the first half of each call id on disk. */
-  void fill(CallFilter filter) {
-    connection.each(row -> filter.add(column(row.getLong(1))), "SELECT call_high FROM operation");
+  /** The first halves of call ids, in ascending order. */
+  List<Long> firstHalvesFrom(long lowest, long limit) {
+    return connection.all(
+        row -> column(row.getLong(1)),
+        "SELECT call_high FROM operation WHERE call_high >= ? ORDER BY call_high LIMIT ?",
+        column(lowest),
+        limit);
   }
 
   /**

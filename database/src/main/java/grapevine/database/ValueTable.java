@@ -27,7 +27,7 @@ final class ValueTable implements RowsOnDisk {
     this.reads = new OperationTable(reader, new MemberDictionary(reader));
     this.openWork = new OpenWorkWriter(table);
     openWork.open(state);
-    table.fill(calls);
+    calls.loadSome(table);
   }
 
   /** Whether the table can have this call id. Any thread, for the newest view that it knows. */
@@ -76,6 +76,7 @@ final class ValueTable implements RowsOnDisk {
    * @param state the state that the tables hold then
    */
   void write(RecentRows recent, StateRow state, boolean hasOrphans) {
+    calls.loadSome(table);
     for (OperationRow row : recent.all()) {
       if (row.isErased() && table.overwrite(row)) {
         continue;
@@ -106,7 +107,7 @@ final class ValueTable implements RowsOnDisk {
    * found damaged.
    */
   boolean repair(OperationRepair repair) {
-    // At the start, the filter may have been filled with the damaged call id.
+    // The filter may have loaded the damaged call id.
     calls.add(repair.row().callId().high());
     openWork.repaired();
     return table.repair(repair);
